@@ -12,6 +12,7 @@ import java.security.SignatureSpi;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
@@ -36,6 +37,7 @@ class NativeSignerTest {
     }
 
     @Test
+    @Tag("slow")
     void signsByteForByteAsTheKeyDoes() {
         assumeTrue(NATIVE_IS_BUILT);
         for (int i = 0; i < 1_000; i++) {

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.internal.runtime.SystemRuntime;
@@ -179,6 +180,7 @@ class AddressesTest extends TransportTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aNewPeerLearnsWhereTheValidatorsAreHoweverManyOthersAreConnected() throws Exception {
         Set<NodeId> validators = ConcurrentHashMap.newKeySet();
         Duration hour = Duration.ofHours(1);

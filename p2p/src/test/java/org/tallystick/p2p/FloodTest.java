@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import org.tallystick.testkit.net.TestNode;
 
 /** A restarted validator reconnects immediately despite a connection flood from unknown peers. */
 @Timeout(60)
+@Tag("slow")
 class FloodTest extends TransportTestBase {
     /**
      * With few addresses the validator may come from one that the node has never seen. Where each connection of the flood

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,6 +78,7 @@ class FramesTest {
     }
 
     @Test
+    @Tag("slow")
     void noiseIsRefusedAndNothingElseIsThrown() {
         Random random = new Random(1);
         for (int round = 0; round < 20_000; round++) {

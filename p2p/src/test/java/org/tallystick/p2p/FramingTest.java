@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.ByteBuffer;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.p2p.wire.Wire;
@@ -14,6 +15,7 @@ import org.tallystick.testkit.net.TestNode;
 
 /** A peer that is let in and then breaks the rules of framing is cut off with the reason. */
 @Timeout(60)
+@Tag("slow")
 class FramingTest extends TransportTestBase {
     private static final byte[] FULL = new byte[Segments.MAX_BODY];
 

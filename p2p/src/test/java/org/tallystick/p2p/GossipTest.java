@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.model.Hash;
@@ -22,6 +23,7 @@ import org.tallystick.testkit.net.TestNode;
 
 /** Announce, ask, deliver; and what peers can and cannot spoil. */
 @Timeout(60)
+@Tag("slow")
 class GossipTest extends TransportTestBase {
     private static final byte[] CONTENT = {1, 2, 3};
 

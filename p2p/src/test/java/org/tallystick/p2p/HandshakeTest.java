@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.model.Hash;
@@ -15,6 +16,7 @@ import org.tallystick.testkit.net.TestNode;
 
 /** Who is let in, and what those are told who are not. */
 @Timeout(60)
+@Tag("slow")
 class HandshakeTest extends TransportTestBase {
     private static final Hash OTHER_CHAIN = Hash.fromHex("0d".repeat(32));
 

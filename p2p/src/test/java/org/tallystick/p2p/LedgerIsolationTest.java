@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.p2p.wire.Wire;
@@ -13,6 +14,7 @@ import org.tallystick.testkit.net.TestNode;
 
 /** What goes wrong in one ledger leaves the other ledgers of its link and its port alone. */
 @Timeout(60)
+@Tag("slow")
 class LedgerIsolationTest extends SharedPortTestBase {
     @Test
     void aViolationEndsOnlyItsChannelAndWhatWasOnItsWayIsDropped() throws Exception {

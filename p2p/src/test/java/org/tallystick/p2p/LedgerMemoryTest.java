@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.p2p.wire.Wire;
@@ -47,6 +48,7 @@ class LedgerMemoryTest extends SharedPortTestBase {
     }
 
     @Test
+    @Tag("slow")
     void whatItDoesNotReadGivesWayToTheFramesOfAnotherLedger() throws Exception {
         PeerPort port = portWith(TransportLimits.DEFAULT.withQueues(1 << 20, 1 << 20, 1 << 20));
         TestNode calm = join(port, 0, 1);

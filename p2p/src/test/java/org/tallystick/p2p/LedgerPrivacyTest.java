@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
@@ -30,6 +31,7 @@ import org.tallystick.testkit.net.TestNode;
 
 /** A member of one ledger, who knows all chain ids and public keys, finds out nothing about the other ledgers of a port. */
 @Timeout(60)
+@Tag("slow")
 class LedgerPrivacyTest extends SharedPortTestBase {
     private static final int COMMON = 1;
     private static final int SECRET = 2;

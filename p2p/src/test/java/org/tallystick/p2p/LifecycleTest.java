@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.internal.runtime.SystemRuntime;
@@ -153,6 +154,7 @@ class LifecycleTest extends TransportTestBase {
     }
 
     @Test
+    @Tag("slow")
     void openingAndClosingFiftyTimesLeavesNoThreadNoPortAndNoMemory() {
         Queue<String> leaks = new ConcurrentLinkedQueue<>();
         ResourceLeakDetector.Level before = ResourceLeakDetector.getLevel();

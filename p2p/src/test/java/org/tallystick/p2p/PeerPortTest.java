@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.internal.runtime.SystemRuntime;
@@ -20,6 +21,7 @@ import org.tallystick.testkit.net.TestNode;
 
 /** Many ledgers share a port and its links, and join and leave while the links stay open. */
 @Timeout(120)
+@Tag("slow")
 class PeerPortTest extends SharedPortTestBase {
     /** With these, what needs another attempt after a rejection or a slow round does not happen within a test. */
     private static final TransportTimings NO_RETRY = NettyTransportTest.FAST

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.model.NodeId;
@@ -37,6 +38,7 @@ class RelaysTest extends TransportTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aFloodOfRelaysEndsNoConnectionAndTakesAnEighthOfTheMemory() throws Exception {
         TestNode relay = startRelay(SMALL);
         peerOf(relay, TARGET);
@@ -53,6 +55,7 @@ class RelaysTest extends TransportTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aNodesOwnMessagesOvertakeThoseThatItRelays() throws Exception {
         TestNode relay = startRelay(TransportLimits.DEFAULT);
         RawPeer target = peerOf(relay, TARGET);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.p2p.wire.Wire;
@@ -16,6 +17,7 @@ import org.tallystick.testkit.net.TestNode;
 
 /** A peer that does not read, or does not finish what it writes, costs a bounded amount of memory and is shed. */
 @Timeout(60)
+@Tag("slow")
 class SlowPeerTest extends TransportTestBase {
     private static final TransportLimits SMALL = TransportLimits.DEFAULT.withQueues(2 << 20, 64 << 10, 1 << 20);
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.tallystick.testkit.net.TestNode;
 
 /** How nodes find each other, settle on one connection, and reach those that they are not connected with. */
 @Timeout(60)
+@Tag("slow")
 class TopologyTest extends TransportTestBase {
     @Test
     void nodesThatDialEachOtherAtOnceSettleOnOneConnectionEach() {

@@ -18,6 +18,7 @@ import java.util.Random;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
@@ -25,6 +26,7 @@ import org.tallystick.testkit.net.TestNode;
 
 /** What does not speak the protocol is cut off, costs little, and disturbs nobody. */
 @Timeout(60)
+@Tag("slow")
 class UnknownPeersTest extends TransportTestBase {
     private TestNode node;
 

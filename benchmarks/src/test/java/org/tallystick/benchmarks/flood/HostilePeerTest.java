@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
@@ -13,6 +14,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.cluster.LocalCluster;
 
+@Tag("slow")
 class HostilePeerTest {
     private static final Bytes NO_TRANSACTION = Bytes.utf8("no transaction");
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.benchmarks.Bench;
@@ -20,6 +21,7 @@ import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.sim.Scenario;
 import org.tallystick.testkit.sim.ScenarioText;
 
+@Tag("slow")
 class LabTest {
     private static final long SECOND = 1_000_000_000L;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RealRunTest {
@@ -23,6 +24,7 @@ class RealRunTest {
     }
 
     @Test
+    @Tag("slow")
     void aLoadThatStaysAtItsNodesIsAnotherRunAndHasAsManyClientsAsARealOne() {
         assertThat(trace("clients=2,node=own")).isNotEqualTo(trace("clients=2"));
         assertThat(LoadSpec.parse("clients=2,node=own")).hasToString("clients=2,pause=10.0ms,node=own");

@@ -3,12 +3,14 @@ package org.tallystick.benchmarks.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.benchmarks.lab.SimplexCase.Leaders;
 
 /** Holds the engine to the values of the Simplex paper. Times are simulated, and in message delays of 100 ms. */
+@Tag("slow")
 class SimplexRunTest {
     /** What a leader waits for a fuller block. */
     private static final double GATHER = 0.1;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
@@ -95,6 +96,7 @@ class ContractFaultClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void onlyAnErrorInACertifiedBlockStopsANodeAndItGoesOnOnceItCanExecuteIt() {
         boolean[] broken = {true};
         SimCluster cluster = cluster((machine, fault) -> machine == 2 && broken[0]);

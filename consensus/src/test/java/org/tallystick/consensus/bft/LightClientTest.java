@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.ConfigCodec;
@@ -55,6 +56,7 @@ class LightClientTest {
     }
 
     @Test
+    @Tag("slow")
     void fileIsCanonical() throws MalformedException {
         CanonicalForm<Proof> form = new CanonicalForm<>(Proof::toBytes, Proof::read);
         Random random = new Random(1);

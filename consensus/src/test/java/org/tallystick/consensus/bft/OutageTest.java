@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.model.Parameters;
@@ -19,6 +20,7 @@ import org.tallystick.testkit.sim.SimProbe;
 import org.tallystick.testkit.sim.SimWorkload;
 
 /** Whole nodes in simulated time: how soon they go on after an outage of any length, and what dead leaders cost. */
+@Tag("slow")
 class OutageTest {
     private static final long SECOND = 1_000_000_000L;
     private static final Parameters PARAMETERS = Parameters.DEFAULT.toBuilder()

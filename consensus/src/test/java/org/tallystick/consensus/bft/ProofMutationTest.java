@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.crypto.Sha256;
@@ -51,6 +52,7 @@ class ProofMutationTest {
 
     /** An attacker can recompute the checksum of a modified proof, but cannot make it prove a false claim. */
     @Test
+    @Tag("slow")
     void noMutationWithAChecksumThatFitsIsAcceptedUnlessItSaysAnotherTruth() {
         List<Proof> proofs = fixture.everyKind();
         int truths = 0;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
@@ -32,6 +33,7 @@ class MutantsTest {
 
     @Test
     @LongRun
+    @Tag("slow")
     void explorationFindsSeededBugs() throws Exception {
         MutantHunt hunt = new MutantHunt(MutantHunt.enclosingCheckout(), 1, 60, Duration.ofDays(1), 1);
         for (String name : QUICK.subList(0, RunLength.of(1, QUICK.size()))) {

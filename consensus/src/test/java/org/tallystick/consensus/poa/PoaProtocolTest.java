@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.consensus.internal.forkchoice.ForkProbe;
@@ -326,6 +327,7 @@ class PoaProtocolTest {
 
     /** The order in which blocks arrive decides nothing. */
     @Test
+    @Tag("slow")
     void allNodesChooseTheSameChainFromTheSameBlocks() {
         int size = 9;
         ValidatorSet many = ForkProbe.validators(size);

@@ -10,6 +10,7 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
@@ -24,6 +25,7 @@ import org.tallystick.testkit.node.NoTransport;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** The code of look.md and sql.md. */
+@Tag("slow")
 class WindowGuideTest {
     @Test
     void twoCallsOfTheBuilderGiveAPageAndLists(@TempDir Path directory) throws Exception {

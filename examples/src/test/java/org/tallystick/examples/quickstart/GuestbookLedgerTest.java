@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ class GuestbookLedgerTest {
 
     @Test
     @Timeout(60)
+    @Tag("slow")
     void entriesAreWrittenReadAndProven() throws Exception {
         Identity identity = Identity.openOrCreate(directory.resolve("keys"), "a passphrase".toCharArray());
         Genesis genesis = Genesis.builder("guests", BftEngine.NAME, Instant.parse("2026-01-01T00:00:00Z"))

@@ -3,6 +3,7 @@ package org.tallystick.examples.sequencer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.spi.consensus.ConsensusEngine;
@@ -19,6 +20,7 @@ import org.tallystick.testkit.sim.fault.FaultCatalogue;
 
 /** An engine from outside in the simulator of the test kit: whole clusters, random faults, every check that there is. */
 @Timeout(300)
+@Tag("slow")
 class SequencerEngineTest {
     private static final int RUNS = RunLength.of(2, 20);
 

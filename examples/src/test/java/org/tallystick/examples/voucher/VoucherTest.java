@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.AmountBelowZero;
 import org.tallystick.contract.ContractRevert;
@@ -30,6 +31,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.testkit.ContractTestHarness;
 
+@Tag("slow")
 class VoucherTest {
     private static final Amount TEN_EURO = Amount.of(1_000);
 

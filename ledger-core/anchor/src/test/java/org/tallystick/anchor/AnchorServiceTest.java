@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,7 @@ class AnchorServiceTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeAnchorsItsRealHistoryWhileOneWitnessHangsAndAnotherIsAwayForAWhile() throws Exception {
         FakeTimeStampAuthority authority = new FakeTimeStampAuthority("Stamps", "seed", Clock.systemUTC(), Duration.ofDays(730));
         authority.setBehaviour(FakeTimeStampAuthority.Behaviour.AWAY);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.anchor.AnchorEvidence.Lookup;
@@ -190,6 +191,7 @@ class EvidenceFinderTest {
     }
 
     @Test
+    @Tag("slow")
     void anOldProofGetsItsAnchorAndItsRenewalsFromANodeThatHasPrunedTheBlock() throws MalformedException {
         AnchoredProof proof = proofOfHead();
         long size = anchor(10);
@@ -276,6 +278,7 @@ class EvidenceFinderTest {
     }
 
     @Test
+    @Tag("slow")
     void aFloodOfFalseRenewalsBuriesNoTrueOne() throws MalformedException {
         AnchoredProof proof = proofOfHead();
         anchor(10);

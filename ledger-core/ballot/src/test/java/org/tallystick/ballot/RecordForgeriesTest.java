@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.internal.record.ArchiveEntry;
@@ -42,6 +43,7 @@ class RecordForgeriesTest {
     }
 
     @Test
+    @Tag("slow")
     void eachForgeryGetsItsVerdict() throws Exception {
         List<ArchiveEntry> sample = sample();
         List<String> disagreements = new ArrayList<>();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
@@ -39,6 +40,7 @@ class RegistrarTest {
     }
 
     @Test
+    @Tag("slow")
     void theContractTakesItsCalls() throws ContractRevert {
         PollDraft draft = new PollDraft();
         draft.voters = Poll.BATCH_SIZE + 1;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.certificates.CertificateHolder.Challenge;
 import org.tallystick.certificates.CertificateIssuer.Request;
@@ -37,6 +38,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractTestHarness;
 
 /** The code of {@code docs/start/certificates.md}. */
+@Tag("slow")
 class CertificateGuideTest {
     private final ContractTestHarness harness = new ContractTestHarness(new Certificates());
     private final ApprovalsContract.Office office = new ApprovalsContract.Office("officer", "delft");

@@ -14,6 +14,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ class AnchorSettingsTest {
                 "ANCHOR_MINUTES | 0 | a year apart",
                 "ANCHOR_RENEW_DAYS | soon | not a number"
             })
+    @Tag("slow")
     void aWrongValueIsNamedWithoutItsSecrets(Setting setting, String value, String reason) {
         assertThatThrownBy(() -> settings(Map.of(setting, value)).addServiceTo(Ledger.builder()))
                 .isInstanceOf(SettingException.class)

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
@@ -36,6 +37,7 @@ class LoadedApplicationTest {
     }
 
     @Test
+    @Tag("slow")
     void anApplicationBringsItsContractAndGetsItsKeyAndThePartsOfTheNode() {
         try (NodeSettings settings = settings("stationer", Map.of("book.page-count", " 12 "))) {
             LedgerBuilder builder = settings.addServices(settings.builder(List.of()), Optional.empty());

@@ -12,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Health;
@@ -31,6 +32,7 @@ import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.testkit.MockSigner;
 
 /** One host, whose tenants each have one validator. */
+@Tag("slow")
 class NodeHostTest {
     @TempDir
     private static Path directory;

@@ -13,6 +13,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -48,6 +49,7 @@ class NodeSettingsTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeConsentsToWholeNamesAndNotToTheirWords() {
         NodeSettings settings = holdingFor("Bergen op Zoom , Den Haag,");
         try (Ledger ledger = settings.builder(List.of()).open()) {

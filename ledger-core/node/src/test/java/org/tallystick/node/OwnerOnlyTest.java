@@ -9,6 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -19,6 +20,7 @@ import org.tallystick.projection.SqlProjection;
 
 /** A node that is embedded in a host, whose umask it cannot choose. */
 @DisabledOnOs(OS.WINDOWS) // it has no POSIX permissions
+@Tag("slow")
 class OwnerOnlyTest {
     @TempDir
     private Path directory;

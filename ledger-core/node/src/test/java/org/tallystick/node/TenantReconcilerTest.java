@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.GenesisFile;
@@ -38,6 +39,7 @@ import org.tallystick.node.internal.tenant.TenantRegistry;
 import org.tallystick.node.internal.tenant.HostExecutors;
 
 /** The rounds of a host, which the test starts and dates itself. */
+@Tag("slow")
 class TenantReconcilerTest {
     @TempDir
     private static Path directory;

@@ -3,6 +3,7 @@ package org.tallystick.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -17,6 +18,7 @@ class ApplicationSettingsTest {
     }
 
     @Test
+    @Tag("slow")
     void anApplicationGetsItsPropertiesAndItsKey() {
         belfryWith("tallystick.application.noonTune=hymn").run(context -> {
             Belfry belfry =

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +99,7 @@ class ContractReleasesTest {
     }
 
     @Test
+    @Tag("slow")
     void aDevelopmentLedgerFollowsTheEditedClassOrSaysWhatIsMissing() throws Exception {
         developmentHostWith(SOURCE).run(context -> assertThat(context).hasNotFailed());
         developmentHostWith("// A comment moves the lines.\n" + SOURCE)

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,6 +120,7 @@ class JdbcListenerPositionsTest {
 
     /** So does PostgreSQL's driver behind that of Narayana. */
     @Test
+    @Tag("slow")
     void aConnectionCanJoinAGlobalTransactionAndStillReportAutoCommit() {
         pool.reportsAutoCommit = true;
 
@@ -175,6 +177,7 @@ class JdbcListenerPositionsTest {
     }
 
     @Test
+    @Tag("slow")
     void listsInAPoolOfJtaEndTheStartWithTheRemedy() {
         Hosts.inMemory()
                 .withBean(DataSource.class, () -> pool)
@@ -183,6 +186,7 @@ class JdbcListenerPositionsTest {
     }
 
     @Test
+    @Tag("slow")
     void theSameHoldsForTheListsOfTenants(@TempDir Path directory) {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(TenantsAutoConfiguration.class))

@@ -3,6 +3,7 @@ package org.tallystick.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -10,6 +11,7 @@ import org.springframework.test.annotation.DirtiesContext;
 
 @LedgerTest({Bell.class, BellEar.class, BellVisitor.class})
 @DirtiesContext
+@Tag("slow")
 class LedgerSliceTest {
     @Test
     @Timeout(60)

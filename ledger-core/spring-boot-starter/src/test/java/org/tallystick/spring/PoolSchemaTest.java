@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import java.util.Map;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ class PoolSchemaTest {
     }
 
     @Test
+    @Tag("slow")
     void listsInASchemaThatARollbackUndoesEndTheStart() {
         Hosts.inMemory()
                 .withBean(DataSource.class, () -> pool("postgresql", "app", null))

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /** Listeners whose database remembers blocks that the ledger has lost. */
 @Timeout(240)
+@Tag("slow")
 class RestoredLedgerTest {
     @TempDir
     private Path directory;

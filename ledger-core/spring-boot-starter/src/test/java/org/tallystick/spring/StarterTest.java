@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -81,6 +82,7 @@ class StarterTest {
     }
 
     @Test
+    @Tag("slow")
     void aListenerWritesEachEventOnceThroughFailuresAndRestarts() {
         AtomicLong failsAt = new AtomicLong(2);
         ApplicationContextRunner host = host().withBean(Bell.class)
@@ -122,6 +124,7 @@ class StarterTest {
     }
 
     @Test
+    @Tag("slow")
     void metersGoWithTheNodeAndAreNotReadOnTheThreadThatDeploys() {
         MeterRegistry registry = new SimpleMeterRegistry();
         Queue<Thread> readers = new ConcurrentLinkedQueue<>();
@@ -137,6 +140,7 @@ class StarterTest {
     }
 
     @Test
+    @Tag("slow")
     void aSecondGatewayHasMetersOfItsOwn() {
         MeterRegistry registry = new SimpleMeterRegistry();
         LedgerCustomizer second = builder -> builder.service(HttpGateway.listen("127.0.0.1", 0));
@@ -154,6 +158,7 @@ class StarterTest {
     }
 
     @Test
+    @Tag("slow")
     void aHostThatNamesAWitnessGetsTheAnchorServiceWithItsContractAndMeters() throws IOException {
         MeterRegistry registry = new SimpleMeterRegistry();
         OwnerOnlyFile.restrict(Files.writeString(directory.resolve("ethereum.key"), "11".repeat(32)));
@@ -189,6 +194,7 @@ class StarterTest {
     }
 
     @Test
+    @Tag("slow")
     void aCustodianWithoutItsAttachmentsStartsOnlyWhenTheLossIsDeclared() throws IOException {
         host().run(context -> {
             Ledger ledger = context.getBean(Ledger.class);
@@ -281,6 +287,7 @@ class StarterTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     @LongRun
+    @Tag("slow")
     void redeploymentsLeaveNoThreadPortFileOrClassLoader() throws Exception {
         // What libraries set up once keeps the class loader of the first start. That must not depend on the order of
         // the tests.

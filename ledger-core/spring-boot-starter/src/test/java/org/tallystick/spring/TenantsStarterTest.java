@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
@@ -40,6 +41,7 @@ class TenantsStarterTest {
     }
 
     @Test
+    @Tag("slow")
     void theHostIsABeanWhoseTenantsHaveContractsSchemasHealthAndMeters() {
         DataSource database = Hosts.h2(directory, "tenants");
         MeterRegistry registry = new SimpleMeterRegistry();
@@ -102,6 +104,7 @@ class TenantsStarterTest {
 
     /** Nothing need ask for the host, and without Micrometer nothing does. */
     @Test
+    @Tag("slow")
     void theHostOpensAlsoIfAllBeansAreLazy() {
         application()
                 .withClassLoader(new FilteredClassLoader(MeterRegistry.class))

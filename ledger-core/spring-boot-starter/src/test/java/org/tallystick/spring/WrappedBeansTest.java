@@ -20,6 +20,7 @@ import org.aspectj.lang.ProceedingJoinPoint;
 import org.aspectj.lang.annotation.Around;
 import org.aspectj.lang.annotation.Aspect;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,7 @@ import org.tallystick.projection.SqlProjection;
 
 /** Whatever Spring wraps round a listener or a contract, no event is lost or handled twice. */
 @Timeout(240)
+@Tag("slow")
 class WrappedBeansTest {
     @TempDir
     private Path directory;

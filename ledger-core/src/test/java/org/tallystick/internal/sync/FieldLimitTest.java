@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import java.io.ByteArrayOutputStream;
 import java.util.Collections;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.sync.wire.StatePart;
@@ -25,6 +26,7 @@ class FieldLimitTest {
     }
 
     @Test
+    @Tag("slow")
     void emptyBlocksByTheMillionAreRefusedUnread() {
         byte[] payload = repeated(17_000_000, 0x12, 0);
         assertThatThrownBy(() -> SyncCodec.readBlocks(payload))
@@ -33,6 +35,7 @@ class FieldLimitTest {
     }
 
     @Test
+    @Tag("slow")
     void groupsAreRefusedSinceTheyHoldAnyNumberOfFields() {
         ByteArrayOutputStream payload = new ByteArrayOutputStream();
         payload.write(0x0B); // the id, as if it were a group

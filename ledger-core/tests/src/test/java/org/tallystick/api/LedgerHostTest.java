@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
@@ -69,6 +70,7 @@ class LedgerHostTest {
     }
 
     @Test
+    @Tag("slow")
     void closingATenantLeavesTheOthersRunning() {
         Ledger first = tenant("first").open();
         Ledger second = tenant("second").open();

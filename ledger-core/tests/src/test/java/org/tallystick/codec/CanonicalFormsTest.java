@@ -3,6 +3,7 @@ package org.tallystick.codec;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
@@ -20,6 +21,7 @@ import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 
 /** Every encoding is canonical: it round-trips, and nothing else that a decoder accepts is another form of a value. */
+@Tag("slow")
 class CanonicalFormsTest {
     private static final ContractCodec TOKEN = new TokenContract().codec();
     private static final int SEEDS = RunLength.of(2, 12);

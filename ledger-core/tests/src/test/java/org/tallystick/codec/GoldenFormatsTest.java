@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.token.TokenContract;
@@ -60,6 +61,7 @@ import org.tallystick.testkit.TokenCalls;
  * Holds every format to bytes that a second implementation of formats.md computed. A failure here means that nodes of
  * this version and of earlier ones no longer understand each other.
  */
+@Tag("slow")
 class GoldenFormatsTest {
     private static final long TIME = 1_700_000_000_000L;
 

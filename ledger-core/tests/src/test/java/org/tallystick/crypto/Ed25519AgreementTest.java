@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.ReferenceEd25519.Point;
 import org.tallystick.internal.crypto.Ed25519Verifier;
@@ -21,6 +22,7 @@ import org.tallystick.testkit.RunLength;
  * Random signatures and mutations of them, put to every path alone and in batches. A quick number of them here; {@code
  * -Dtallystick.signatures=1000000} puts a million.
  */
+@Tag("slow")
 class Ed25519AgreementTest {
     private static final int COUNT = Integer.getInteger("tallystick.signatures", RunLength.of(600, 3_000));
     private static final long SEED = Long.getLong("tallystick.seed", 41L);

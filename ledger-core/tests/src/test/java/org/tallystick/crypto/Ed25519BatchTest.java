@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.model.Bytes;
@@ -19,6 +20,7 @@ class Ed25519BatchTest {
     private final SignatureVerifier alone = new Verifiers.BouncyCastleVerifier();
 
     @Test
+    @Tag("slow")
     void batchesOfEverySizeOfGoodSignaturesAreGood() {
         List<SignatureCheck> checks = checks(200, 200);
         Ed25519Verifier verifier = new Ed25519Verifier(random);
@@ -29,6 +31,7 @@ class Ed25519BatchTest {
     }
 
     @Test
+    @Tag("slow")
     void oneBadSignatureIsDetectedAtEveryIndex() {
         for (int size : new int[] {1, 2, 3, 4, 5, 7, 8, 16, 33, 64, 65}) {
             List<SignatureCheck> checks = checks(size, size);
@@ -42,6 +45,7 @@ class Ed25519BatchTest {
     }
 
     @Test
+    @Tag("slow")
     void anyMixtureOfGoodAndBadIsSortedOut() {
         Ed25519Verifier verifier = new Ed25519Verifier(random);
         for (int round = 0; round < 60; round++) {

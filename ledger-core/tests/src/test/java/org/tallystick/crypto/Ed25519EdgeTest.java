@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.ReferenceEd25519.Point;
 import org.tallystick.internal.crypto.Ed25519Rules;
@@ -26,6 +27,7 @@ class Ed25519EdgeTest {
     private final List<Point> torsion = torsion();
 
     @Test
+    @Tag("slow")
     void everyMixtureOfSmallOrderPointsIsJudgedByTheRule() {
         Random random = new Random(21);
         int accepted = 0;

@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.crypto.KeyFileException.Kind;
@@ -32,6 +33,7 @@ import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 
+@Tag("slow")
 class KeyFileTest {
     private static final char[] PASSPHRASE = "correct horse".toCharArray();
 

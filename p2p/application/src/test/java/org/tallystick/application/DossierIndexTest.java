@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.LedgerBusyException;
@@ -32,6 +33,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.projection.SqlProjection;
 
 /** The index of dossiers when the node or its database has lost something. */
+@Tag("slow")
 class DossierIndexTest {
     private static final Locker LOCKER = new Locker(1, "boathouse", "Anna");
 

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Club.Locker;
@@ -15,6 +16,7 @@ import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
 
 /** Dossiers that get a new version after the index has named them, and before they are read. */
+@Tag("slow")
 class DossierLookupTest {
     private static final List<Integer> NUMBERS = List.of(1, 2, 3);
     private static final Club CLUB = new Club((order, clerk) -> {});

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +81,7 @@ import org.tallystick.model.Hash;
 
 /** The kit on one node, through its client. The tests share the node, and each has its own dossiers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class OneOrganisationTest {
     private final List<Hash> ended = new CopyOnWriteArrayList<>();
     private final AtomicBoolean hooksFail = new AtomicBoolean();

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
@@ -71,6 +72,7 @@ class RepeatedFaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void eachKindOfFaultIsLoggedOnce(@TempDir Path directory) {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         PrintStream standardError = System.err;

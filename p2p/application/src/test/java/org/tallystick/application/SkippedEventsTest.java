@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.projection.SqlProjection;
 
 /** An application at a node that does not have all blocks. */
+@Tag("slow")
 class SkippedEventsTest {
     private static final String WARNING = "tables lack the events";
 

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Club.AcceptVendors;
@@ -30,6 +31,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.projection.SqlProjection;
 
 /** A club and its auditor, each with a node and a service of its own. A third node is for the {@link SharingScenario}. */
+@Tag("slow")
 class TwoOrganisationsTest {
     private final List<Club> started = new ArrayList<>();
 

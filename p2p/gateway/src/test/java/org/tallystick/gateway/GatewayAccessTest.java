@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Attachment;
@@ -44,6 +45,7 @@ import org.tallystick.projection.Town;
 import org.tallystick.testkit.store.InMemoryAttachments;
 import tools.jackson.databind.JsonNode;
 
+@Tag("slow")
 class GatewayAccessTest extends GatewayFixture {
     private static final String WHO = "/v1/contracts/grants/queries/WhoAsks";
 

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.crypto.PrivateKey;
@@ -36,6 +37,7 @@ import org.tallystick.projection.Town;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+@Tag("slow")
 class GatewayApiTest extends GatewayFixture {
     private JsonNode api;
 

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Projection;
@@ -24,6 +25,7 @@ import org.tallystick.projection.Town;
 import tools.jackson.databind.JsonNode;
 
 /** Two nodes with the same genesis and different blocks alternate behind a gateway, as before and after a restore. */
+@Tag("slow")
 class GatewayHistoryTest extends GatewayFixture {
     private static final String LIST = "/v1/contracts/grants/rows/Given?limit=1";
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
@@ -30,6 +31,7 @@ import org.tallystick.projection.Grants;
 import org.tallystick.projection.Town;
 import org.tallystick.schema.ValueJson;
 
+@Tag("slow")
 class GatewayLimitsTest extends GatewayFixture {
     @Test
     void whatIsTooLargeOrNestedIsRejectedWithItsLimit() throws Exception {

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.ProofRequest;
@@ -32,6 +33,7 @@ import org.tallystick.proof.VerificationResult;
 import tools.jackson.databind.JsonNode;
 
 /** Orders on a real node: how they are sent, and what documents and proofs say of their steps. */
+@Tag("slow")
 class GatewayOrderTest extends GatewayFixture {
     private static final Call<?> ISSUE = new TokenContract.Issue("EUR", Town.id(Town.FAMILY), Amount.of(1));
     private static final Call<?> IMPOSSIBLE =

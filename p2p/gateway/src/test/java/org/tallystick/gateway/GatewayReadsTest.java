@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
@@ -15,6 +16,7 @@ import org.tallystick.projection.Town;
 import tools.jackson.databind.JsonNode;
 
 /** Blocks, proofs, lanes and previews, as a client sees them. */
+@Tag("slow")
 class GatewayReadsTest extends GatewayFixture {
     private static final String FAMILY = Town.id(Town.FAMILY).toString();
 

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerAttachments;
 import org.tallystick.api.Metrics;
@@ -46,6 +47,7 @@ import org.tallystick.projection.Town;
 import org.tallystick.schema.ValueJson;
 
 /** No client can starve the others, and all capacity is released. */
+@Tag("slow")
 class GatewaySharesTest extends GatewayFixture {
     private static final Duration NEVER = Duration.ofMinutes(10);
     private static final String HOSTILE = "127.6.6.6";

@@ -25,6 +25,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.projection.Town;
 
 /** Several ledgers on one port, and on two ports that forward to each other. */
+@Tag("slow")
 class HttpPortTest extends SharedPortFixture {
     private static final URI SHARED = URI.create("https://ledgers.example");
     private static final String TOKEN = "a-token-of-the-operator";

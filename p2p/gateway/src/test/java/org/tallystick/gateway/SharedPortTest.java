@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.LedgerException;
 
 /** Which ledger a shared port chooses for a request that tries to mislead it, and what a tenant can take from another. */
+@Tag("slow")
 class SharedPortTest extends SharedPortFixture {
     private static final URI SHARED = URI.create("https://ledgers.example");
     private static final URI OWN = URI.create("https://assen.example");

@@ -19,6 +19,7 @@ import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
@@ -95,6 +96,7 @@ class EmbeddedDatabaseTest {
     }
 
     @Test
+    @Tag("slow")
     void theRowsOfAHalfSavedTransactionAreWrittenAgainAndThoseOfTheHostStay() throws SQLException {
         try (Ledger ledger = open()) {
             Town.call(ledger, Town.grant(1, 1, "first"));
@@ -161,6 +163,7 @@ class EmbeddedDatabaseTest {
     }
 
     @Test
+    @Tag("slow")
     void aRunningProjectionTakesCheckpoints() {
         try (Ledger ledger = open()) {
             await().until(() -> Files.exists(directory.resolve("lists/checkpoint")));

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.h2.util.ParserUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
@@ -28,6 +29,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
+@Tag("slow")
 class H2ProjectionTest extends ProjectionContract {
     @Override
     public DataSource source() {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
@@ -35,6 +36,7 @@ import org.tallystick.testkit.store.InMemoryStorage;
 
 /** Takes single steps with a clock of its own. Two trackers share one database, as two nodes of an organisation may. */
 @Timeout(240)
+@Tag("slow")
 class ProjectionTrackerTest {
     private static final Duration BEYOND_GRACE = Duration.ofSeconds(4);
     private static final Reference CHILDREN = new Reference("children", "bill");

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
@@ -22,6 +23,7 @@ import org.tallystick.testkit.store.InMemoryStorage;
 
 /** Tests scheduling and failures. {@link ProjectionContract} covers the written data. */
 @Timeout(240)
+@Tag("slow")
 class ProjectionWorkerTest {
     private static Ledger ledger;
 

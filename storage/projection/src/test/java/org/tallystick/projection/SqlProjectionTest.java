@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
@@ -129,6 +130,7 @@ class SqlProjectionTest {
     }
 
     @Test
+    @Tag("slow")
     void aProjectionServesOneNodeItsOwnTablesAndNothingAfterItIsClosed() throws SQLException {
         try (Connection keepsTheDatabaseOpen = source.getConnection();
                 Ledger ledger = Town.node(directory)

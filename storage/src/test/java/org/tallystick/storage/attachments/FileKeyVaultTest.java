@@ -8,12 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.testkit.store.AbstractKeyVaultContractTest;
 
+@Tag("slow")
 class FileKeyVaultTest extends AbstractKeyVaultContractTest {
     private static final String ROOT_TEXT = "a root key of thirty-two letters";
     private static final byte[] ROOT = ROOT_TEXT.getBytes(StandardCharsets.ISO_8859_1);

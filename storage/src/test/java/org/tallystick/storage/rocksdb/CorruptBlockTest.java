@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.model.Hash;
@@ -24,6 +25,7 @@ import org.tallystick.spi.storage.WriteBatch;
  * What RocksDB does about a block of a sorted file that has rotted: repairs of single records rely on the first, and the
  * second is where they end.
  */
+@Tag("slow")
 class CorruptBlockTest {
     private static final Hash CHAIN = Hash.ZERO;
     private static final int ROWS = 2_000;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.StoreReport;
@@ -30,6 +31,7 @@ import org.tallystick.testkit.store.ChainWorkload;
  * store either opens at a block of the one chain there is and verifies in full, or rejects, or names the damage. More
  * rounds with {@code -Dtallystick.damages=1000}.
  */
+@Tag("slow")
 class DamagedFilesTest {
     private static final int ROUNDS = Integer.getInteger("tallystick.damages", RunLength.of(6, 24));
     private static final Genesis GENESIS = ChainWorkload.genesis();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.codec.GenesisCodec;
@@ -21,6 +22,7 @@ import org.tallystick.testkit.store.ChainWorkload;
  * A process that extends a chain with its state is killed at random moments; each time the whole store must verify, and
  * nothing that was acknowledged be missing. More rounds with {@code -Dtallystick.kills=200}.
  */
+@Tag("slow")
 class KilledChainTest {
     private static final int ROUNDS = Integer.getInteger("tallystick.kills", RunLength.of(1, 3));
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.tallystick.testkit.node.SoloLedger;
 
 /** A node over RocksDB is asked what balances were. */
 @Timeout(120)
+@Tag("slow")
 class OldStateOfANodeTest {
     private static final MockSigner ALICE = MockSigner.numbered(1);
     private static final AccountId ALICE_ID = AccountCodec.idOf(ALICE.publicKey());

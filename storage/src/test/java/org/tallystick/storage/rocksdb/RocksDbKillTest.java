@@ -8,6 +8,7 @@ import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.model.Hash;
@@ -22,6 +23,7 @@ import org.tallystick.testkit.RunLength;
  * A process that writes is killed at random moments, again and again over the same directory: what it has acknowledged
  * must be there, and every batch as a whole or not at all. More rounds with {@code -Dtallystick.kills=200}.
  */
+@Tag("slow")
 class RocksDbKillTest {
     private static final int ROUNDS = Integer.getInteger("tallystick.kills", RunLength.of(2, 4));
 

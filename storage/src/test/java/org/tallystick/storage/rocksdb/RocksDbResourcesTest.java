@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -15,6 +16,7 @@ import org.tallystick.testkit.LongRun;
 
 /** What opening and closing leaves behind in the process: nothing, but for RocksDB's own few shared threads. */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class RocksDbResourcesTest {
     @TempDir
     Path directory;

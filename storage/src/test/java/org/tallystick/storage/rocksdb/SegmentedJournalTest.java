@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.model.Hash;
@@ -44,6 +45,7 @@ class SegmentedJournalTest {
     }
 
     @Test
+    @Tag("slow")
     void an_append_cut_short_at_any_byte_is_dropped_and_the_rest_is_kept_and_goes_on() throws IOException {
         journal.append(List.of(entry(1, 100)));
         byte[] before = Files.readAllBytes(onlySegment());
@@ -127,6 +129,7 @@ class SegmentedJournalTest {
     }
 
     @Test
+    @Tag("slow")
     void a_flipped_bit_anywhere_in_a_frame_is_damage_in_the_last_frame_too() throws IOException {
         journal.append(List.of(entry(1, 60)));
         journal.append(List.of(entry(2, 60), entry(3, 30)));

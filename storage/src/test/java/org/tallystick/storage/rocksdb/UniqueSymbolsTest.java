@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDB;
@@ -24,6 +25,7 @@ class UniqueSymbolsTest {
     /** The last one is big-endian. */
     @ParameterizedTest
     @ValueSource(strings = {"linux64.so", "linux-aarch64.so", "linux-s390x.so"})
+    @Tag("slow")
     void onlyTheBindingsOfUniqueSymbolsChange(String platform) throws IOException {
         byte[] original = library(platform);
         byte[] patched = original.clone();

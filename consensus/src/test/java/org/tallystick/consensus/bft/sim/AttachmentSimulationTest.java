@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.testkit.LongRun;
@@ -11,6 +12,7 @@ import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.sim.AttachmentRun;
 
 /** Attachments under all faults of the simulator. {@code bench.sh lab attachments} runs thousands of these scenarios. */
+@Tag("slow")
 class AttachmentSimulationTest {
 
     private static AttachmentRun.Result play(long seed) {

@@ -8,6 +8,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Health;
 import org.tallystick.codec.AccountCodec;
@@ -35,6 +36,7 @@ import org.tallystick.testkit.sim.SimDisk;
 import org.tallystick.testkit.sim.SimGovernors;
 
 /** Governors, gatekeepers, validators and delegates try what they must not. Around each call a node crashes and links break. */
+@Tag("slow")
 class BadDecisionsTest {
     private static final long SECOND = 1_000_000_000L;
     private static final String DONE = "done";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.Effect;
@@ -19,6 +20,7 @@ import org.tallystick.testkit.sim.fault.FaultCatalogue;
 import org.tallystick.testkit.sim.fault.FaultType;
 
 /** Blocks travel as references when their transactions have waited for long, here since only a few fit into each. */
+@Tag("slow")
 class CompactBlocksTest {
     private static final long SECOND = 1_000_000_000L;
     private static final int HEIGHTS = 150;

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.model.Bytes;
@@ -26,6 +27,7 @@ import org.tallystick.testkit.sim.SimRun;
  * What four nodes do for a transaction and for a block while nothing fails, counted and not timed, so that no noise can
  * hide that it has become more.
  */
+@Tag("slow")
 class CostTest {
     private static final int NODES = 4;
     private static final byte[] TRANSACTION = "tallystick/tx".getBytes(StandardCharsets.US_ASCII);

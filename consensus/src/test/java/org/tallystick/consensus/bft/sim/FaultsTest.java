@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.model.Parameters;
@@ -29,6 +30,7 @@ class FaultsTest {
 
     @Test
     @LongRun
+    @Tag("slow")
     void eachFaultOfTheCatalogueIsOvercome() {
         List<FaultType> types = List.copyOf(FaultCatalogue.types());
         for (int i = 0; i < types.size(); i += RunLength.of(3, 1)) {
@@ -39,6 +41,7 @@ class FaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void eachFaultyValidatorIsBorne() {
         assertGood(scenario(List.of(), 1, List.of()), "twins");
         for (ByzantineBehaviour behaviour : new BftSimEngine().byzantine()) {

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Rejection.Reason;
@@ -121,6 +122,7 @@ class HostileMemberTest {
     }
 
     @Test
+    @Tag("slow")
     void honestCallsKeepTheirRateAndTheirSpeedDuringAFlood() {
         honest.forEach(member -> member.start(30, SECOND));
         cluster.run(2 * SECOND);
@@ -139,6 +141,7 @@ class HostileMemberTest {
     }
 
     @Test
+    @Tag("slow")
     void aDecisionToLimitTheFlooderIsFinalWithinTwoSecondsAndEndsTheFlood() {
         hostile.start(1_500, 3 * SECOND);
         cluster.run(SECOND);
@@ -187,6 +190,7 @@ class HostileMemberTest {
     }
 
     @Test
+    @Tag("slow")
     void aStopOfTheFloodersOwnOfficerIsFinalWithinTwoSeconds() {
         hostile.start(2_000, 2 * SECOND);
         cluster.run(SECOND);

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.Ledger;
@@ -222,6 +223,7 @@ class MembershipTest {
     }
 
     @Test
+    @Tag("slow")
     void whoWasAwayDuringTheChangeFindsItsWayBack() {
         open(4, 1, 4);
         runOn(5);
@@ -332,6 +334,7 @@ class MembershipTest {
 
     @Test
     @LongRun
+    @Tag("slow")
     void changesGoThroughWhileNodesCrashAndLinksBreak() {
         for (long seed = 1; seed <= Integer.getInteger("sim.membership", RunLength.of(1, 6)); seed++) {
             open(4, 2, 100 + seed);

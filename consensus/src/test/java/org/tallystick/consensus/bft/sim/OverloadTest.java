@@ -3,6 +3,7 @@ package org.tallystick.consensus.bft.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Rejection;
 import org.tallystick.consensus.bft.BftSimEngine;
@@ -17,6 +18,7 @@ import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimFlood;
 
 /** More is wanted of a ledger than it can do. */
+@Tag("slow")
 class OverloadTest {
     private static final long SECOND = 1_000_000_000L;
     private static final int ACCOUNTS = 128;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.consensus.bft.BftSimEngine;
@@ -183,6 +184,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void itWorksWithRealSignaturesToo() {
         SimRun.Result result = SimRun.run(Scenario.random(2, new BftSimEngine()), SimCrypto.ED25519, SimRuns.nodes());
         assertThat(result.violations()).isEmpty();
@@ -190,6 +192,7 @@ class SimulationTest {
 
     @Test
     @LongRun
+    @Tag("slow")
     void oneSeedGivesOneHistory() {
         for (long seed = 1; seed <= RunLength.of(1, 5); seed++) {
             assertThat(SimRuns.play(seed)).isEqualTo(SimRuns.play(seed));
@@ -200,6 +203,7 @@ class SimulationTest {
     /** At full length with all engines, and with another JDK as well where the machine has one. */
     @Test
     @LongRun
+    @Tag("slow")
     void anotherProcessInAnotherCountrySeesTheSameHistory() throws Exception {
         for (Path java : javaPrograms().stream().limit(RunLength.of(1, 2)).toList()) {
             compareHistories(java, new BftSimEngine(), RunLength.of(1, 5));
@@ -268,6 +272,7 @@ class SimulationTest {
 
     @Test
     @LongRun
+    @Tag("slow")
     void tooManyTraitorsMayForkTheLedgerAndAreNamedThenAndNobodyElse() {
         int forks = 0;
         for (long seed = 1; seed <= Integer.getInteger("sim.beyond", RunLength.of(15, 40)); seed++) {
@@ -284,6 +289,7 @@ class SimulationTest {
 
     /** Three answered each other's replays with replays for ever. */
     @Test
+    @Tag("slow")
     void replaysOfReplaysComeToAnEnd() {
         BftSimEngine engine = new BftSimEngine();
         assertThat(SimRun.blame(Scenario.beyondThreshold(302_773, engine), SimCrypto.MOCK, SimRuns.nodes(), engine)

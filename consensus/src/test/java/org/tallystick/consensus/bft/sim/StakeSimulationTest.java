@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.testkit.LongRun;
@@ -24,6 +25,7 @@ class StakeSimulationTest {
 
     @Test
     @LongRun
+    @Tag("slow")
     void belowAThirdOfTheStakeThereIsNoViolationAndNoStall() {
         for (long seed = 1; seed <= RunLength.of(2, 300); seed++) {
             StakeRun.StakeResult ending = StakeRun.run(StakeScenario.random(seed, BFT), nodes);
@@ -51,6 +53,7 @@ class StakeSimulationTest {
 
     @Test
     @LongRun
+    @Tag("slow")
     void electionsGoOnWhenStakeIsDelegatedToAValidatorThatLeaves() {
         for (long seed : new long[] {165, 283, 326}) {
             StakeScenario scenario = StakeScenario.random(seed, BFT);
@@ -64,6 +67,7 @@ class StakeSimulationTest {
 
     @Test
     @LongRun
+    @Tag("slow")
     void aboveAThirdForksOfEachKindConvictAThirdOfTheStakeAndNoHonestValidator() {
         Set<String> wanted = new TreeSet<>(Set.of("two-finalize-votes", "finalize-and-nullify", "earlier epoch"));
         for (long seed = 1; seed <= 100 && (!wanted.isEmpty() || RunLength.isFull()); seed++) {

@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Health;
 import org.tallystick.api.SubmitResult;
@@ -45,6 +46,7 @@ import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimStaking;
 
 /** Whole clusters whose validators are elected by stake. Tests make only the calls of people; the nodes do the rest. */
+@Tag("slow")
 class StakedClusterTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long STAKE = 1_000_000;

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Rejection.Reason;
 import org.tallystick.codec.AccountCodec;
@@ -107,6 +108,7 @@ class UnpaidFloodTest {
     }
 
     @Test
+    @Tag("slow")
     void aFloodWithoutFundsCostsNoVerificationAndDelaysNoPayingCall() {
         paying.start(100, SECOND);
         cluster.run(2 * SECOND);
@@ -161,6 +163,7 @@ class UnpaidFloodTest {
     }
 
     @Test
+    @Tag("slow")
     void underAPaidFloodThePriceRisesAndAHigherTipIsNeverBusy() {
         SimFlood crowd = new SimFlood(cluster, 1, FUNDED - 1).at(1);
         crowd.start(2_000, 2 * SECOND);

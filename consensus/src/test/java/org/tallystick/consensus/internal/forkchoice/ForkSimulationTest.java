@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class ForkSimulationTest {
 
     @ParameterizedTest
     @MethodSource("engines")
+    @Tag("slow")
     void oneSeedGivesOneHistory(SimEngine engine) {
         for (long seed = 1; seed <= 3; seed++) {
             assertThat(play(seed, engine)).isEqualTo(play(seed, engine));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.anchor.AnchorVerdict;
 import org.tallystick.anchor.AnchorVerifier;
@@ -45,6 +46,7 @@ class KeptNotaryProofsTest {
     }
 
     @Test
+    @Tag("slow")
     void theAnchorIsStillWitnessed() throws Exception {
         Proven proven = proven("lease.txt.notary");
         AnchorVerifier verifier = AnchorVerifier.trusting(

@@ -5,6 +5,7 @@ import static org.tallystick.ballot.contract.PollReverts.assertReverts;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ class PollCostsTest {
         "20, 1, 1, 10, 9, 1", // the announcement
         "1, 1, 1, 3, 2, 200" // a batch
     })
+    @Tag("slow")
     void aPollIsRefusedWhereItsMostExpensiveCallWouldNotFit(
             int questions, int options, int max, int trustees, int threshold, int voters) throws Exception {
         PollDraft draft = new PollDraft().withLongQuestions(questions, options);

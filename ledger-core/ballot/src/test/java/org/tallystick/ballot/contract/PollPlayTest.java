@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.ballot.internal.record.ArchiveEntry;
@@ -37,6 +38,7 @@ import org.tallystick.model.Bytes;
  * Plays polls in which replays, damaged ballots, calls out of turn and stops come between the honest steps. The contract may revert
  * any of them, but must never fail, and must end with the count of the test's own books and a record that the auditor accepts.
  */
+@Tag("slow")
 class PollPlayTest {
     private static final int VOTERS = 6;
     private static final int MOVES = 12;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.access.AccessContract;
@@ -20,6 +21,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /** Whose removal ends silence, when the clerk of the client Delft is not simply an account of Delft. */
+@Tag("slow")
 class AcknowledgersTest extends WorkFixture {
     private final AccountId service = harness.account("shared service");
     private final GrantToGuest asGuest =

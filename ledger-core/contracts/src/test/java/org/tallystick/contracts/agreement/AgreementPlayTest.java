@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 
+@Tag("slow")
 class AgreementPlayTest {
     private static final int MOVES = 700;
 

@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ import org.tallystick.contracts.agreement.WorkRecords.NotYetDue;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.model.Hash;
 
+@Tag("slow")
 class BookRulesTest extends BooksFixture {
     private static final YearMonth DECEMBER = YearMonth.of(2027, 12);
 

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Signed;
@@ -39,6 +40,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WrongItems;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
+@Tag("slow")
 class CareRulesTest extends WorkFixture {
     private static final Instant FAR = Instant.parse("2200-01-01T00:00:00Z");
 

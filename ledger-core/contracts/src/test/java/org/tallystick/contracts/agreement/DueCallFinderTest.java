@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contracts.agreement.InvoiceRecords.IssueInvoice;
@@ -25,6 +26,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
+@Tag("slow")
 class DueCallFinderTest extends WorkFixture {
     private List<Errand> due() throws ContractRevert {
         return harness.query(new ErrandsOf(supplier.party, harness.now()));

@@ -9,6 +9,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceIssued;
@@ -32,6 +33,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 
+@Tag("slow")
 class InvoiceRulesTest extends WorkFixture {
     @Test
     void acceptedWorkBecomesAnInvoiceThatNamesAllWhoSigned() throws ContractRevert {

@@ -3,6 +3,7 @@ package org.tallystick.contracts.agreement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.approvals.ApprovalsContract;
@@ -33,6 +34,7 @@ import org.tallystick.contracts.agreement.TermsRecords.WrongPrices;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
+@Tag("slow")
 class PartyRulesTest extends WorkFixture {
     private PublishParticulars publishing(MemberFixture member, int version, String oin) {
         return new PublishParticulars(member.party, version, particulars(oin, VAT_NUMBER));

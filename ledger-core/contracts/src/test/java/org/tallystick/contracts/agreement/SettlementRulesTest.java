@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
@@ -26,6 +27,7 @@ import org.tallystick.contracts.agreement.TermsRecords.PublishParticulars;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.model.Amount;
 
+@Tag("slow")
 class SettlementRulesTest extends BooksFixture {
     private InvoiceId first;
     private long gross;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.access.AccessContract;
@@ -22,6 +23,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
+@Tag("slow")
 class SignatoriesTest extends WorkFixture {
     private void approveBy(AccountId key, Hash work) throws ContractRevert {
         supplier.send(deciding(key, WorkDecision.APPROVE, work));

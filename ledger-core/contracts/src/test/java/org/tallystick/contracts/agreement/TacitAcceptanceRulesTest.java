@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
@@ -33,6 +34,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WrongWorkState;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
+@Tag("slow")
 class TacitAcceptanceRulesTest extends WorkFixture {
     private static final Duration TERM = Duration.ofDays(14);
 

@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
@@ -39,6 +40,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 
+@Tag("slow")
 class TermsRulesTest extends PartiesFixture {
     private AgreementPhase phase(Hash id, String day) throws ContractRevert {
         return agreement(id).phase(LocalDate.parse(day));

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StatementRejected;
@@ -36,6 +37,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 
+@Tag("slow")
 class WorkRulesTest extends WorkFixture {
     private void withdraw(Hash work) throws ContractRevert {
         supplier.send(deciding(supplier.teamLead, WorkDecision.WITHDRAW, work));

@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.Collections;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceOf;
@@ -23,6 +24,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 
+@Tag("slow")
 class WorkStatementStoreTest extends WorkFixture {
     @Test
     void twoStatementsThatFitAloneDoNotPassTheMaximumTogether() throws ContractRevert {

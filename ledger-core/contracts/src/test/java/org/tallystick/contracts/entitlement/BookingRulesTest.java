@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.entitlement.HolderRecords.Collect;
 import org.tallystick.contracts.entitlement.HolderRecords.Withdraw;
@@ -29,6 +30,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Suspend;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
+@Tag("slow")
 class BookingRulesTest extends EntitlementFixture {
     @Test
     void aShopEarnsAReservationEarlyOnlyWithTheBeneficiarysSignature() throws Exception {

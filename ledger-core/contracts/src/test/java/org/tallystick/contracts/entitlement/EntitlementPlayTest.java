@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.entitlement.HolderRecords.Deed;
 import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
@@ -15,6 +16,7 @@ import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 
+@Tag("slow")
 class EntitlementPlayTest {
     private static final int MOVES = 800;
 

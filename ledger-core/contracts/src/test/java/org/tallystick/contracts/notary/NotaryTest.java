@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
@@ -29,6 +30,7 @@ import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.ReleasedSchemas;
 import org.tallystick.testkit.SchemaWording;
 
+@Tag("slow")
 class NotaryTest {
     private static final Hash FIRST = root(1);
     private static final Hash SECOND = root(2);

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
@@ -82,6 +83,7 @@ class PollTablesTest {
     }
 
     @Test
+    @Tag("slow")
     void pollsComeInPagesAndThoseThatAreOverAreNotUnfinished() throws Exception {
         for (int number = 0; number <= Poll.MAX_PAGE; number++) {
             propose(number);

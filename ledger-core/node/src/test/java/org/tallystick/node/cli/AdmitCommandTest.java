@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import org.tallystick.node.internal.MemberCard;
 
 /** A newcomer writes its own card, so the card can name any keys. */
 @Timeout(300)
+@Tag("slow")
 class AdmitCommandTest {
     private static final PublicKey FRESH = freshKey();
     private static final AccountId NON_MEMBER = AccountCodec.idOf(FRESH);

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.tallystick.node.Setting;
 
 /** The steps of the guide, on a hybrid network that was created without anchors. */
 @Timeout(300)
+@Tag("slow")
 class AnchoringCommandTest {
     @TempDir
     private Path directory;

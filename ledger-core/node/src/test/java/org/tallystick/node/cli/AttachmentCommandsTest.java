@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +79,7 @@ class AttachmentCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void aCallDepositsItsPersonalRecordsOnlyIfAllOfItFits() throws Exception {
         try (LocalCluster cluster = LocalCluster.in(directory.resolve("cluster"))
                 .validators(1)

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -29,6 +30,7 @@ import org.tallystick.node.internal.SettingsFile;
 
 /** A node's directory as sudo and volumes that are not mounted leave it. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
+@Tag("slow")
 class DirectoryMistakesTest extends Terminal {
     @Test
     void aLinkToAbsentSettingsIsNotReadAsEmpty() throws IOException {

@@ -3,6 +3,7 @@ package org.tallystick.node.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.model.Amount;
@@ -10,6 +11,7 @@ import org.tallystick.model.Economy;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.StakingTerms;
 
+@Tag("slow")
 class EconomyOptionsTest extends Terminal {
     private static final String FOUND = "found towns a/card.json ";
 

@@ -3,6 +3,7 @@ package org.tallystick.node.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -11,6 +12,7 @@ import org.tallystick.api.GenesisFile;
 /** The time zone that founders give their ledger. */
 class FoundingTimeZoneTest extends Terminal {
     @Test
+    @Tag("slow")
     void theGenesisHasTheRuleOfANamedZone() {
         ok("a", "init a");
 

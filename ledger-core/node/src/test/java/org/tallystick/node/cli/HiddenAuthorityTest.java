@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.AccountCodec;
@@ -36,6 +37,7 @@ import org.tallystick.node.internal.MemberCard;
 import picocli.CommandLine;
 
 /** The author of a genesis or a recovery keeps power for itself, and leaves the names and cards of the others as they are. */
+@Tag("slow")
 class HiddenAuthorityTest extends Terminal {
     private static final PrivateKey AUTHORS_KEY = key("signs");
     private static final AccountId AUTHORS_ACCOUNT = AccountCodec.idOf(AUTHORS_KEY.publicKey());

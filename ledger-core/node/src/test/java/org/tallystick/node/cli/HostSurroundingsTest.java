@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.node.NodeHost;
@@ -25,6 +26,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 
 /** What cron and a job that rotates secrets do to a running host. */
+@Tag("slow")
 class HostSurroundingsTest extends Terminal {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String FIRST_TOKEN = "the-token-that-has-leaked";

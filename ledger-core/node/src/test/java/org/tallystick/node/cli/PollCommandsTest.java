@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Hash;
 
 @Timeout(300)
+@Tag("slow")
 class PollCommandsTest {
     @TempDir
     private static Path directory;

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.GenesisCodec;
@@ -24,6 +25,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.internal.MemberCard;
 
 /** The file in which governors collect their signatures. */
+@Tag("slow")
 class RecoverCommandTest extends Terminal {
     @Test
     void ofTwoSimultaneousCosignersEachHasSignedOrIsToldToRepeat() throws Exception {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
@@ -26,6 +27,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 
 /** The commands around a release, through the socket of a node in this process. Two of three governors decide. */
+@Tag("slow")
 class ReleaseCommandsTest extends Terminal {
     private static final String FEE = """
         import org.tallystick.contract.*;

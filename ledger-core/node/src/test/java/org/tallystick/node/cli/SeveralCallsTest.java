@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ import org.tallystick.node.Timer;
 
 /** Several calls or changes in one command, the word for no limit, and the keeper that a node has by its settings. */
 @Timeout(300)
+@Tag("slow")
 class SeveralCallsTest {
     @TempDir
     private static Path directory;

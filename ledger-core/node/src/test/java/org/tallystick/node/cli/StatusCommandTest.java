@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.tallystick.node.Setting;
 
 /** What {@code status --wait} makes of a database that is behind. */
 @Timeout(120)
+@Tag("slow")
 class StatusCommandTest {
     private static final Database DATABASE = new Database();
     private static RunningNode node;

@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.node.LedgerTemplate;
 
 class TemplateCommandTest extends Terminal {
     @Test
+    @Tag("slow")
     void everyLedgerOfATemplateHasItsHeartbeat() {
         String command = "template towns.json a/card.json=a:1 --heartbeat ";
         ok("a", "init a");

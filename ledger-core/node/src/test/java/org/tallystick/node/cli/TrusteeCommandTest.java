@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +14,7 @@ import org.tallystick.model.Hash;
 
 /** The other organisations consent, and have no service. */
 @Timeout(300)
+@Tag("slow")
 class TrusteeCommandTest {
     @TempDir
     private static Path directory;

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.crypto.PrivateKey;
@@ -17,6 +18,7 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.signers.DeviceException;
 
 @Timeout(60)
+@Tag("slow")
 class DeviceWorkerTest {
     private static final Duration LONG_TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_MESSAGE_BYTES = 100;

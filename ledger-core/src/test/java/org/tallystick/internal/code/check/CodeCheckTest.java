@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the check says of code that javac wrote. In a sample, exactly the lines with a comment "refused:" must be refused. */
@@ -49,6 +50,7 @@ class CodeCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void trap9FieldsThatOutliveACallAreFinal() {
         assertRefusedAsMarked("Fields");
     }

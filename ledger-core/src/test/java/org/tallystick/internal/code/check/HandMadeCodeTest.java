@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,6 +153,7 @@ class HandMadeCodeTest {
     }
 
     @Test
+    @Tag("slow")
     void trap10DamagedClassFilesCauseNoException() {
         long seed = 1;
         SplittableRandom random = new SplittableRandom(seed);
@@ -197,6 +199,7 @@ class HandMadeCodeTest {
     }
 
     @Test
+    @Tag("slow")
     void trap10TheWorkOfTheCheckIsInProportionToTheSizeOfTheCode() {
         String longName = "sample/" + "x".repeat(60_000);
         assertThat(problems(withMethod("run", code -> {

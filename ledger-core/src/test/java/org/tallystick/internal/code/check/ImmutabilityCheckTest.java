@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ class ImmutabilityCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void theClassFilesAloneDoNotShowWhatAnObjectHolds() {
         assertThat(CodeCheck.problems(Samples.code("Holders"))).isEmpty();
     }

@@ -3,6 +3,7 @@ package org.tallystick.internal.code.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
@@ -12,6 +13,7 @@ import org.tallystick.model.Bytes;
  * taken. A new member changes a digest: take the new one on 17, and run the test on 25. If it fails on a new JDK only, compare what
  * {@link JdkBehaviour} records on both; nodes on that JDK are not safe until the difference is explained.
  */
+@Tag("slow")
 class SameOnEveryJdkTest {
     @Test
     void numbersTextsAndDatesGiveTheSameResults() throws Exception {

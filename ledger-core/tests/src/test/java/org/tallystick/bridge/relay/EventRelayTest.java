@@ -13,6 +13,7 @@ import java.util.stream.LongStream;
 import org.example.post.Letterbox;
 import org.example.post.Outbox;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.bridge.BridgeContract;
@@ -27,6 +28,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.proof.Proof;
 import org.tallystick.testkit.MockSigner;
 
+@Tag("slow")
 class EventRelayTest {
     static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Duration MONTH = Duration.ofDays(30);

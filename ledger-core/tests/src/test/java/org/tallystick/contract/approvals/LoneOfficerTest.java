@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.example.approvals.Till;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.contract.Call;
@@ -41,6 +42,7 @@ import org.tallystick.testkit.ContractTestHarness;
  * Seeded random play. One officer with two devices and two further logins, the relay, the registrar and an outsider send whatever
  * they can make up, and replay what a colleague has signed. The outsider is registrar and staff of a scope of its own.
  */
+@Tag("slow")
 class LoneOfficerTest {
     private static final int MOVES = 600;
     private static final Office ATTACKER_OFFICE = new Office(OFFICE.role(), "gouda");

@@ -6,6 +6,7 @@ import static org.tallystick.contract.staking.StakedChain.TERMS;
 
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.staking.StakingRecords.Attest;
 import org.tallystick.contract.staking.StakingRecords.CloseRound;
@@ -83,6 +84,7 @@ class RoundRulesTest {
     }
 
     @Test
+    @Tag("slow")
     void callsThatOthersMadeFailNeverCostAValidatorItsSignature() {
         open();
         Report late = new Report(Bytes.wrap(new byte[EvidenceCodec.MAX_BYTES]));

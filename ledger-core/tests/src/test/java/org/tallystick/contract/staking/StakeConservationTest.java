@@ -8,6 +8,7 @@ import static org.tallystick.contract.staking.StakedChain.id;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.fees.FeesContract;
@@ -31,6 +32,7 @@ import org.tallystick.testkit.RunLength;
 
 /** Accounts do whatever the contract allows, with awkward amounts. After each step every unit of the token is accounted for. */
 @LongRun
+@Tag("slow")
 class StakeConservationTest {
     private static final int PLAYERS = 9;
 

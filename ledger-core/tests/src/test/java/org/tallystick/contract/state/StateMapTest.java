@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.StateMap;
 import org.tallystick.model.AccountId;
@@ -15,6 +16,7 @@ import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.NativeHarness;
 
 /** A table lists what a sorted map would, after any puts and removals. */
+@Tag("slow")
 class StateMapTest {
     private static final List<String> OWNERS = List.of("", "a", "ab", "b", "bé");
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Blob;
 import org.tallystick.crypto.Sha256;
@@ -14,6 +15,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.testkit.sim.SimCustodians;
 
 /** {@link Depositor}, {@link OfferAcceptor}, {@link Replicator} and {@link CustodyAuditor} on simulated nodes. */
+@Tag("slow")
 class CustodyStoriesTest extends HolderStories {
 
     private CompletableFuture<Hash> depositAt(int machine) {

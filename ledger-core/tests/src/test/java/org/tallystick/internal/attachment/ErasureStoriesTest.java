@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
@@ -17,6 +18,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.testkit.sim.SimCustodians;
 
 /** {@link CustodianReconciler}, {@link ErasureExecutor}, {@link ErasureConfirmer} and {@link RetentionEnforcer} on simulated nodes. */
+@Tag("slow")
 class ErasureStoriesTest extends HolderStories {
 
     private static final Duration A_WHILE = Duration.ofSeconds(4);

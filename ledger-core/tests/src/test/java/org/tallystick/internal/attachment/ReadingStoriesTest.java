@@ -11,6 +11,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerAttachments.Holding;
 import org.tallystick.api.LedgerAttachments.OpenAttachment;
@@ -25,6 +26,7 @@ import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.sim.SimCustodians;
 
 /** {@link AttachmentReader}, {@link AttachmentServer} and {@link SubjectAccess} on simulated nodes of a closed network. */
+@Tag("slow")
 class ReadingStoriesTest extends HolderStories {
 
     ReadingStoriesTest() {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +59,7 @@ class SealedFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void everySizeAroundTheEndOfAChunkComesBackAlsoFromASecondPageOfKeys() throws IOException {
         SealedFiles files = open();
         Map<Hash, byte[]> all = new HashMap<>();

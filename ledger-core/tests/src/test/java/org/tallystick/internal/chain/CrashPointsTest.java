@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.StoreReport;
 import org.tallystick.codec.GenesisCodec;
@@ -25,6 +26,7 @@ import org.tallystick.testkit.store.StorageFaults;
  * Every commit of a workload of two hundred blocks is made to fail once with the batch lost and once with it kept, and
  * the machine to stop before and after it; each time the store must verify in full and go on to the same chain.
  */
+@Tag("slow")
 class CrashPointsTest {
     private static final int BLOCKS = 200;
     private static final Genesis GENESIS = ChainWorkload.genesis();

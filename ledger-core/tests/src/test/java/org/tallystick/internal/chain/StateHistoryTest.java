@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.GenesisCodec;
@@ -110,6 +111,7 @@ class StateHistoryTest {
 
     @Test
     @LongRun
+    @Tag("slow")
     void retentionRemovesWhatIsTooOldLittleByLittleAndWithinBounds() {
         Random random = new Random(2);
         long most = 0;
@@ -137,6 +139,7 @@ class StateHistoryTest {
 
     /** As when a store that was set aside still has them. */
     @Test
+    @Tag("slow")
     void blocksThatComeBackBringNoOldState() {
         Random random = new Random(6);
         open(LEAST);
@@ -238,6 +241,7 @@ class StateHistoryTest {
     }
 
     @Test
+    @Tag("slow")
     void damagedRowThatIsTooOldStopsNothingAndIsWentAround() {
         Random random = new Random(7);
         open(LEAST);

@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerStores;
@@ -26,6 +27,7 @@ import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
+@Tag("slow")
 class StoreVerifierTest {
     private static final Genesis GENESIS = ChainWorkload.genesis();
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ class BrakeTest {
         "ENCODING, bytes",
         "REASON, bytes"
     })
+    @Tag("slow")
     void stopsAndNamesTheLimitAndTheLine(Hazard hazard, String limit) {
         ExecutionLimiter limiter = new ExecutionLimiter(new ExecutionLimits(5_000_000, 8 << 20, ExecutionLimits.VOTER.depth()));
 

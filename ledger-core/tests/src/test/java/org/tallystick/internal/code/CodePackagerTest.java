@@ -21,6 +21,7 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -270,6 +271,7 @@ class CodePackagerTest {
 
     @ParameterizedTest
     @CsvSource({"txt, inflates to more than", "class, its classes have more than"})
+    @Tag("slow")
     void aZipBombIsRefused(String ending, String problem) throws Exception {
         ByteArrayOutputStream one = new ByteArrayOutputStream();
         ZipOutputStream zip = new ZipOutputStream(one);

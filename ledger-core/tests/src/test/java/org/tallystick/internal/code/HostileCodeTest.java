@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +94,7 @@ class HostileCodeTest {
         "joined, bytes",
         "caughtExceptions, bytes"
     })
+    @Tag("slow")
     void workInsideAMemberIsCharged(String name, String limit) {
         assertStopped(name, limit);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.Health.Failure;
@@ -14,6 +15,7 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.testkit.MockSigner;
 
 @Timeout(30)
+@Tag("slow")
 class RetryingSignerTest {
     private final NodeLifecycle lifecycle = new NodeLifecycle("test");
     private final MockSigner key = MockSigner.numbered(1);

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.Ledger;
@@ -145,6 +146,7 @@ class EngineFloodTest {
     }
 
     @Test
+    @Tag("slow")
     void theMessagesOfManyPeersTakeBoundedMemory() {
         for (int i = 0; i < 32; i++) {
             node.onConnected(peer(20 + i));

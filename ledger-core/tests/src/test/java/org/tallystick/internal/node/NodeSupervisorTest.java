@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Health;
@@ -34,6 +35,7 @@ import org.tallystick.testkit.store.InMemoryStorage;
 import org.tallystick.testkit.store.StorageFaults;
 
 /** A node whose disk fails for a time, and goes on without a restart. */
+@Tag("slow")
 class NodeSupervisorTest {
     private final InMemoryStorage disk = new InMemoryStorage();
     private final SoloLedger solo = new SoloLedger().storage(disk);

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.Metrics;
@@ -33,6 +34,7 @@ import org.tallystick.testkit.MockSigner;
 
 /** The organisation assen floods a node with all its accounts, and breda does not notice. */
 @Timeout(120)
+@Tag("slow")
 class SharedCapacityTest {
     private static final Call<?> SMALL = new Shelf.Take(1);
 

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.FinalBlock;
@@ -387,6 +388,7 @@ class SoloNodeTest {
     }
 
     @Test
+    @Tag("slow")
     void subscriptionsOneAfterAnotherTakeNoMoreThreads() {
         Ledger ledger = open(new SoloLedger());
         for (int i = 0; i < 20; i++) {

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
@@ -21,6 +22,7 @@ import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.node.SoloLedger;
 
 /** The test moves the clock by which tenants become idle. */
+@Tag("slow")
 class TenantMemoryTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.FinalBlock;
@@ -45,6 +46,7 @@ import org.tallystick.testkit.store.InMemoryStorage;
 
 /** A whole node on threads of its own that fetches a chain in many small parts from peers that the test plays. */
 @Timeout(60)
+@Tag("slow")
 class CatchingUpTest {
     private static final NodeId ATTACKER = new NodeId(MockSigner.numbered(3).publicKey());
     private static final NodeId HONEST = new NodeId(MockSigner.numbered(4).publicKey());

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.Retention;
@@ -22,6 +23,7 @@ import org.tallystick.testkit.store.ChainWorkload;
 
 /** Old blocks that a node takes over from a store that was set aside. */
 @Timeout(60)
+@Tag("slow")
 class OldBlocksTest extends RepairTestBase {
     /** What a node has that began with a snapshot of a block, and has set aside the store that it had. */
     private void beginAnewFrom(long snapshot) {

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.FinalBlock;
@@ -173,6 +174,7 @@ class RepairTest extends RepairTestBase {
     }
 
     @Test
+    @Tag("slow")
     void peerThatHangsIsAskedOnceHoweverMuchIsDamaged() throws Exception {
         for (long height = 5; height < BLOCKS; height += 5) {
             disk.makeUnreadable(ColumnFamily.BODIES, key(height));

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.GenesisCodec;
@@ -190,6 +191,7 @@ class SnapshotTest extends SnapshotTestBase {
     }
 
     @Test
+    @Tag("slow")
     void crashAtAnyStepOfPuttingItInPlaceLeavesTheOldStateOrTheNew() {
         Retention few = Retention.ofBlocks(Retention.MIN_BLOCKS);
         for (InMemoryStorage begin : List.of(new InMemoryStorage(), olderDisk)) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
@@ -54,6 +55,7 @@ class BinaryTrieTest {
     }
 
     @Test
+    @Tag("slow")
     void rootIsThatOfThePlainDefinitionAfterAnyChanges() {
         for (long seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.KeyProofs;
@@ -112,6 +113,7 @@ class BucketTrieTest {
 
     @Test
     @LongRun
+    @Tag("slow")
     void rootsAndProofsAreThoseOfThePlainTrieWhateverIsStoredReopenedGivenUpOrDropped() {
         for (long seed = 0; seed < RunLength.of(8, 40); seed++) {
             close();

@@ -16,6 +16,7 @@ import static org.tallystick.application.internal.files.SampleFiles.zip;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,12 +81,14 @@ class BankStatementTest {
 
     @Test
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("slow")
     void manyStatementsInOneMessageSlowNoReading() throws Exception {
         assertThat(read(document(statement().repeat(50_000)))).hasSize(50_000);
     }
 
     @Test
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("slow")
     void idsWithOneHashCodeSlowNoReading() throws Exception {
         String pages = numbered(
                 20_000, number -> statement(page(2, true)).replace(">S<", ">" + textWithOneHashCode(number) + "<"));

@@ -7,6 +7,7 @@ import static org.tallystick.application.internal.files.SampleFiles.input;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ class ColumnMappingTest {
     /** A caller chooses the keys, and other large requests wait while its own is read. */
     @Test
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("slow")
     void keysWithOneHashCodeTakeNoLongerThanOthers() {
         int count = 1 << 17;
         List<ColumnMapping.Source> first = List.of(new ColumnMapping.Source(0, ""));

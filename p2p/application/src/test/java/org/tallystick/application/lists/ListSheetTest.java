@@ -14,6 +14,7 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,6 +180,7 @@ class ListSheetTest {
 
     @Test
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("slow")
     void noCellIsSoughtAmongAllArrayFormulas() throws Exception {
         String formulas = numbered(15_000, row -> "<row><c><f t='array' ref='Z" + row + "'/><v>1</v></c></row>");
         String plain = ("<row>" + "<c/>".repeat(1_000) + "</row>").repeat(100);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Operation;
 import org.tallystick.contracts.agreement.TermsRecords.Cycle;
@@ -144,6 +145,7 @@ class InvoicesTest {
     }
 
     @Test
+    @Tag("slow")
     void invoicesAndCreditNotesUnderRandomTermsPassAllChecks() {
         for (int seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,6 +40,7 @@ class UblWriterTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void eachVatCategoryPassesBothRuleSetsWithoutAWarning(Category category) {
         assertThat(faults(SampleInvoices.document(Optional.empty(), category, "Inhuur", "AB123456")))
                 .isEmpty();

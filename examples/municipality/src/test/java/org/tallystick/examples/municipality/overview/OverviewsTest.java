@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.examples.municipality.HarnessOrganisation;
@@ -21,6 +22,7 @@ import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOver
 import org.tallystick.examples.municipality.overview.OverviewOperations.StartingStep;
 import org.tallystick.model.AccountId;
 
+@Tag("slow")
 class OverviewsTest {
     private final HarnessRegion region = new HarnessRegion();
 

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.contract.Blob;
@@ -26,6 +27,7 @@ import org.tallystick.examples.municipality.polls.PollOperations.ResidentCount;
 import org.tallystick.examples.municipality.polls.PollOperations.ResidentFile;
 import org.tallystick.model.Bytes;
 
+@Tag("slow")
 class ResidentListTest {
     private static final String LIST = """
             Voorletters;Achternaam;Straat;Huisnummer;Postcode;Woonplaats;Wijk;Geboren

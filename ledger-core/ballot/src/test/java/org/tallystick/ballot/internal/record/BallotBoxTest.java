@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +52,7 @@ class BallotBoxTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1, true", "0, 2, true", "2, 2, false", "0, 3, false"})
+    @Tag("slow")
     void exactlyTheAllowedVotesPassAndAllHaveOneSize(int min, int max, boolean blank) {
         Election election = election(min, max, blank);
         int choices = Election.choices(election.questions());

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.contract.PollFixture;
@@ -31,6 +32,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.Parameters;
 
 /** Four real trustees run a poll on the real contract, with faults. */
+@Tag("slow")
 class TrusteePollTaskTest {
     @TempDir
     private Path directory;

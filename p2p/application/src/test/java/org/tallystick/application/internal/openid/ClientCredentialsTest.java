@@ -16,6 +16,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.signin.OpenIdProvider;
@@ -37,6 +38,7 @@ class ClientCredentialsTest {
     }
 
     @Test
+    @Tag("slow")
     void signsEachAssertionAnewWithTheKeyThatItPublishes() throws Exception {
         ClientCredentials client = ClientCredentials.ofKey("town", pem("RSA", 2048));
         RSAKey published = JWKSet.parse(client.publicKeys()).getKeys().get(0).toRSAKey();
@@ -61,6 +63,7 @@ class ClientCredentialsTest {
     }
 
     @Test
+    @Tag("slow")
     void aRenewedKeyNeedsNoRestartAndAHalfWrittenOneDoesNoHarm(@TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("client.pem"), pem("RSA", 2048));
         OwnerOnlyFile.restrict(file);

@@ -32,6 +32,7 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnJre;
 import org.junit.jupiter.api.condition.JRE;
@@ -43,6 +44,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.projection.Town;
 
 /** What renewal jobs, and time, do to the gateway's certificate. */
+@Tag("slow")
 class GatewayCertificateTest {
     private final Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 

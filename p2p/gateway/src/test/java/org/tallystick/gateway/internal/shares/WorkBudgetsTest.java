@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.projection.Town;
@@ -121,6 +122,7 @@ class WorkBudgetsTest {
     }
 
     @Test
+    @Tag("slow")
     void requestsOfOneOrganisationThatAllEndAtOnceLockNoOtherOut() {
         sustained(turn -> member("delft", turn % 100));
         for (int request = 0; request < 1_500; request++) {
