@@ -77,8 +77,6 @@
     <test.optimising>${jvm.c1}</test.optimising>
     <!-- Test output goes to target/*-reports. -Dtest.quiet=false prints it on the console. -->
     <test.quiet>true</test.quiet>
-    <!-- One line per module instead of two per class. Failures are always printed. -->
-    <surefire.printSummary>false</surefire.printSummary>
     <!-- The tests of the module consensus that consensus/simulations runs instead, so that no module waits for them. -->
     <test.simulations>**/sim/*Test.java,**/*SimulationTest.java,**/MutantsTest.java,**/OutageTest.java</test.simulations>
     <!-- Set by the profile "coverage". -->
@@ -496,6 +494,10 @@
             <forkCount>${test.processes}</forkCount>
             <argLine>${test.flags}</argLine>
             <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
+            <!-- One line per module instead of two per class. Failures are always listed. -->
+            <statelessTestsetInfoReporter>
+              <disable>${test.quiet}</disable>
+            </statelessTestsetInfoReporter>
             <useModulePath>false</useModulePath>
           </configuration>
         </plugin>

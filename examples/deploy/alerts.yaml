@@ -5,12 +5,12 @@ groups:
         expr: up{job="tallystick"} == 0
         for: 2m
         labels: {severity: page}
-        annotations: {summary: "The node does not answer", runbook: "operating.md#a-node-is-gone"}
+        annotations: {summary: "The node does not answer", runbook: "operating.md#a-node-is-down"}
       - alert: TallystickValidatorOffline
         expr: tallystick_validator_online == 0
         for: 5m
         labels: {severity: ticket}
-        annotations: {summary: "Validator {{ $labels.validator }} is offline", runbook: "operating.md#a-node-is-gone"}
+        annotations: {summary: "Validator {{ $labels.validator }} is offline", runbook: "operating.md#a-node-is-down"}
       - alert: TallystickQuorumLost
         expr: sum without (validator) (tallystick_validator_online) < tallystick_quorum
         for: 1m
@@ -20,7 +20,7 @@ groups:
         expr: tallystick_ready == 0
         for: 5m
         labels: {severity: page}
-        annotations: {summary: "Calls cannot become final at this node", runbook: "operating.md#first"}
+        annotations: {summary: "Calls cannot become final at this node", runbook: "operating.md#first-steps"}
       - alert: TallystickDiskUnavailable
         expr: tallystick_health{state="StorageUnavailable"} == 1
         for: 1m
@@ -35,7 +35,7 @@ groups:
         expr: tallystick_versions_missing > 0 or tallystick_health{state=~"Version.*"} == 1
         for: 1m
         labels: {severity: page}
-        annotations: {summary: "The node lacks a released version", runbook: "operating.md#a-version-does-not-start"}
+        annotations: {summary: "The node lacks a released version", runbook: "operating.md#a-contract-version-does-not-activate"}
       - alert: TallystickClockWrong
         expr: abs(tallystick_clock_ahead_seconds) > 5
         for: 5m
@@ -45,7 +45,7 @@ groups:
         expr: tallystick_gateway_certificate_warnings > 0
         for: 5m
         labels: {severity: ticket}
-        annotations: {summary: "The gateway's certificate has not been renewed", runbook: "operating.md#the-certificate-ends"}
+        annotations: {summary: "The gateway's certificate has not been renewed", runbook: "operating.md#the-tls-certificate-expires"}
       - alert: TallystickQuotaNearlyUsed
         # A quota of zero is a decision of the governors, and no reason for an alert.
         expr: tallystick_quota_daily_used_bytes / (tallystick_quota_daily_bytes > 0) > 0.9
@@ -63,18 +63,18 @@ groups:
           or tallystick_attachments_missing_elsewhere > 0 or tallystick_attachments_failing > 0
         for: 5m
         labels: {severity: ticket}
-        annotations: {summary: "Attachments wait to be erased, or copies are missing", runbook: "operating.md#attachments-wait"}
+        annotations: {summary: "Attachments wait to be erased, or copies are missing", runbook: "operating.md#attachment-processing-is-behind"}
       - alert: TallystickDecisionWaits
         expr: tallystick_decisions_waiting > 0
         for: 1m
         labels: {severity: ticket}
-        annotations: {summary: "Decisions that can still be opposed: {{ $value }}", runbook: "operating.md#a-decision-or-an-erasure-waits"}
+        annotations: {summary: "Decisions that can still be opposed: {{ $value }}", runbook: "operating.md#a-proposal-or-an-erasure-is-pending"}
       - alert: TallystickErasurePending
         expr: tallystick_attachments_pending_orders > 0
         for: 1m
         labels: {severity: ticket}
-        annotations: {summary: "Erasure orders of {{ $labels.organisation }} that can still be called off: {{ $value }}", runbook: "operating.md#a-decision-or-an-erasure-waits"}
+        annotations: {summary: "Erasure orders of {{ $labels.organisation }} that can still be called off: {{ $value }}", runbook: "operating.md#a-proposal-or-an-erasure-is-pending"}
       - alert: TallystickTermShortened
         expr: time() - (tallystick_attachments_shortened_timestamp_seconds > 0) < 86400
         labels: {severity: ticket}
-        annotations: {summary: "Attachments of {{ $labels.organisation }} have got a shorter term or call-off period", runbook: "operating.md#a-decision-or-an-erasure-waits"}
+        annotations: {summary: "Attachments of {{ $labels.organisation }} have got a shorter term or call-off period", runbook: "operating.md#a-proposal-or-an-erasure-is-pending"}

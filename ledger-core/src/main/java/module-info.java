@@ -43,7 +43,7 @@ module org.tallystick.core {
     // Internal to Tallystick's modules. These packages have no compatibility guarantee.
     exports org.tallystick.internal.attachment to
             org.tallystick.testkit;
-    exports org.tallystick.internal.brake to // and, at run time, to each loaded contract
+    exports org.tallystick.internal.limiter to // and, at run time, to each loaded contract
             org.tallystick.testkit;
     exports org.tallystick.internal.chain to
             org.tallystick.testkit;

@@ -53,9 +53,9 @@ class CoreArchitectureTest extends ArchitectureContract {
         "internal.files, ''",
         "internal.http, model",
         "crypto,   model internal.files",
-        "internal.brake, model",
-        "codec,    model crypto internal.brake",
-        "schema,   model codec internal.brake",
+        "internal.limiter, model",
+        "codec,    model crypto internal.limiter",
+        "schema,   model codec internal.limiter",
         "contract, model codec crypto schema internal.code", // a contract packages its own classes for a genesis
         "spi,      model codec crypto spi",
         "proof,    model codec crypto schema contract spi.consensus internal.runtime",
@@ -102,7 +102,7 @@ class CoreArchitectureTest extends ArchitectureContract {
     })
     void partOfTheNodeDependsOnlyOnThoseBelowIt(String name, String below) {
         String published =
-                "model internal.files codec crypto schema contract spi proof api bridge internal.brake internal.index internal."
+                "model internal.files codec crypto schema contract spi proof api bridge internal.limiter internal.index internal."
                         + name;
         String parts = below.isEmpty() ? "" : " internal." + below.replace(" ", " internal.");
         packageDependsOnlyOnThoseBelowIt("internal." + name, published + parts);

@@ -27,7 +27,7 @@ import org.tallystick.examples.cluster.FoundingMember;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Validator;
 
-/** The steps of found-a-network.md: organisations that show no private key to each other, and share one genesis. */
+/** The steps of create-a-network.md: organisations that show no private key to each other, and share one genesis. */
 @Timeout(120)
 class NetworkCreationIT {
     private static final List<String> NAMES = List.of("amersfoort", "bergen", "culemborg", "delft");

@@ -31,7 +31,7 @@ import org.tallystick.model.Transaction;
 
 /**
  * Built-in contract for four-eyes approval. An {@link Office} has a keyless account, which executes calls only after one person
- * has prepared them and another has approved them. See {@code ledger-core/docs/run/approval-by-two.md}.
+ * has prepared them and another has approved them. See {@code ledger-core/docs/run/four-eyes-approval.md}.
  *
  * <p>Persons create signed statements, which any account with write access can relay. Instances are stateless and thread-safe.
  */

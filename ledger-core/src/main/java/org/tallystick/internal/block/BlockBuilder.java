@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.block.BlockSpaceScheduler.Resources;
-import org.tallystick.internal.brake.ExecutionLimits;
+import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator.Violation;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.brake.ExecutionLimits;
+import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.chain.RecoveryBlock;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;

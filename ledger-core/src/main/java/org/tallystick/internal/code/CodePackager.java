@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.tallystick.contract.Contract;
-import org.tallystick.internal.brake.ExecutionLimits;
+import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;

@@ -11,9 +11,9 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import org.tallystick.internal.brake.ExecutionLimiter;
-import org.tallystick.internal.brake.Replacements;
-import org.tallystick.internal.brake.Sizes;
+import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.limiter.Replacements;
+import org.tallystick.internal.limiter.Sizes;
 import org.tallystick.internal.code.check.Charge;
 
 /**

@@ -8,8 +8,8 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import org.tallystick.internal.brake.ExecutionLimiter;
-import org.tallystick.internal.brake.Sizes;
+import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.limiter.Sizes;
 import org.tallystick.internal.code.check.Charge;
 
 /**

@@ -7,7 +7,7 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.fees.FeesContract;
-import org.tallystick.internal.brake.ExecutionLimiter;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.execution.FeeRules.Charge;
 import org.tallystick.internal.execution.FeeRules.Prices;
 import org.tallystick.internal.state.StateReads;

@@ -21,7 +21,7 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
-import org.tallystick.internal.brake.ExecutionLimiter;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.execution.ContractSet;

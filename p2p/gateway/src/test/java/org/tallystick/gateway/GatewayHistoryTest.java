@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Projection;
-import org.tallystick.gateway.internal.reply.ChainPosition;
+import org.tallystick.gateway.internal.response.ChainPosition;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
 import tools.jackson.databind.JsonNode;

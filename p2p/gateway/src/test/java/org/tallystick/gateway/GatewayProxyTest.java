@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.gateway.internal.reply.ChainPosition;
+import org.tallystick.gateway.internal.response.ChainPosition;
 import org.tallystick.projection.Town;
 
 /** Requests in the forms that proxies, load balancers and browsers give them. */

@@ -32,7 +32,7 @@ import org.tallystick.examples.municipality.certificates.CertificatesPart;
 import org.tallystick.examples.municipality.check.CheckPart;
 import org.tallystick.examples.municipality.families.FamiliesPart;
 import org.tallystick.examples.municipality.figures.FiguresPart;
-import org.tallystick.examples.municipality.holder.BeneficiaryPart;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryPart;
 import org.tallystick.examples.municipality.invoices.InvoicesPart;
 import org.tallystick.examples.municipality.letters.LettersPart;
 import org.tallystick.examples.municipality.notary.NotaryPart;

@@ -21,9 +21,9 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.approvals.ApprovalsContract.Office;
-import org.tallystick.examples.municipality.bench.HarnessKit;
-import org.tallystick.examples.municipality.bench.TownHarnessLedger;
-import org.tallystick.examples.municipality.bench.HarnessService;
+import org.tallystick.examples.municipality.harness.HarnessKit;
+import org.tallystick.examples.municipality.harness.TownHarnessLedger;
+import org.tallystick.examples.municipality.harness.HarnessService;
 import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.model.AccountId;
 

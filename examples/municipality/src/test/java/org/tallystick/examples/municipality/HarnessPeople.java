@@ -29,8 +29,8 @@ import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm
 import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.PreparedFamily;
-import org.tallystick.examples.municipality.holder.BeneficiaryOperations.LinkRights;
-import org.tallystick.examples.municipality.holder.BeneficiaryOperations.UseLetter;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.Printings;

@@ -22,7 +22,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.brake.Replacements;
+import org.tallystick.internal.limiter.Replacements;
 import org.tallystick.internal.code.check.AllowList.Listed;
 import org.tallystick.internal.code.check.MemberResolver.Target;
 import org.tallystick.model.Amount;

@@ -20,7 +20,7 @@ import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.block.BlockValidator.Verdict;
-import org.tallystick.internal.brake.ExecutionLimits;
+import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;

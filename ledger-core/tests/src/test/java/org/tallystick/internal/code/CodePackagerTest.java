@@ -32,7 +32,7 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.Opcodes;
 import org.tallystick.contract.Contract;
-import org.tallystick.internal.brake.ExecutionLimiter;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.samples.Hazards;

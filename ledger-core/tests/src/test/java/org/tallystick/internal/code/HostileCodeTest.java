@@ -17,9 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.contract.Contract;
-import org.tallystick.internal.brake.ExecutionLimiter;
-import org.tallystick.internal.brake.ExecutionLimitError;
-import org.tallystick.internal.brake.ExecutionLimits;
+import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.limiter.ExecutionLimitError;
+import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.model.Bytes;
 
 /** Code that passes the check, and leaves the harm to the JDK or the library. The cases are in {@code Hostile.txt}. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.tallystick.application.Clerk;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.holder.BeneficiaryPart;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryPart;
 import org.tallystick.examples.municipality.payouts.PayoutsPart;
 import org.tallystick.examples.municipality.requests.RequestsPart;
 import org.tallystick.model.Hash;

@@ -29,7 +29,7 @@ import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.holder.Handsets;
+import org.tallystick.examples.municipality.beneficiary.Handsets;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.DueLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.DueLetters;

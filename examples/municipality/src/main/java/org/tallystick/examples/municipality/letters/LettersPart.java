@@ -3,7 +3,7 @@ package org.tallystick.examples.municipality.letters;
 import org.tallystick.application.Application;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.holder.Handsets;
+import org.tallystick.examples.municipality.beneficiary.Handsets;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.FindDueLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.LettersOf;

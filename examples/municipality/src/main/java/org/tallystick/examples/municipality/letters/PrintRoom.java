@@ -8,7 +8,7 @@ import org.tallystick.application.WriteRequest;
 import org.tallystick.examples.municipality.Handset;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.holder.Handsets;
+import org.tallystick.examples.municipality.beneficiary.Handsets;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.OpenNotices;
 import org.tallystick.examples.municipality.letters.LetterOperations.ParentLetter;

@@ -10,7 +10,7 @@ import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.families.Annexes.Annex;
-import org.tallystick.examples.municipality.holder.BeneficiaryPart;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryPart;
 import org.tallystick.examples.municipality.payouts.BankOperations.CheckStatement;
 import org.tallystick.examples.municipality.payouts.BankOperations.DismissBankTask;
 import org.tallystick.examples.municipality.payouts.BankOperations.DownloadBankFile;

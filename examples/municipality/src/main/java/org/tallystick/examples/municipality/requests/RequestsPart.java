@@ -13,7 +13,7 @@ import org.tallystick.application.Request;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.holder.BeneficiaryPart;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryPart;
 import org.tallystick.examples.municipality.requests.Complaint.ComplaintFinding;
 import org.tallystick.examples.municipality.requests.RequestOperations.AnswerQuestion;
 import org.tallystick.examples.municipality.requests.RequestOperations.ApproveClaims;

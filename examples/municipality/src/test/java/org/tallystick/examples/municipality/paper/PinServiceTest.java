@@ -18,7 +18,7 @@ import org.tallystick.examples.municipality.HarnessPeople;
 import org.tallystick.examples.municipality.HarnessPeople.Family;
 import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.bench.HarnessKit;
+import org.tallystick.examples.municipality.harness.HarnessKit;
 import org.tallystick.examples.municipality.paper.PaperOperations.BlockPaper;
 import org.tallystick.examples.municipality.paper.PaperOperations.CardShare;
 import org.tallystick.examples.municipality.paper.PaperOperations.CheckPin;

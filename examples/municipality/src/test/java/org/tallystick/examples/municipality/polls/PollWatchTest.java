@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Kit;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
-import org.tallystick.examples.municipality.bench.HarnessKit;
+import org.tallystick.examples.municipality.harness.HarnessKit;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;

@@ -29,7 +29,7 @@ import org.tallystick.examples.municipality.demo.Caseworker;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
 import org.tallystick.examples.municipality.families.FamilyOperations.EraseFamily;
-import org.tallystick.examples.municipality.holder.BeneficiaryOperations.RelayDeeds;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RelayDeeds;
 import org.tallystick.examples.municipality.requests.CostClaim.Advice;
 import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.AccessToken;
-import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.shares.FairWorker;

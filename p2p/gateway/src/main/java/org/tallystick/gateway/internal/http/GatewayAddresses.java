@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.gateway.internal.access.WebOrigins;
-import org.tallystick.gateway.internal.reply.HttpProblem;
-import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.response.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
 
 /**

@@ -13,7 +13,7 @@ import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.access.HiddenLedgerFilter;
 import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.openapi.OpenApiRoute;
-import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;

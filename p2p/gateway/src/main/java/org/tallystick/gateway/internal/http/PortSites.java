@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.internal.access.HiddenLedgerFilter;
-import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.ForwardedRoutes;
 import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.routes.PortRoutes;

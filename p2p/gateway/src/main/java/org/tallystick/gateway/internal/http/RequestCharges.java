@@ -1,11 +1,11 @@
 package org.tallystick.gateway.internal.http;
 
 import java.util.Optional;
-import org.tallystick.gateway.internal.reply.ForwardedBody;
-import org.tallystick.gateway.internal.reply.GatewayReply;
-import org.tallystick.gateway.internal.reply.GatewayResponse;
-import org.tallystick.gateway.internal.reply.HttpProblem;
-import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.response.ForwardedBody;
+import org.tallystick.gateway.internal.response.GatewayReply;
+import org.tallystick.gateway.internal.response.GatewayResponse;
+import org.tallystick.gateway.internal.response.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;

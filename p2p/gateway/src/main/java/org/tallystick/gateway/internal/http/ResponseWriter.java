@@ -24,8 +24,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.gateway.internal.reply.GatewayResponse;
-import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.response.GatewayResponse;
+import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 

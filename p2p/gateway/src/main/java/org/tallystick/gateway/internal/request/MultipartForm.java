@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.tallystick.gateway.internal.reply.HttpProblem;
-import org.tallystick.gateway.internal.reply.HttpStatus;
-import org.tallystick.gateway.internal.reply.MediaTypes;
+import org.tallystick.gateway.internal.response.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpStatus;
+import org.tallystick.gateway.internal.response.MediaTypes;
 import org.tallystick.model.Bytes;
 
 /**

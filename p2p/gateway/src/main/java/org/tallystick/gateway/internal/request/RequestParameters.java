@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpProblem;
 
 /** The parameters of a request by name: those of its query string and, once its route is known, of its path. Immutable. */
 public final class RequestParameters {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.SchemaDecoder;
 

@@ -2,9 +2,9 @@ package org.tallystick.gateway.internal.routes;
 
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.gateway.internal.reply.Documents.BlockLine;
-import org.tallystick.gateway.internal.reply.Documents.RowDocument;
-import org.tallystick.gateway.internal.reply.ReplyJson;
+import org.tallystick.gateway.internal.response.Documents.BlockLine;
+import org.tallystick.gateway.internal.response.Documents.RowDocument;
+import org.tallystick.gateway.internal.response.ReplyJson;
 import org.tallystick.model.Hash;
 
 /**

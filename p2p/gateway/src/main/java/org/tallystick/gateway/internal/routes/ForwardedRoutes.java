@@ -3,7 +3,7 @@ package org.tallystick.gateway.internal.routes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.tallystick.gateway.internal.reply.ForwardedBody;
+import org.tallystick.gateway.internal.response.ForwardedBody;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 
 /** Catch-all routes for a ledger in another process. They perform no checks, since that process does. */

@@ -2,9 +2,9 @@ package org.tallystick.gateway.internal.routes;
 
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.gateway.internal.reply.Documents;
-import org.tallystick.gateway.internal.reply.HttpStatus;
-import org.tallystick.gateway.internal.reply.MediaTypes;
+import org.tallystick.gateway.internal.response.Documents;
+import org.tallystick.gateway.internal.response.HttpStatus;
+import org.tallystick.gateway.internal.response.MediaTypes;
 
 /**
  * The OpenAPI metadata of a {@link Route}.

@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
 import org.tallystick.api.Metrics.MetricType;
 import org.tallystick.api.Metrics.Series;
 import org.tallystick.gateway.GatewayLimits;
-import org.tallystick.gateway.internal.reply.HttpProblem;
-import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.response.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 
 /**

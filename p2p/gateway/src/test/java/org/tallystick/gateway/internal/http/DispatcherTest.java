@@ -16,7 +16,7 @@ import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.access.LocalReaders;
 import org.tallystick.gateway.internal.access.ReaderAuthorizer;
-import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;

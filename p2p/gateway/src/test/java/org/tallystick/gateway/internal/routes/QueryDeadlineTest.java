@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.tallystick.gateway.internal.TestRequests;
-import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpProblem;
 
 class QueryDeadlineTest {
     private final QueryDeadline deadline = new QueryDeadline(Duration.ZERO);

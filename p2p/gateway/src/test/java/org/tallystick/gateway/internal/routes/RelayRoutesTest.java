@@ -20,7 +20,7 @@ import org.tallystick.ballot.Relay.Verdict;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.gateway.internal.TestRequests;
-import org.tallystick.gateway.internal.reply.GatewayResponse;
+import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.routes.RouteTable.RouteMatch;
 import org.tallystick.model.Amount;

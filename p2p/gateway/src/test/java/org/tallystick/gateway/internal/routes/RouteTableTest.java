@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.access.AccessScope;
-import org.tallystick.gateway.internal.reply.HttpProblem;
-import org.tallystick.gateway.internal.reply.HttpStatus;
+import org.tallystick.gateway.internal.response.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.routes.RouteTable.RouteMatch;
 
 class RouteTableTest {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.gateway.GatewayLimits;
-import org.tallystick.gateway.internal.reply.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpProblem;
 
 class GatewayCapacityTest {
     private static final GatewayPayer SHARED = address("192.0.2.1");

@@ -27,7 +27,7 @@ import org.tallystick.examples.municipality.demo.story.Shopping.Purchase;
 import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
 import org.tallystick.examples.municipality.families.FamilyOperations.CorrectRight;
 import org.tallystick.examples.municipality.families.FamilyOperations.GrantRight;
-import org.tallystick.examples.municipality.holder.BeneficiaryOperations;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations;
 import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
 import org.tallystick.examples.municipality.requests.RequestOperations.ClaimCosts;

@@ -18,7 +18,7 @@ import org.tallystick.examples.municipality.demo.Postroom;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.families.FamilyOperations.MemberView;
 import org.tallystick.examples.municipality.families.FamilyOperations.ShowFamily;
-import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnMember;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnMember;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 import org.tallystick.model.AccountId;

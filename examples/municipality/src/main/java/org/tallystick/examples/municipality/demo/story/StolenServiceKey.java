@@ -39,8 +39,8 @@ import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.story.Population.Part;
-import org.tallystick.examples.municipality.holder.BeneficiaryOperations;
-import org.tallystick.examples.municipality.holder.BeneficiaryOperations.ReportTakeover;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ReportTakeover;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 

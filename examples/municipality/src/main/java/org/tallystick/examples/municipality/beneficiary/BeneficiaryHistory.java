@@ -1,0 +1,132 @@
+package org.tallystick.examples.municipality.beneficiary;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Dossiers.Version;
+import org.tallystick.application.SqlTables;
+import org.tallystick.application.Operation;
+import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentOf;
+import org.tallystick.contracts.entitlement.PaymentRecords.Sale;
+import org.tallystick.contracts.entitlement.RightRecords.Card;
+import org.tallystick.contracts.entitlement.RightRecords.CardOf;
+import org.tallystick.contracts.entitlement.RightRecords.Letter;
+import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
+import org.tallystick.examples.municipality.BankAccount;
+import org.tallystick.examples.municipality.Handset.Tenure;
+import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.Versions;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.AccountChange;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnHistory;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnPaper;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnPayment;
+import org.tallystick.examples.municipality.requests.Complaints;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+
+/** Builds the history of a parent's entitlements, including how each payment was authorised. */
+record BeneficiaryHistory(Town town, Handsets handsets) {
+    private static final int PAGE = 50;
+    private static final int VISIBLE_IBAN_CHARACTERS = 4;
+
+    OwnHistory of(Addressee addressee, int page) {
+        Operation.require(page >= 0, "OutOfRange");
+        List<PaymentId> ids = select(
+                addressee,
+                "select source, number from ledger_entitlement_payments where sale_right in (%s) and sale_payee <> sale_right"
+                        + " order by sale_at_ms desc, source, number limit " + (PAGE + 1) + " offset "
+                        + (long) page * PAGE,
+                row -> new PaymentId(new AccountId(Hash.fromHex(row.getString(1))), row.getLong(2)));
+        List<AccountId> papers = select(
+                addressee,
+                "select account from ledger_entitlement_cards where right_ in (%s) and medium <> 'PHONE' and state = 'ACTIVE'"
+                        + " order by right_, account",
+                row -> new AccountId(Hash.fromHex(row.getString(1))));
+        return new OwnHistory(
+                ids.stream().limit(PAGE).map(id -> payment(addressee, id)).toList(),
+                ids.size() > PAGE,
+                papers.stream().map(card -> paper(addressee, card)).toList(),
+                accountsOf(town, addressee.household().id()),
+                handsets.stateOf(addressee).phones().stream().map(Tenure::since).toList());
+    }
+
+    private <T> List<T> select(Addressee addressee, String sql, SqlTables.RowMapper<T> mapper) {
+        List<AccountId> rights = addressee.rights();
+        String marks = String.join(", ", Collections.nCopies(rights.size(), "?"));
+        return rights.isEmpty()
+                ? List.of()
+                : town.kit().lists().select(sql.replace("%s", marks), mapper, rights.toArray());
+    }
+
+    private OwnPayment payment(Addressee addressee, PaymentId id) {
+        Payment payment = town.kit().query(new PaymentOf(id)).orElseThrow();
+        Sale sale = payment.sale();
+        Rules rules = rulesOf(sale.right());
+        return new OwnPayment(
+                id,
+                sale.right(),
+                nameOf(addressee, sale.right()),
+                town.shop(sale.payee()).map(shop -> shop.value().name()).orElse(""),
+                sale.at(),
+                sale.basis(),
+                handsets.letterOf(addressee, sale.right())
+                        .flatMap(Letter::phone)
+                        .equals(Optional.of(id.source())),
+                payment.booking(),
+                rules.quantity(sale.amount()),
+                rules.quantity(payment.refunded().minus(payment.uncovered())),
+                rules.quantity(payment.uncovered()),
+                new Complaints(town).isDisputed(id.source(), Optional.of(id.number())));
+    }
+
+    private OwnPaper paper(Addressee addressee, AccountId account) {
+        Card card = town.kit().query(new CardOf(account)).orElseThrow();
+        return new OwnPaper(
+                account,
+                card.right(),
+                nameOf(addressee, card.right()),
+                card.medium(),
+                rulesOf(card.right()).quantity(card.holds()),
+                new Complaints(town).isDisputed(account, Optional.empty()));
+    }
+
+    private Rules rulesOf(AccountId right) {
+        return town.schemes().get(town.right(right).scheme()).plan().terms().rules();
+    }
+
+    private static String nameOf(Addressee addressee, AccountId right) {
+        return addressee.members().stream()
+                .filter(member -> member.rights().contains(right))
+                .findFirst()
+                .orElseThrow()
+                .name();
+    }
+
+    /** Returns the household's account history, newest first. An account that was restored appears twice. */
+    static List<AccountChange> accountsOf(Town town, Hash household) {
+        List<Version<Household>> versions = town.dossiers().history(household, Household.class);
+        List<AccountChange> changes = new ArrayList<>();
+        for (int index = 0; index < versions.size(); index++) {
+            Version<Household> version = versions.get(index);
+            Optional<String> before =
+                    index + 1 < versions.size() ? ibanOf(versions.get(index + 1).value()) : Optional.empty();
+            if (!ibanOf(version.value()).equals(before)) {
+                changes.add(new AccountChange(Versions.effectiveSince(town, version), ibanEnd(version.value())));
+            }
+        }
+        return changes;
+    }
+
+    static Optional<String> ibanEnd(Household household) {
+        return ibanOf(household).map(iban -> iban.substring(iban.length() - VISIBLE_IBAN_CHARACTERS));
+    }
+
+    private static Optional<String> ibanOf(Household household) {
+        return household.account().map(BankAccount::iban);
+    }
+}

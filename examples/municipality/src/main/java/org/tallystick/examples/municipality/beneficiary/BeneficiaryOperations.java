@@ -1,0 +1,163 @@
+package org.tallystick.examples.municipality.beneficiary;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.application.Clerk;
+import org.tallystick.application.Operation;
+import org.tallystick.contract.Signed;
+import org.tallystick.contracts.entitlement.HolderRecords.Instruction;
+import org.tallystick.contracts.entitlement.PaymentRecords.Basis;
+import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.State;
+import org.tallystick.examples.municipality.Handset.Passkey;
+import org.tallystick.examples.municipality.Offer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.MaxBytes;
+import org.tallystick.model.MaxItems;
+
+/**
+ * Operations for a parent's phone. The phone derives its sign-in key and its per-entitlement keys from a recovery code. All
+ * writes are idempotent.
+ */
+public final class BeneficiaryOperations {
+    /** The first character of a recovery code. */
+    public static final char RECOVERY_KIND = 'R';
+
+    /** Binds a letter to the phone with this key, once, and stores a {@link SealedLetter}. Called with the letter's key. */
+    public record UseLetter(
+            AccountId phone, @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) implements Operation.Write<Void> {}
+
+    /** Relays an {@code Activate}, signed with the letter's key, for entitlements without a card. Called by the letter's phone. */
+    public record LinkRights(@MaxItems(Clerk.MAX_BATCH_CALLS) List<Signed<Instruction>> activations)
+            implements Operation.Write<Void> {}
+
+    /**
+     * Transfers the letter to the phone with this key, which then relays a {@code Move} per entitlement. Called with the old
+     * phone's key.
+     */
+    public record MovePhone(
+            AccountId phone, @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) implements Operation.Write<Void> {}
+
+    /** Atomically relays instructions signed with the caller's entitlement keys. Claims have a separate operation. */
+    public record RelayDeeds(@MaxItems(Clerk.MAX_BATCH_CALLS) List<Signed<Instruction>> instructions)
+            implements Operation.Write<Void> {}
+
+    /** Sets or removes the calling phone's passkey. */
+    public record SetPasskey(Optional<Passkey> passkey) implements Operation.Write<Void> {}
+
+    /** Returns the encrypted recovery code. Called with the passkey's key. */
+    public record SealedRecoveryCode() implements Operation.Read<Bytes> {}
+
+    /** Returns a letter's status. Called with the letter's key, or that of any of its current or former phones. */
+    public record LetterStanding() implements Operation.Read<CodeStanding> {}
+
+    /**
+     * What the bearer of an old code may know.
+     *
+     * @param used when the letter last went to a phone
+     * @param isOwn whether the caller is the phone that works
+     * @param sealedLetter only for that phone
+     */
+    public record CodeStanding(
+            Optional<Instant> used, boolean isOwn, boolean isBlocked, Optional<Bytes> sealedLetter) {}
+
+    /** Immediately blocks the letter and its phone, and opens a complaint. Accepts the same keys as {@link LetterStanding}. */
+    public record ReportTakeover() implements Operation.Write<Void> {}
+
+    /** The members for whom the caller acts, with their rights. */
+    public record MyFamily() implements Operation.Read<OwnFamily> {}
+
+    /**
+     * A household as one parent sees it.
+     *
+     * @param ibanEnd the last four characters of the account
+     * @param accountChanged when another account replaced an earlier one, if that was in the last 90 days
+     */
+    public record OwnFamily(
+            String name,
+            Optional<String> ibanEnd,
+            Optional<Instant> accountChanged,
+            boolean hasPasskey,
+            List<OwnMember> members) {
+        /** The rights of all members. */
+        public List<OwnRight> rights() {
+            return members.stream().flatMap(member -> member.rights().stream()).toList();
+        }
+    }
+
+    /** A child or an adult, with the rights of all years. */
+    public record OwnMember(String name, List<OwnRight> rights) {}
+
+    /**
+     * A right as one parent sees it.
+     *
+     * @param free what the phone can spend: what is left and not on paper
+     * @param awaited refunds that a shop has yet to cover
+     * @param keyPurpose gives the phone's key for this right, with the recovery code; empty if the parent's letter does not open it
+     * @param card the key of the parent's phone; empty until the right is linked, and once that key is blocked
+     */
+    public record OwnRight(
+            AccountId id,
+            Scheme scheme,
+            Offer offer,
+            State state,
+            LocalDate first,
+            LocalDate last,
+            boolean hasEnded,
+            boolean blocked,
+            Quantity granted,
+            Quantity left,
+            Quantity free,
+            Quantity onPaper,
+            Quantity awaited,
+            Optional<String> keyPurpose,
+            Optional<AccountId> card) {}
+
+    /** A page of the caller's payments in shops, the newest first, from 0; with the paper that works, and what has changed. */
+    public record MyHistory(int page) implements Operation.Read<OwnHistory> {}
+
+    /** The history that lets a parent detect misuse of the family's money. */
+    public record OwnHistory(
+            List<OwnPayment> payments,
+            boolean hasMore,
+            List<OwnPaper> papers,
+            List<AccountChange> accounts,
+            List<Instant> phones) {}
+
+    /**
+     * A payment in a shop.
+     *
+     * @param isOwnPhone whether a phone of the caller's own letter signed it
+     * @param refunded what has come back
+     * @param awaited what the shop has yet to give back
+     */
+    public record OwnPayment(
+            PaymentId id,
+            AccountId right,
+            String member,
+            String shop,
+            Instant at,
+            Basis basis,
+            boolean isOwnPhone,
+            Booking booking,
+            Quantity amount,
+            Quantity refunded,
+            Quantity awaited,
+            boolean isDisputed) {}
+
+    /** A card or coupon that the office has printed, and that can still pay. */
+    public record OwnPaper(
+            AccountId card, AccountId right, String member, Medium medium, Quantity holds, boolean isDisputed) {}
+
+    /** The household's bank account from a moment on, by its last four characters; none if it was removed. */
+    public record AccountChange(Instant at, Optional<String> ibanEnd) {}
+
+    private BeneficiaryOperations() {}
+}

@@ -1,0 +1,84 @@
+package org.tallystick.examples.municipality.beneficiary;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.contracts.entitlement.RightRecords.Letter;
+import org.tallystick.contracts.entitlement.RightRecords.RightOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
+import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.Schemes.SchemeView;
+import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.AccountChange;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnFamily;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnMember;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnRight;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+
+/** Builds a parent's view of the family and its entitlements. */
+record BeneficiaryViews(Town town, Handsets handsets) {
+    private static final Duration ACCOUNT_CHANGE_NOTICE_PERIOD = Duration.ofDays(90);
+
+    OwnFamily family(Addressee addressee) {
+        List<AccountChange> accounts =
+                BeneficiaryHistory.accountsOf(town, addressee.household().id());
+        Optional<Instant> changed = accounts.stream()
+                .limit(Math.max(0, accounts.size() - 1))
+                .map(AccountChange::at)
+                .findFirst()
+                .filter(at -> at.plus(ACCOUNT_CHANGE_NOTICE_PERIOD).isAfter(town.kit().now()));
+        List<OwnMember> members = addressee.members().stream()
+                .map(member -> new OwnMember(
+                        member.name(),
+                        member.rights().stream()
+                                .flatMap(right -> right(addressee, right).stream())
+                                .toList()))
+                .toList();
+        return new OwnFamily(
+                addressee.guardian().name(),
+                BeneficiaryHistory.ibanEnd(addressee.household().value()),
+                changed,
+                handsets.stateOf(addressee).passkey().isPresent(),
+                members);
+    }
+
+    private Optional<OwnRight> right(Addressee addressee, AccountId id) {
+        return town.kit().query(new RightOf(id)).map(right -> {
+            SchemeView view = town.schemes().get(right.scheme());
+            Rules rules = view.plan().terms().rules();
+            Optional<Letter> letter = handsets.letterOf(addressee, id)
+                    .filter(known -> known.phone().map(this::isActive).orElse(true));
+            return new OwnRight(
+                    id,
+                    right.scheme(),
+                    view.offer(),
+                    view.plan().state(),
+                    view.first(),
+                    view.last(),
+                    view.hasEnded(),
+                    right.blocked(),
+                    rules.quantity(right.budget().granted()),
+                    rules.quantity(right.budget().left()),
+                    rules.quantity(right.free()),
+                    rules.quantity(right.onPaper()),
+                    rules.quantity(view.hasEnded() ? Amount.ZERO : awaited(id)),
+                    // Keys cannot be reused, so each letter for an entitlement needs a new one.
+                    letter.map(known -> id.hash().toHex() + " " + known.order().toHex()),
+                    letter.flatMap(Letter::phone));
+        });
+    }
+
+    private boolean isActive(AccountId card) {
+        return town.households().phoneCard(card).isPresent();
+    }
+
+    private Amount awaited(AccountId right) {
+        String sql = "select coalesce(sum(uncovered), 0) from ledger_entitlement_payments where sale_right = ?";
+        return town.kit()
+                .lists()
+                .select(sql, row -> Amount.of(row.getLong(1)), right)
+                .get(0);
+    }
+}

@@ -1,0 +1,2 @@
+/** Phone operations for parents and adult beneficiaries. */
+package org.tallystick.examples.municipality.beneficiary;

@@ -1,2 +1,0 @@
-/** Phone operations for parents and adult beneficiaries. */
-package org.tallystick.examples.municipality.holder;

@@ -1,0 +1,40 @@
+package org.tallystick.internal.limiter;
+
+/**
+ * Aborts contract code that exceeds a limit of the {@link ExecutionLimiter}. It is an Error, and never a transaction outcome,
+ * because another node may count differently. Its stack trace is text only, so it does not retain a class loader.
+ */
+public final class ExecutionLimitError extends Error {
+    /** Name prefix of contract class loaders. */
+    public static final String LOADER_PREFIX = "contract-";
+
+    private static final long serialVersionUID = 1L;
+
+    private ExecutionLimitError(String message, StackTraceElement[] trace) {
+        super(message);
+        setStackTrace(trace);
+    }
+
+    /** Creates an error that names the innermost contract line on this thread's stack. */
+    static ExecutionLimitError atCurrentLine(String reason) {
+        StackTraceElement[] trace = new Throwable().getStackTrace();
+        for (StackTraceElement frame : trace) {
+            if (String.valueOf(frame.getClassLoaderName()).startsWith(LOADER_PREFIX)) {
+                return new ExecutionLimitError(reason + " (" + frame.getFileName() + ":" + frame.getLineNumber() + ")", trace);
+            }
+        }
+        return new ExecutionLimitError(reason, trace);
+    }
+
+    @Override
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // it changes nothing
+    public Throwable fillInStackTrace() {
+        return this;
+    }
+
+    @Override
+    @SuppressWarnings("OverrideThrowableToString") // callers of a contract read it, and need no name of a class
+    public String toString() {
+        return getMessage();
+    }
+}

@@ -1,0 +1,270 @@
+package org.tallystick.internal.limiter;
+
+import java.util.IdentityHashMap;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Meters the steps, call depth and allocation of loaded contracts, and aborts them with a {@link ExecutionLimitError} at a
+ * limit. Loaded code can run only inside {@link #run}, and throws elsewhere. After an abort, every further step throws again.
+ *
+ * <p>One limiter covers one transaction or query, including all contracts that it reaches. Not thread-safe. The methods from
+ * {@link #enter} onwards are called by instrumented bytecode.
+ */
+public final class ExecutionLimiter {
+    /** Allocating, copying or comparing this many bytes is one step. */
+    private static final int BYTES_PER_STEP = 4;
+
+    /** Chain length or value nesting that is allowed between two contract frames without reducing the maximum depth. */
+    private static final int LINKS_PER_FRAME = 8;
+
+    private static final int BYTES_PER_LINK = 64;
+    private static final int BYTES_PER_TRACED_FRAME = 128;
+
+    /** Has a value only while {@link #run} runs. */
+    private static final ThreadLocal<ExecutionLimiter> CURRENT = new ThreadLocal<>();
+
+    private final ExecutionLimits limits;
+    private long stepsLeft;
+    private long bytesLeft;
+    private int depth;
+    private int maxDepth;
+    private IdentityHashMap<Object, Long> chains; // created lazily
+    private ExecutionLimitError abortCause;
+
+    /** A task that may run contract code. */
+    @FunctionalInterface
+    public interface Work<T, E extends Exception> {
+        /** Runs the task. */
+        T run() throws E;
+    }
+
+    /** Creates a limiter with a full budget. */
+    public ExecutionLimiter(ExecutionLimits limits) {
+        this.limits = limits;
+        this.stepsLeft = limits.steps();
+        this.bytesLeft = limits.bytes();
+        this.maxDepth = limits.depth();
+    }
+
+    /** Creates a limiter for a query, a preview, or other contract execution outside a block. */
+    public static ExecutionLimiter forQuery() {
+        return new ExecutionLimiter(ExecutionLimits.LEADER);
+    }
+
+    /**
+     * Runs a task on this thread under this limiter.
+     *
+     * @throws ExecutionLimitError if a limit was exceeded, even if the task swallowed the error
+     */
+    public <T, E extends Exception> T run(Work<T, E> work) throws E {
+        ExecutionLimiter outer = CURRENT.get();
+        CURRENT.set(this);
+        try {
+            T result = work.run();
+            requireNotAborted();
+            return result;
+        } catch (Exception e) {
+            requireNotAborted();
+            throw e;
+        } finally {
+            if (outer == null) {
+                CURRENT.remove();
+            } else {
+                CURRENT.set(outer);
+            }
+        }
+    }
+
+    /**
+     * Charges an allocation by the core to this thread's limiter, if any. A contract could otherwise make the core encode a
+     * list that repeats one large value thousands of times.
+     */
+    public static void allocateIfActive(long bytes) {
+        ExecutionLimiter limiter = CURRENT.get();
+        if (limiter == null) {
+            CURRENT.remove();
+        } else {
+            limiter.allocate(bytes);
+        }
+    }
+
+    static ExecutionLimiter current() {
+        ExecutionLimiter limiter = CURRENT.get();
+        if (limiter == null) {
+            CURRENT.remove();
+            throw ExecutionLimitError.atCurrentLine("the code of a contract was called outside a transaction or query");
+        }
+        return limiter;
+    }
+
+    private void requireNotAborted() {
+        if (abortCause != null) {
+            throw abortCause;
+        }
+    }
+
+    /** Returns the steps used so far; the full budget after an abort. */
+    public long steps() {
+        return limits.steps() - Math.max(stepsLeft, 0);
+    }
+
+    /** Returns the error that aborted execution, if any. */
+    public Optional<ExecutionLimitError> abortCause() {
+        return Optional.ofNullable(abortCause);
+    }
+
+    /**
+     * Called on method entry; returns the thread's limiter.
+     *
+     * @param steps the maximum number of steps in the method without a backward jump
+     * @param frames the frame's weight in the call depth
+     */
+    public static ExecutionLimiter enter(int steps, int frames) {
+        ExecutionLimiter limiter = current();
+        limiter.depth += frames;
+        if (limiter.depth > limiter.maxDepth) {
+            throw limiter.tooDeep();
+        }
+        limiter.step(steps);
+        return limiter;
+    }
+
+    /** Returns the current call depth. */
+    public int depth() {
+        return depth;
+    }
+
+    /** Called on method exit. */
+    public void leave(int ownDepth, int frames) {
+        depth = ownDepth - frames;
+    }
+
+    /** Called before a backward jump. */
+    public void step(int steps) {
+        stepsLeft -= steps;
+        if (stepsLeft < 0) {
+            throw tooManySteps();
+        }
+    }
+
+    /**
+     * Called before an exception handler. No handler sees an Error, not even {@code finally}, since it could turn a node-local
+     * failure into a transaction outcome.
+     */
+    public void caught(Object thrown, int ownDepth, int steps) {
+        if (thrown instanceof Error error) {
+            throw error;
+        }
+        allocate((long) BYTES_PER_TRACED_FRAME * depth); // the depth at which it was thrown
+        depth = ownDepth;
+        step(steps);
+    }
+
+    /** Charges for bytes that the JDK or the core is about to read. */
+    public void scan(long bytes) {
+        stepsLeft -= Math.min(Math.max(bytes, 0) / BYTES_PER_STEP, Integer.MAX_VALUE);
+        if (stepsLeft < 0) {
+            throw tooManySteps();
+        }
+    }
+
+    /** Charges for an allocation in advance. A negative size is left for the JVM to reject. */
+    public void allocate(long bytes) {
+        bytesLeft -= Math.min(Math.max(bytes, 0), Integer.MAX_VALUE);
+        if (bytesLeft < 0) {
+            throw abort("allocates more than %,d bytes", limits.bytes());
+        }
+        scan(bytes);
+    }
+
+    /** Returns a value's shallow size in bytes; see {@link Sizes}. */
+    public long shallowSize(Object value) {
+        return Sizes.shallow(value);
+    }
+
+    /** Returns a value's deep size in bytes. The traversal is charged too. */
+    public long deepSize(Object value) {
+        return Sizes.deep(value, this, 1, false);
+    }
+
+    /**
+     * Returns the deep size of an operand of {@code equals}. Aborts on a part with identity equality, since JDKs may share such
+     * objects.
+     */
+    public long comparedSize(Object value) {
+        return Sizes.deep(value, this, 1, true);
+    }
+
+    /** How many stages, comparators, predicates or collectors of the JDK an object is made of. */
+    public long links(Object chain) {
+        return chains == null ? 0 : chains.getOrDefault(chain, 0L);
+    }
+
+    /** Records that a call has extended a chain by one link. */
+    public void link(Object chain, long others) {
+        allocate(BYTES_PER_LINK);
+        if (chains == null) {
+            chains = new IdentityHashMap<>();
+        }
+        if (chains.putIfAbsent(chain, others + 1) == null) { // reversing a comparator twice gives the first again
+            nest(others + 1);
+        }
+    }
+
+    /** The bytes that an array of one more dimension takes, where an array of {@code inner} bytes is each element. */
+    public static long arraySize(long inner, int length) {
+        return Sizes.HEADER + Math.min(inner, Integer.MAX_VALUE) * Math.max(length, 0);
+    }
+
+    /** The work of comparing each part of one value with each of another. */
+    public static long product(long first, long second) {
+        return Math.min(first + 1, Integer.MAX_VALUE) * Math.min(second + 1, Integer.MAX_VALUE);
+    }
+
+    /** The bytes of the numbers from one to another, should they be collected. */
+    public static long rangeSize(long first, long last) {
+        long count = last - first;
+        return last <= first
+                ? 0
+                : Sizes.BOXED_ELEMENT * (count < 0 ? Integer.MAX_VALUE : Math.min(count, Integer.MAX_VALUE));
+    }
+
+    /**
+     * Records that the JDK will recurse into a chain or value. It could do so between any two contract frames, so the maximum
+     * call depth is reduced from now on.
+     */
+    void nest(long levels) {
+        if (levels > LINKS_PER_FRAME) {
+            maxDepth = (int) Math.min(maxDepth, (long) limits.depth() * LINKS_PER_FRAME / levels);
+            if (depth > maxDepth || maxDepth == 0) {
+                throw tooDeep();
+            }
+        }
+    }
+
+    ExecutionLimitError noValue(String kind) {
+        return abort("uses equals on " + kind + ", which is no value");
+    }
+
+    private ExecutionLimitError tooDeep() {
+        String counted = maxDepth < limits.depth() ? ", with those in chained streams, comparators or collections" : "";
+        return abort("nests more than %,d calls" + counted, limits.depth());
+    }
+
+    private ExecutionLimitError tooManySteps() {
+        return abort("takes more than %,d steps", limits.steps());
+    }
+
+    private ExecutionLimitError abort(String format, long limit) {
+        return abort(String.format(Locale.ROOT, format, limit));
+    }
+
+    private ExecutionLimitError abort(String reason) {
+        stepsLeft = -1;
+        if (abortCause == null) {
+            abortCause = ExecutionLimitError.atCurrentLine("an execution limit error: the code " + reason);
+        }
+        return abortCause;
+    }
+}

@@ -1,0 +1,145 @@
+package org.tallystick.internal.limiter;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.BaseStream;
+import java.util.stream.Collector;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Bytes;
+
+/**
+ * Estimates the bytes of values that a contract hands to the JDK or the core. Runs no code of a contract: its own objects
+ * count as small, since their methods are counted when they run.
+ */
+public final class Sizes {
+    /** The bytes of an object without its fields. */
+    public static final int HEADER = 16;
+
+    /** The bytes of a field or an element. */
+    public static final int ELEMENT = 8;
+
+    /** The bytes of a number in a list. */
+    public static final int BOXED_ELEMENT = HEADER + ELEMENT;
+
+    /** Comparing two elements of the group takes four products in the field, which is as much as reading this many bytes. */
+    private static final int GROUP_ELEMENT = 256;
+
+    /** Referenced by name, as in the allow list, because this package must not depend on the contract API. */
+    private static final String GROUP_ELEMENT_CLASS = "org.tallystick.contract.group.Group$Element";
+
+    /** The accessors of those fields of a record of the core that hold objects. */
+    private static final ClassValue<List<Method>> ACCESSORS = new ClassValue<>() {
+        @Override
+        protected List<Method> computeValue(Class<?> type) {
+            return Arrays.stream(type.getRecordComponents())
+                    .filter(component -> !component.getType().isPrimitive())
+                    .map(RecordComponent::getAccessor)
+                    .filter(Method::trySetAccessible)
+                    .toList();
+        }
+    };
+
+    private Sizes() {}
+
+    static long shallow(Object value) {
+        if (value instanceof String text) {
+            return text.length();
+        } else if (value instanceof Bytes bytes) {
+            return bytes.size();
+        } else if (value == null || isSmall(value)) {
+            return 0;
+        } else if (value.getClass().getName().equals(GROUP_ELEMENT_CLASS)) {
+            return GROUP_ELEMENT;
+        } else if (value instanceof StringBuilder text) {
+            return text.length();
+        } else if (value instanceof Collection<?> items) {
+            return (long) ELEMENT * items.size();
+        } else if (value instanceof Map<?, ?> map) {
+            return 2L * BOXED_ELEMENT * map.size();
+        } else if (value instanceof byte[] bytes) {
+            return bytes.length;
+        } else if (value instanceof Class<?> type && type.isEnum()) { // an EnumMap has a slot for each constant
+            return (long) ELEMENT * type.getEnumConstants().length;
+        }
+        return value.getClass().isArray() ? (long) ELEMENT * Array.getLength(value) : 0;
+    }
+
+    /** Charges one step per part, so it terminates even for cyclic or heavily shared structures. */
+    static long deep(Object value, ExecutionLimiter limiter, int nesting, boolean isCompared) {
+        long size = shallow(value);
+        if (value == null || value instanceof String || value instanceof Bytes || isSmall(value)) {
+            return size;
+        }
+        if (isCompared) {
+            requireValue(value, limiter);
+        }
+        limiter.nest(nesting);
+        for (Object part : partsOf(value)) {
+            limiter.step(2);
+            size += ELEMENT + deep(part, limiter, nesting + 1, isCompared);
+        }
+        return size;
+    }
+
+    private static void requireValue(Object value, ExecutionLimiter limiter) {
+        if (value instanceof Enum<?> || value instanceof Record) {
+            return;
+        } else if (value instanceof Throwable) { // once code is hot, the JVM throws the same exception every time
+            throw limiter.noValue("an exception");
+        } else if (value.getClass().isArray()) {
+            throw limiter.noValue("an array");
+        } else if (value.getClass().isHidden()
+                || value instanceof Comparator<?>
+                || value instanceof Collector<?, ?, ?>) {
+            throw limiter.noValue("a function");
+        } else if (value instanceof Iterator<?> || value instanceof BaseStream<?, ?>) {
+            throw limiter.noValue("an iterator or a stream");
+        } else if (value instanceof Collection<?> && !(value instanceof List<?> || value instanceof Set<?>)) {
+            throw limiter.noValue("a collection other than a list or a set");
+        }
+    }
+
+    private static boolean isSmall(Object value) {
+        return value instanceof AccountId || value instanceof Amount || value instanceof Number;
+    }
+
+    private static Collection<?> partsOf(Object value) {
+        if (value instanceof Collection<?> items) {
+            return items;
+        } else if (value instanceof Optional<?> maybe) {
+            return maybe.isPresent() ? List.of(maybe.get()) : List.of();
+        } else if (value instanceof Map<?, ?> map) {
+            return map.entrySet();
+        } else if (value instanceof Map.Entry<?, ?> entry) {
+            return Arrays.asList(entry.getKey(), entry.getValue());
+        } else if (value instanceof Object[] items) {
+            return Arrays.asList(items);
+        } else if (value instanceof Record && value.getClass().getClassLoader() == Sizes.class.getClassLoader()) {
+            return fieldsOf(value);
+        }
+        return List.of();
+    }
+
+    private static List<Object> fieldsOf(Object record) {
+        List<Method> accessors = ACCESSORS.get(record.getClass());
+        Object[] fields = new Object[accessors.size()];
+        try {
+            for (int i = 0; i < fields.length; i++) {
+                fields[i] = accessors.get(i).invoke(record);
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("a record of the core cannot be read", e);
+        }
+        return Arrays.asList(fields);
+    }
+}

@@ -1,0 +1,2 @@
+/** The execution limiter, which meters loaded contract code and aborts it at a limit. */
+package org.tallystick.internal.limiter;

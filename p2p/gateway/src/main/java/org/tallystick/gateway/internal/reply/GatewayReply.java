@@ -1,4 +1,0 @@
-package org.tallystick.gateway.internal.reply;
-
-/** The result of handling a request: a buffered response, a streamed download, an event stream, or forwarding to another process. */
-public sealed interface GatewayReply permits GatewayResponse, Download, EventStream, ForwardedBody {}

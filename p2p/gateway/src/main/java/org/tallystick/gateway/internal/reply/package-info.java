@@ -1,2 +1,0 @@
-/** Response types: buffered responses, event streams, errors, and their JSON documents. */
-package org.tallystick.gateway.internal.reply;

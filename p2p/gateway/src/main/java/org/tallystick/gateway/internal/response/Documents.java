@@ -1,0 +1,294 @@
+package org.tallystick.gateway.internal.response;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.LedgerAttachments;
+import org.tallystick.api.Metrics;
+import org.tallystick.api.Preview;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.contract.registry.Versions;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Fee;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.TransactionSignature;
+import org.tallystick.proof.Disclosure;
+
+/**
+ * The JSON request and response bodies of the gateway, as records. {@link ReplyJson} serialises them.
+ *
+ * <p>The names of these records and of their components are part of the HTTP API: they are the names of types and members in
+ * the OpenAPI document. A component of type {@code Object} holds a plain JSON value whose structure a contract's schema defines.
+ */
+public final class Documents {
+    private Documents() {}
+
+    /** The body of an {@link HttpProblem}. */
+    public record Problem(
+            int status,
+            String title,
+            String reason,
+            String detail,
+            Optional<NamedRecord> revert,
+            Optional<Object> values) {}
+
+    /** A call, event or reason: its value, or its bytes when no schema here describes them. */
+    public record NamedRecord(ContractId contract, String name, Optional<Object> value, Optional<Bytes> encoded) {}
+
+    // The node
+
+    /** The node's health. It is public, and provides the chain id and time that a client needs for its access token. */
+    public record HealthReport(boolean ready, String state, String detail, Hash chainId, Instant time) {}
+
+    /**
+     * An overview of the node for operators.
+     *
+     * @param pending the number of transactions in the mempool
+     * @param projectionLag the number of final blocks that the projection lacks; empty without a projection
+     * @param hasApplication whether the gateway serves one under {@code /app/}
+     */
+    public record NodeStatus(
+            HealthReport health,
+            List<String> warnings,
+            NodeId node,
+            BlockRef head,
+            long epoch,
+            int pending,
+            long storeBytes,
+            int quorum,
+            List<Metrics.Participation> validators,
+            List<PeerEntry> peers,
+            List<AccountName> governors,
+            List<QuotaEntry> quotas,
+            Optional<Long> projectionLag,
+            Finality finality,
+            boolean hasApplication) {}
+
+    /**
+     * How long the transactions that were submitted to this node took to become final.
+     *
+     * @param counts up to each of {@link Metrics.Durations#BOUNDS}, and then of all
+     * @param millis their sum
+     */
+    public record Finality(List<Long> counts, long millis) {}
+
+    /** The two quotas of an organisation, each with its use. */
+    public record QuotaEntry(String organisation, long bytesPerDay, long bytesUsed, long stateBytes, long stateUsed) {}
+
+    /** A connected peer; it has a name if it is a validator. */
+    public record PeerEntry(NodeId node, Optional<String> name, String address) {}
+
+    /** A governor. */
+    public record AccountName(AccountId account, String name) {}
+
+    /** The genesis in its canonical encoding and as the text of a genesis file. */
+    public record GenesisDocument(Hash chainId, Bytes encoded, String text) {}
+
+    // The relay of polls
+
+    /** The bytes of the genesis, whose hash is the chain id. */
+    public record EncodedGenesis(Hash chainId, Bytes encoded) {}
+
+    /** The ids of polls, without proof. */
+    public record PollIds(List<String> polls) {}
+
+    /** The relays to try when one fails; if there are any, with the checkpoint of this node, from which to verify their proofs. */
+    public record OtherRelays(List<String> relays, Optional<Bytes> checkpoint) {}
+
+    /** The gateway's unverified acknowledgement of a ballot. Only the proof of its row shows that the ledger has it. */
+    public record BallotAnswer(String outcome) {}
+
+    // Accounts and transactions
+
+    /** An account; {@code keys} is empty while it has only its first key. */
+    public record AccountDocument(AccountId id, Optional<AccountRecord> keys, Optional<String> organisation) {}
+
+    /** The values that a client puts into its next transaction in a lane. */
+    public record LaneState(int lane, long sequence, Instant validUntil, long resourceLimit) {}
+
+    /** An encoded call whose fee a client wants to know. */
+    public record QuoteRequest(AccountId sender, ContractId contract, Bytes call) {}
+
+    /** The estimated fee of a call; empty if it needs none. */
+    public record QuoteAnswer(Optional<Fee.Quote> quote) {}
+
+    /** The fee options of a draft. Without a {@code limit}, the ledger's default applies. */
+    public record FeeChoice(Optional<Long> limit, Optional<Long> tip, Optional<AccountId> sponsor) {}
+
+    /** The maximum fee of a prepared transaction, and the message that its sponsor, if any, must sign. */
+    public record PreparedFee(long max, Optional<Bytes> sponsorMessage) {}
+
+    /** The fee that a transaction paid. */
+    public record FeeDocument(AccountId payer, long amount) {}
+
+    /** A call that a client wants the gateway to encode. */
+    public record Draft(AccountId sender, Optional<Integer> lane, Optional<FeeChoice> fee, Object call) {}
+
+    /** Several calls that a client wants the gateway to encode as one transaction. */
+    public record BatchDraft(
+            AccountId sender, Optional<Integer> lane, Optional<FeeChoice> fee, List<DraftPart> calls) {}
+
+    /** One call of a batch draft; {@code value} has its fields. */
+    public record DraftPart(ContractId contract, String name, Object value) {}
+
+    /** An encoded {@link Draft}: the body of the transaction, and the message that its sender must sign. */
+    public record Prepared(Hash id, Bytes body, Bytes message, Optional<PreparedFee> fee) {}
+
+    /** A signed transaction. */
+    public record Submission(
+            Bytes body,
+            List<TransactionSignature> signatures,
+            Optional<List<TransactionSignature>> sponsorSignatures) {}
+
+    /** A transaction that the node would accept, and that has not been submitted. */
+    public record CheckedTransaction(Hash id) {}
+
+    /** The status of a transaction. The first three are final. */
+    public enum Standing {
+        SUCCEEDED,
+        REVERTED,
+        FAILED,
+        PENDING,
+        DROPPED,
+        INDETERMINATE
+    }
+
+    /** A transaction, with a receipt once it is final. The detail says why it has not succeeded. */
+    public record TransactionDocument(
+            Hash id, Standing status, Optional<String> detail, Optional<ReceiptDocument> receipt) {}
+
+    /** A call within a batch, with its result if the transaction succeeded. */
+    public record PartDocument(NamedRecord call, Optional<Object> result) {}
+
+    /**
+     * The receipt of a finalised transaction.
+     *
+     * @param time the block time; absent in the response to a submission
+     * @param parts for a call of the {@code batch} contract, its calls
+     * @param revertedPart the zero-based index of the call that reverted
+     */
+    public record ReceiptDocument(
+            long height,
+            int index,
+            Optional<Instant> time,
+            AccountId sender,
+            NamedRecord call,
+            Optional<Object> result,
+            Optional<NamedRecord> revert,
+            List<NamedRecord> events,
+            Optional<List<PartDocument>> parts,
+            Optional<Integer> revertedPart,
+            Optional<FeeDocument> fee) {}
+
+    /** Final transactions, the newest first. */
+    public record TransactionList(List<TransactionDocument> transactions) {}
+
+    // Blocks
+
+    /** The header of a final block. The proposer is a validator's name, or its key if it is no validator any more. */
+    public record BlockLine(
+            long height, Hash hash, Hash parent, Hash stateRoot, Instant time, String proposer, int transactionCount) {}
+
+    /** Final blocks, the newest first. */
+    public record BlockList(List<BlockLine> blocks) {}
+
+    /** A block with a page of its transactions. */
+    public record BlockDocument(BlockLine block, List<TransactionDocument> transactions) {}
+
+    // Contracts
+
+    /** The schemas of the active contracts. */
+    public record SchemaList(List<Object> contracts) {}
+
+    /** A query's result, and the height of the state that it read. */
+    public record QueryAnswer(long height, Optional<Object> value) {}
+
+    /** An entry of a table, which has no value when it was removed; or an event, which has no key. */
+    public record RowDocument(
+            String contract,
+            String name,
+            long height,
+            Optional<Object> key,
+            Optional<Object> value,
+            Optional<Hash> transaction,
+            Optional<Instant> time,
+            Optional<AccountId> sender) {}
+
+    /** A page of a list. A stream from its {@code position} has the later changes. */
+    public record RowList(long height, String position, List<RowDocument> rows, Optional<String> next) {}
+
+    /** The changes that a proposal would make if approved now, or the reason why it would fail. */
+    public record PreviewDocument(
+            List<String> sentences,
+            Optional<String> obstacle,
+            List<Preview.ValueChange> changes,
+            List<String> warnings,
+            List<ReviewDocument> releases) {}
+
+    // Releases
+
+    /**
+     * A static review of contract code.
+     *
+     * @param size of the encoded code in bytes; empty if the ledger lacks it
+     * @param difference a description of the changes from the active version
+     * @param problems why its release would revert, or this node would not load it
+     */
+    public record ReviewDocument(
+            String name,
+            int version,
+            Hash code,
+            Optional<Integer> size,
+            List<String> difference,
+            List<String> problems) {}
+
+    /** A form with a jar, and with JSON that gives the settings of contracts by the names of their classes. */
+    @SuppressWarnings("ArrayRecordComponent") // it only describes the form, and a byte[] is a file there
+    public record JarForm(byte[] jar, Optional<String> settings) {}
+
+    /**
+     * The contracts of a jar.
+     *
+     * @param problems of the jar, and of contracts that could not be packaged
+     * @param partBytes the maximum bytes that one call {@code UploadPart} can carry on this ledger
+     */
+    public record PackageList(List<PackagedCode> contracts, List<String> problems, int partBytes) {}
+
+    /** A packaged contract, with its {@code differences} from code on the ledger if requested, or else its bytes. */
+    public record PackagedCode(ReviewDocument review, Optional<List<String>> differences, Optional<Bytes> encoded) {}
+
+    /** The past and active versions, oldest first; the pending version; and a version that this node will not run. */
+    public record VersionList(
+            List<Versions.InForce> versions, Optional<ComingVersion> coming, Optional<MissingCode> missing) {}
+
+    /** An approved version. It takes effect at its height, once a quorum of validators has announced it. */
+    public record ComingVersion(int version, Optional<Hash> code, long height, List<String> announcedBy, int quorum) {}
+
+    /** A version that this node will not run: for lack of its operator's consent, or because it cannot. */
+    public record MissingCode(int version, boolean awaitsConsent, String detail) {}
+
+    // Attachments
+
+    /**
+     * An attachment in custody.
+     *
+     * @param attachment the value for the field of a call
+     * @param random the node's contribution to the salts, with which the depositor checks the commitment
+     */
+    public record DepositDocument(Hash commitment, Object attachment, Hash random) {}
+
+    /** An attachment as it appears in a call. */
+    public record AttachmentValue(Deposit deposit) {}
+
+    /** The attachments about one person. */
+    public record HoldingList(List<LedgerAttachments.Holding> holdings) {}
+
+    /** An attachment: its small fields, each as a text of JSON with its proof, and the names of its blobs. */
+    public record AttachmentDocument(Registration entry, List<Disclosure> fields, List<String> blobs) {}
+}

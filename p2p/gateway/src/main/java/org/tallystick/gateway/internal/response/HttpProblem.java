@@ -1,0 +1,159 @@
+package org.tallystick.gateway.internal.response;
+
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import org.tallystick.api.LedgerAttachments;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.api.LedgerClosedException;
+import org.tallystick.api.RevertedException;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.gateway.WebApplication;
+import org.tallystick.gateway.internal.response.Documents.NamedRecord;
+import org.tallystick.gateway.internal.response.Documents.Problem;
+
+/**
+ * An error response, sent as {@code application/problem+json} (RFC 9457). The message is the human-readable detail. Most are
+ * client errors, so no stack trace is captured.
+ */
+public final class HttpProblem extends RuntimeException {
+    private static final String MALFORMED = "MALFORMED";
+
+    private final HttpStatus status;
+    private final String reason;
+    private final transient Optional<NamedRecord> revert;
+    private final transient Map<String, String> headers;
+    private transient Optional<Object> values = Optional.empty(); // set before the problem is thrown
+
+    /** @param reason a machine-readable error code */
+    public HttpProblem(HttpStatus status, String reason, String detail) {
+        this(status, reason, detail, Optional.empty(), Map.of());
+    }
+
+    private HttpProblem(
+            HttpStatus status,
+            String reason,
+            String detail,
+            Optional<NamedRecord> revert,
+            Map<String, String> headers) {
+        super(detail, /* cause= */ null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+        this.status = status;
+        this.reason = reason;
+        this.revert = revert;
+        this.headers = headers;
+    }
+
+    public static HttpProblem malformed(String detail) {
+        return new HttpProblem(HttpStatus.BAD_REQUEST, MALFORMED, detail);
+    }
+
+    public static HttpProblem unauthorized(String reason, String detail) {
+        return new HttpProblem(HttpStatus.UNAUTHORIZED, reason, detail);
+    }
+
+    /**
+     * Returns the error for a token that is not valid by the gateway's clock. It includes that time, so the client can correct
+     * for clock skew.
+     */
+    public static HttpProblem invalidTokenTime(String reason, String detail, Instant now) {
+        HttpProblem problem = unauthorized(reason, detail + "; the time here is " + now);
+        problem.values = Optional.of(Map.of("time", now.toString()));
+        return problem;
+    }
+
+    /** @param what completes the sentence "this node has no" */
+    public static HttpProblem notFound(String what) {
+        return new HttpProblem(HttpStatus.NOT_FOUND, "NOT_FOUND", "this node has no " + what);
+    }
+
+    public static HttpProblem pruned(String detail) {
+        return new HttpProblem(HttpStatus.GONE, "PRUNED", detail);
+    }
+
+    public static HttpProblem busy(String detail) {
+        return new HttpProblem(HttpStatus.SERVICE_UNAVAILABLE, "BUSY", detail);
+    }
+
+    public static HttpProblem timeout(String detail) {
+        return new HttpProblem(HttpStatus.GATEWAY_TIMEOUT, "TIMEOUT", detail);
+    }
+
+    /** Aborts the work for a request whose connection has closed. Never sent to a client. */
+    public static HttpProblem clientDisconnected() {
+        return busy("the client has disconnected");
+    }
+
+    /** @param revert the contract's reason with its values, if the contract gave one */
+    public static HttpProblem reverted(String code, String detail, Optional<NamedRecord> revert) {
+        return new HttpProblem(HttpStatus.UNPROCESSABLE_CONTENT, code, detail, revert, Map.of());
+    }
+
+    public static HttpProblem redirect(String location, String detail) {
+        return new HttpProblem(
+                HttpStatus.PERMANENT_REDIRECT, "MOVED", detail, Optional.empty(), Map.of("location", location));
+    }
+
+    /** For a path that has only these methods. HEAD goes with GET, and OPTIONS with every path. */
+    public static HttpProblem wrongMethod(List<String> methods) {
+        List<String> allowed = new ArrayList<>(methods);
+        if (methods.contains("GET")) {
+            allowed.add("HEAD");
+        }
+        allowed.add("OPTIONS");
+        String detail = "use " + String.join(" or ", methods);
+        Map<String, String> headers = Map.of("allow", String.join(", ", allowed));
+        return new HttpProblem(HttpStatus.METHOD_NOT_ALLOWED, MALFORMED, detail, Optional.empty(), headers);
+    }
+
+    /** Maps an exception to an error response. An unexpected exception is passed to {@code log}, and its message is not exposed. */
+    public static HttpProblem of(Throwable failure, Consumer<Throwable> log) {
+        if (failure instanceof HttpProblem problem) {
+            return problem;
+        } else if (failure instanceof CompletionException || failure instanceof ExecutionException) {
+            return of(failure.getCause(), log);
+        } else if (failure instanceof NumberFormatException) {
+            return malformed("expected a number: " + failure.getMessage());
+        } else if (failure instanceof MalformedException || failure instanceof IllegalArgumentException) {
+            return malformed(String.valueOf(failure.getMessage()));
+        } else if (failure instanceof RevertedException reverted) {
+            return reverted(reverted.code(), reverted.getMessage(), Optional.empty());
+        } else if (failure instanceof WebApplication.OperationRejectedException refusal) {
+            HttpProblem problem = new HttpProblem(
+                    HttpStatus.UNPROCESSABLE_CONTENT, failure.getMessage(), "the application rejected the request");
+            problem.values = refusal.values().isEmpty() ? Optional.empty() : Optional.of(refusal.values());
+            return problem;
+        } else if (failure instanceof LedgerAttachments.NotACustodianException) {
+            return new HttpProblem(HttpStatus.CONFLICT, "NOT_A_HOLDER", failure.getMessage());
+        } else if (failure instanceof LedgerBusyException) {
+            return busy(failure.getMessage());
+        } else if (failure instanceof LedgerClosedException || failure instanceof InterruptedException) {
+            return new HttpProblem(HttpStatus.SERVICE_UNAVAILABLE, "NOT_RUNNING", "the node is closing");
+        }
+        log.accept(failure);
+        return new HttpProblem(
+                HttpStatus.INTERNAL_SERVER_ERROR, "INTERNAL", "internal error; see the node's log");
+    }
+
+    public HttpStatus status() {
+        return status;
+    }
+
+    public String reason() {
+        return reason;
+    }
+
+    public Problem document() {
+        String title = HttpResponseStatus.valueOf(status.code()).reasonPhrase();
+        return new Problem(status.code(), title, reason, getMessage(), revert, values);
+    }
+
+    public GatewayResponse toResponse() {
+        return new GatewayResponse(status, MediaTypes.PROBLEM, ReplyJson.bytes(document()), headers);
+    }
+}
