@@ -65,7 +65,7 @@ final class Attacks implements AutoCloseable {
     final List<Attack> all = new ArrayList<>();
 
     private final Consortium consortium;
-    private final double strength;
+    private final double scale;
     private final Participant hostile;
     private final URI gateway;
     private final List<String> accessTokens;
@@ -77,9 +77,9 @@ final class Attacks implements AutoCloseable {
         void take(long number) throws IOException, InterruptedException;
     }
 
-    /** @param strength multiplies the rate of each attack */
-    Attacks(Consortium consortium, double strength) {
-        this.strength = strength;
+    /** @param scale multiplies the base rate of each attack */
+    Attacks(Consortium consortium, double scale) {
+        this.scale = scale;
         this.consortium = consortium;
         this.hostile = consortium.hostile;
         this.gateway = consortium.gateway(consortium.victim);
@@ -227,9 +227,9 @@ final class Attacks implements AutoCloseable {
         });
     }
 
-    /** A rate at strength 1, scaled to the strength of this run. */
+    /** Scales a base rate for this run. */
     private double perSecond(int steps) {
-        return strength * steps;
+        return scale * steps;
     }
 
     private HttpFlood fromBotnet(LongFunction<String> requests) {

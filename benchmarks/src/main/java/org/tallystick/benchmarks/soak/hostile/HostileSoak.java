@@ -53,7 +53,7 @@ public final class HostileSoak implements Callable<Integer> {
             names = "--strength",
             paramLabel = "FACTOR",
             defaultValue = "1",
-            description = "Multiplies the rate of every attack. Default: ${DEFAULT-VALUE}.")
+            description = "Multiplies the attack rates, which are already scaled to the measured capacity. Default: ${DEFAULT-VALUE}.")
     private double strength;
 
     @CommandLine.Spec
@@ -62,7 +62,7 @@ public final class HostileSoak implements Callable<Integer> {
     private final List<String> failedCriteria = new ArrayList<>();
 
     /** The throttled and peak windows under attack, and the priority callers' results. */
-    private record AttackResult(Window paced, Window peak, List<Double> stopSeconds, int urgentFailures) {}
+    private record AttackResult(AttackScale scale, Window paced, Window peak, List<Double> stopSeconds, int urgentFailures) {}
 
     @Override
     public Integer call() throws InterruptedException {
@@ -97,10 +97,13 @@ public final class HostileSoak implements Callable<Integer> {
             consortium.start();
             honest.start();
             phase(honest, "warming up", UNTHROTTLED, 50);
-            double rate = load * phase(honest, "peak", UNTHROTTLED, 10).rate();
+            double capacity = phase(honest, "peak", UNTHROTTLED, 10).rate();
+            AttackScale scale = new AttackScale(capacity, strength);
+            printLine("%s", scale.describe());
+            double rate = load * capacity;
             Window before = phase(honest, "before the attack", rate, 15);
             DiskQuotaCheck disk = new DiskQuotaCheck(consortium);
-            AttackResult underAttack = runAttacks(consortium, honest, rate);
+            AttackResult underAttack = runAttacks(consortium, honest, rate, scale);
             phase(honest, "settling", rate, 5);
             Window after = phase(honest, "after the attack", rate, 15);
             Window peakAfter = phase(honest, "peak after the attack", UNTHROTTLED, 15);
@@ -110,8 +113,8 @@ public final class HostileSoak implements Callable<Integer> {
         }
     }
 
-    private AttackResult runAttacks(Consortium consortium, HonestLoad honest, double rate) throws InterruptedException {
-        Attacks attacks = new Attacks(consortium, strength);
+    private AttackResult runAttacks(Consortium consortium, HonestLoad honest, double rate, AttackScale scale) throws InterruptedException {
+        Attacks attacks = new Attacks(consortium, scale.factor());
         PriorityCallers urgent = new PriorityCallers(consortium);
         long began = System.nanoTime();
         Window paced;
@@ -136,7 +139,7 @@ public final class HostileSoak implements Callable<Integer> {
                 consortium.gatewayMetric("refusals_total"),
                 consortium.gatewayMetric("displaced_total"));
         urgent.failures.stream().limit(10).forEach(failure -> printLine("  failed: %s", failure));
-        return new AttackResult(paced, peak, urgent.stopSeconds, urgent.failures.size());
+        return new AttackResult(scale, paced, peak, urgent.stopSeconds, urgent.failures.size());
     }
 
     /** @param fullSeconds its length in a full run */
@@ -175,10 +178,10 @@ public final class HostileSoak implements Callable<Integer> {
         require(leakedSlots == 0, "places");
         return String.format(
                 Locale.ROOT,
-                "at strength %s honest calls kept %.2f of %.0f/s, %.2f at the attacked gateway (at least %.1f; of the peak %.2f, not judged);"
+                "at attack scale %.2f honest calls kept %.2f of %.0f/s, %.2f at the attacked gateway (at least %.1f; of the peak %.2f, not judged);"
                         + " slowest of %d stops %.2f s (at most %.0f); %d urgent requests failed; disk grew %.1f MiB (at most"
                         + " %.1f), hostile calls in blocks %.1f MiB (at most %.1f); %d places lost",
-                strength,
+                underAttack.scale().factor(),
                 kept,
                 calmRate,
                 keptByVictim,
