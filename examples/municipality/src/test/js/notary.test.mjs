@@ -18,7 +18,7 @@ import {
   verifyNotarized,
 } from '../../main/resources/org/tallystick/examples/municipality/pages/notary/verdict.js';
 
-/** Files that `tallystick notarize` wrote on a ledger that then replaced its validator. `KeptNotaryProofsTest` reads them too. */
+/** Files that `tallystick notarize` wrote on a ledger that then replaced its validator. `RecordedNotaryProofsTest` reads them too. */
 const KEPT = new URL('../../../../../ledger-core/anchor/src/test/resources/notary/', import.meta.url);
 
 /** @param {string} name */

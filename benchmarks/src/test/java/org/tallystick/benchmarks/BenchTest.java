@@ -88,8 +88,8 @@ class BenchTest {
                 .contains(
                         "never pause",
                         "leave out --view-timeout",
-                        "--nodes goes with --report",
-                        "--validators goes with one run");
+                        "--nodes requires --report",
+                        "--validators cannot be combined with --report");
     }
 
     @Test

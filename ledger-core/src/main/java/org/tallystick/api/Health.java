@@ -50,7 +50,7 @@ public sealed interface Health {
 
     /** A problem of a node that is {@link Running}. Later versions may add kinds. */
     sealed interface Warning
-            permits ValidatorsOffline, StoreDamage, ClockDifference, MissingVersion, Projection.Lag, Notice {
+            permits ValidatorsOffline, StoreCorruption, ClockDifference, MissingVersion, Projection.Lag, Notice {
         /** The reason and the remedy, for operators. */
         String suggestion();
     }
@@ -163,7 +163,7 @@ public sealed interface Health {
     /** The node has been closed. */
     record Closed() implements Health {}
 
-    /** Whether this is {@link Running}. */
+    /** Returns whether this is {@link Running}. */
     default boolean isRunning() {
         return this instanceof Running;
     }
@@ -179,7 +179,7 @@ public sealed interface Health {
                 .toList();
     }
 
-    /** Whether a restart alone can help, which is when a liveness probe should fail. */
+    /** Returns whether only a restart can help. A liveness probe should fail in that case. */
     default boolean needsRestart() {
         return this instanceof Closed
                 || (this instanceof Failed failed
@@ -207,7 +207,7 @@ public sealed interface Health {
 
     private String buildDescription() {
         if (this instanceof Running running) {
-            return ("Calls become final. " + String.join(" ", running.suggestions())).strip();
+            return ("The node is finalizing transactions. " + String.join(" ", running.suggestions())).strip();
         } else if (this instanceof Stalled stalled) {
             return stalled.report().suggestion();
         } else if (this instanceof Failed failed) {
@@ -236,7 +236,7 @@ public sealed interface Health {
         record NoQuorum(int present, int needed, List<String> missing) implements StallReport {
             @Override
             public String suggestion() {
-                return "Too few validators take part: " + present + " of the " + needed + " needed. Start, restart or"
+                return "No quorum of validators: " + present + " of the " + needed + " needed. Start, restart or"
                         + " reconnect: " + String.join(", ", missing) + ".";
             }
         }

@@ -11,7 +11,7 @@ public final class HistoryMismatchException extends LedgerException {
 
     /** Creates the exception for the height at which the node has a different block. */
     public HistoryMismatchException(long height) {
-        super("this node has another block " + height + " than the subscriber has seen; discard what was derived from"
-                + " the lost blocks, and subscribe again from the start");
+        super("history mismatch: block " + height + " on this node differs from the one the subscriber has seen; discard the data derived from"
+ + " the lost blocks, and subscribe again from the start");
     }
 }

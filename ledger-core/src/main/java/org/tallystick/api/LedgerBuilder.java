@@ -73,7 +73,7 @@ public final class LedgerBuilder {
     private SyncLimits syncLimits = SyncLimits.DEFAULT;
     private Clock clock = SystemRuntime.CLOCK;
     private Retention retention = Retention.ALL_BLOCKS;
-    private final List<Consumer<StoreDamage>> onStoreDamage = new ArrayList<>();
+    private final List<Consumer<StoreCorruption>> onStoreCorruption = new ArrayList<>();
     private final List<Consumer<Health>> onHealthChange = new ArrayList<>();
 
     LedgerBuilder() {}
@@ -247,7 +247,7 @@ public final class LedgerBuilder {
      */
     public LedgerBuilder service(LedgerService value) {
         if (value instanceof Projection && services.stream().anyMatch(Projection.class::isInstance)) {
-            throw new IllegalArgumentException("a node has one projection, and this one has it already");
+            throw new IllegalArgumentException("a projection is already configured; a node supports only one");
         }
         services.add(Objects.requireNonNull(value, "service"));
         return this;
@@ -288,11 +288,11 @@ public final class LedgerBuilder {
 
     /**
      * Adds a listener for store corruption that cannot be repaired. It is called on each change, and with
-     * {@link StoreDamage#NONE} once the corruption is gone. Calls are sequential, on a node thread. Corruption is also reported
+     * {@link StoreCorruption#NONE} once the corruption is gone. Calls are sequential, on a node thread. Corruption is also reported
      * as a warning of {@link Health.CommandTarget}.
      */
-    public LedgerBuilder onStoreDamage(Consumer<StoreDamage> listener) {
-        onStoreDamage.add(Objects.requireNonNull(listener, "listener"));
+    public LedgerBuilder onStoreCorruption(Consumer<StoreCorruption> listener) {
+        onStoreCorruption.add(Objects.requireNonNull(listener, "listener"));
         return this;
     }
 
@@ -378,7 +378,7 @@ public final class LedgerBuilder {
                         shared,
                         runtimes),
                 retention,
-                List.copyOf(onStoreDamage),
+                List.copyOf(onStoreCorruption),
                 onHealthChange,
                 allServices,
                 attachments.map(Supplier::get),

@@ -48,10 +48,10 @@ public final class LedgerHost implements AutoCloseable {
         /** Checks the bounds, and throws {@link IllegalArgumentException} outside them. */
         public Limits {
             if (processors < 1 || processors > MAX_PROCESSORS) {
-                throw new IllegalArgumentException("a host has 1 to 1024 processors, not " + processors);
+                throw new IllegalArgumentException("processors must be from 1 to 1024, not " + processors);
             }
             if (threads < MIN_THREADS || threads > MAX_THREADS) {
-                throw new IllegalArgumentException("a host has 64 to 32768 threads, not " + threads);
+                throw new IllegalArgumentException("threads must be from 64 to 32768, not " + threads);
             }
             if (memoryBytes < MIN_MEMORY) {
                 throw new IllegalArgumentException("a host needs at least 16 MiB, not " + memoryBytes + " bytes");

@@ -91,7 +91,7 @@ public record Metrics(
     /** Returns all metrics as named series, grouped by family. */
     public List<Series> series() {
         List<Series> all = new ArrayList<>();
-        all.add(seriesOf("ready", "1 when calls can become final", health.isRunning() ? 1 : 0));
+        all.add(seriesOf("ready", "1 when the node can finalize transactions", health.isRunning() ? 1 : 0));
         all.add(seriesOf("health", "1 for the current health state", Map.of("state", health.code()), 1));
         all.add(seriesOf("block_height", "Height of the last final block", head.height()));
         all.add(seriesOf(
@@ -100,7 +100,7 @@ public record Metrics(
                 head.timestamp().getEpochSecond()));
         all.add(seriesOf("epoch", "Current epoch", epoch));
         all.add(seriesOf("round", "View or round of the consensus engine", round));
-        all.add(seriesOf("transactions_total", "Transactions that became final", transactions));
+        all.add(seriesOf("transactions_total", "Finalized transactions", transactions));
         all.add(seriesOf("mempool_transactions", "Pending transactions in the mempool", pending));
         all.add(seriesOf("peers", "Connected peers", peers));
         all.add(seriesOf("quorum", "Validators that must be online", quorum));
@@ -108,8 +108,8 @@ public record Metrics(
         all.add(seriesOf(
                 "store_damaged_records",
                 "Corrupt records that could not be repaired",
-                health.warningsOf(StoreDamage.class).stream()
-                        .mapToLong(StoreDamage::count)
+                health.warningsOf(StoreCorruption.class).stream()
+                        .mapToLong(StoreCorruption::count)
                         .sum()));
         all.add(seriesOf(
                 "versions_missing",

@@ -18,7 +18,7 @@ public record ProofRequest(Subject subject, long sinceEpoch) {
     public ProofRequest {
         Objects.requireNonNull(subject, "what");
         if (sinceEpoch < 0) {
-            throw new IllegalArgumentException("epochs begin at 0: " + sinceEpoch);
+            throw new IllegalArgumentException("the epoch must not be negative: " + sinceEpoch);
         }
     }
 

@@ -34,7 +34,7 @@ public record Retention(OptionalLong blocks, Optional<Duration> age, boolean old
         Objects.requireNonNull(age, "age");
         if (blocks.isPresent() && blocks.getAsLong() < MIN_BLOCKS) {
             throw new IllegalArgumentException(
-                    "at least " + MIN_BLOCKS + " blocks are kept, not " + blocks.getAsLong());
+                    "at least " + MIN_BLOCKS + " blocks must be retained, not " + blocks.getAsLong());
         }
         if (age.isPresent() && (age.get().isNegative() || age.get().isZero())) {
             throw new IllegalArgumentException("the retention age must be positive, not " + age.get());

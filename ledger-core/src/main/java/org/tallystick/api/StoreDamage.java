@@ -9,12 +9,12 @@ import java.util.List;
  * @param left the corrupt items, at most {@link StoreReport#MAX_FINDINGS}
  * @param more a lower bound on the number of further corrupt items
  */
-public record StoreDamage(List<StoreReport.Finding> left, long more) implements Health.Warning {
+public record StoreCorruption(List<StoreReport.Finding> left, long more) implements Health.Warning {
     /** No known corruption. */
-    public static final StoreDamage NONE = new StoreDamage(List.of(), 0);
+    public static final StoreCorruption NONE = new StoreCorruption(List.of(), 0);
 
     /** Copies the list. */
-    public StoreDamage {
+    public StoreCorruption {
         left = List.copyOf(left);
     }
 

@@ -76,7 +76,7 @@ public final class CanonicalReader {
     public void version(String what, int known) throws MalformedException {
         int version = u8(remaining() == 0 ? what + " version" : what); // build the message only on error
         if (version != known) {
-            throw new MalformedException(what + " version " + version + " is not known; this is version " + known);
+            throw new MalformedException(what + " version " + version + " is not supported; the current version is " + known);
         }
     }
 
@@ -290,7 +290,7 @@ public final class CanonicalReader {
     public void end(String what) throws MalformedException {
         if (position != source.size()) {
             throw new MalformedException(
-                    what + " is followed by " + (source.size() - position) + " bytes that do not belong to it");
+                    what + " is followed by " + (source.size() - position) + " unexpected trailing bytes");
         }
     }
 

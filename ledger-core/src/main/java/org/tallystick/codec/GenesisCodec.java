@@ -81,7 +81,7 @@ public final class GenesisCodec {
         int version = in.u16("genesis version");
         if (version < VERSION || version > WITH_ECONOMY) {
             throw new MalformedException(
-                    "genesis version " + version + " is not known; this is version " + WITH_ECONOMY);
+                    "genesis version " + version + " is not supported; the current version is " + WITH_ECONOMY);
         }
         String network = in.text("network", MAX_TEXT);
         long timestamp = in.u64("timestamp");
@@ -125,7 +125,7 @@ public final class GenesisCodec {
     private static boolean flag(CanonicalReader in, String what) throws MalformedException {
         int value = in.u8(what);
         if (value > 1) {
-            throw new MalformedException(what + " is 0 or 1, not " + value);
+            throw new MalformedException(what + " must be 0 or 1, not " + value);
         }
         return value == 1;
     }

@@ -24,7 +24,7 @@ public record RecoveryStatement(long height, Hash block, long timestamp, LedgerC
         Objects.requireNonNull(block, "block");
         Objects.requireNonNull(config, "config");
         if (height < 0 || timestamp < 0) {
-            throw new IllegalArgumentException("height and timestamp of a recovery are not negative");
+            throw new IllegalArgumentException("the height and timestamp of a recovery must not be negative");
         }
         if (config.validators().size() > Governance.MAX_VALIDATORS) {
             throw new IllegalArgumentException("a recovery has at most " + Governance.MAX_VALIDATORS + " validators");

@@ -78,11 +78,11 @@ public final class TransactionCodec {
     }
 
     private static List<TransactionSignature> signAll(byte[] message, List<? extends Signer> signers) {
-        List<TransactionSignature> witnesses = new ArrayList<>();
+        List<TransactionSignature> txSignatures = new ArrayList<>();
         for (Signer signer : signers) {
-            witnesses.add(new TransactionSignature(signer.publicKey(), signer.sign(message.clone())));
+            txSignatures.add(new TransactionSignature(signer.publicKey(), signer.sign(message.clone())));
         }
-        witnesses.sort(Comparator.comparing(TransactionSignature::key));
-        return witnesses;
+        txSignatures.sort(Comparator.comparing(TransactionSignature::key));
+        return txSignatures;
     }
 }

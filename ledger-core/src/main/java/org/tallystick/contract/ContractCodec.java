@@ -38,7 +38,7 @@ import org.tallystick.schema.RecordValue;
 
 /** Schema and encodings of a contract's records. Needs no node. Immutable and thread-safe. */
 public final class ContractCodec {
-    private static final int MAX_REQUEST_BYTES = 120 << 10; // of a call or a query
+    private static final int MAX_REQUEST_BYTES = 120 << 10; // applies to calls and queries
 
     private final ContractId id;
     private final ContractSchema schema;
@@ -102,7 +102,7 @@ public final class ContractCodec {
             boolean holdsCalls = id.equals(Genesis.BATCH_CONTRACT) || id.equals(Genesis.APPROVALS_CONTRACT);
             RecordType record = holdsCalls ? classes.record(type, true) : recordOfAtMost(type, maxBytes);
             FieldType answer = classes.argument(type, kind);
-            resultCodecs.put(type, codec(answer, type.getSimpleName() + "'s answer"));
+            resultCodecs.put(type, codec(answer, type.getSimpleName() + "'s result"));
             operations.add(new Operation(record, answer));
             if (kind == Call.class && canHoldAttachment(record)) {
                 callsWithAttachments.put(type, record);
@@ -206,7 +206,7 @@ public final class ContractCodec {
             return type.fields().stream().map(RecordType.Field::name).toList();
         }
 
-        /** The bytes of settings; throws {@link IllegalArgumentException} when a value does not fit. */
+        /** Encodes settings; throws {@link IllegalArgumentException} if a value exceeds its limit. */
         public Bytes encode(Record settings) {
             return codec.encode(settings);
         }
@@ -238,7 +238,7 @@ public final class ContractCodec {
                     ValueCodec.of(type, Binding.GENERIC, type.name()).decode(encoded);
         }
 
-        /** The bytes of settings that are given as a JSON object with a member for each field. */
+        /** Encodes settings given as a JSON object with a member for each field. */
         @SuppressWarnings("unchecked")
         public Bytes fromJson(String json) throws MalformedException {
             Object value =
@@ -267,7 +267,7 @@ public final class ContractCodec {
     }
 
     /**
-     * The call bytes of a transaction.
+     * Encodes a call for a transaction.
      *
      * @throws IllegalArgumentException when a value does not fit, with the field and the limit
      */
@@ -283,7 +283,7 @@ public final class ContractCodec {
         return call;
     }
 
-    /** The bytes of a query; throws as for a call. */
+    /** Encodes a query; throws like the overload for calls. */
     public Bytes encode(Query<?> query) {
         return queries.encode(query);
     }
@@ -359,7 +359,7 @@ public final class ContractCodec {
             throws MalformedException {
         ValueCodec<Object> codec = codecs.get(name);
         if (codec == null) {
-            throw new MalformedException(name + " is none of " + new TreeMap<>(codecs).keySet());
+            throw new MalformedException(name + " is not one of " + new TreeMap<>(codecs).keySet());
         }
         return codec;
     }

@@ -38,7 +38,7 @@ final class CopiedRecord {
                 Query.class.isAssignableFrom(copy) ? classes.argument(copy, Query.class) : FieldType.Basic.NOTHING;
         this.fields = (ValueCodec<Object>) ValueCodec.of(type, classes, type.name());
         this.withName = (ValueCodec<Object>) ValueCodec.of(new FieldType.Variant(List.of(type)), classes, type.name());
-        this.resultCodec = (ValueCodec<Object>) ValueCodec.of(resultType, classes, type.name() + "'s answer");
+        this.resultCodec = (ValueCodec<Object>) ValueCodec.of(resultType, classes, type.name() + "'s result");
     }
 
     /** The type of a record of any contract, also of one on another ledger. */
@@ -63,19 +63,19 @@ final class CopiedRecord {
         if (original != copy.lastCompatible) {
             if (!areCompatible(copy.type, original.type()) || !areCompatible(copy.resultType, original.answer())) {
                 throw new IllegalArgumentException(
-                        "the query " + copy.type.name() + " or its answer has another form in" + " version "
+                        "the query " + copy.type.name() + " or its result has a different type in version "
                                 + callee.version() + " of " + callee.id() + "; compile against that version");
             }
             copy.lastCompatible = original;
         }
         try {
             Query<?> own = callee.codec().query(copy.withName.encode(query));
-            Bytes answer = callee.codec().encodeResult(own, callee.answer(own, state));
-            return (R) copy.resultCodec.decode(answer);
+            Bytes encodedResult = callee.codec().encodeResult(own, callee.answer(own, state));
+            return (R) copy.resultCodec.decode(encodedResult);
         } catch (MalformedException e) {
             throw new IllegalArgumentException(
                     "version " + callee.version() + " of " + callee.id()
-                            + " and its caller do not know the same values: " + e.getMessage(),
+                            + " and its caller have incompatible values: " + e.getMessage(),
                     e);
         } catch (ContractRevert revert) {
             throw revert.withReason(revert.reason().flatMap(reason -> copyOf(reason, revert.values(), query)));
@@ -92,10 +92,10 @@ final class CopiedRecord {
     }
 
     /** Converts a reason to the querying contract's classes; empty if that contract has no compatible copy. */
-    private static Optional<Reason> copyOf(Reason reason, Bytes values, Query<?> asked) {
+    private static Optional<Reason> copyOf(Reason reason, Bytes values, Query<?> calleeQuery) {
         try {
             Class<?> copy = Class.forName(
-                    reason.getClass().getName(), false, asked.getClass().getClassLoader());
+                    reason.getClass().getName(), false, calleeQuery.getClass().getClassLoader());
             if (copy == reason.getClass()) {
                 return Optional.of(reason);
             }

@@ -4,7 +4,7 @@ import java.lang.reflect.Type;
 
 /** Suggests replacements for unsupported field types. */
 final class FieldAdvice {
-    private static final String POSSIBLE = "possible are long, int, boolean, String, Bytes, Amount, Decimal, Instant,"
+    private static final String SUPPORTED_TYPES = "supported types are long, int, boolean, String, Bytes, Amount, Decimal, Instant,"
             + " LocalDate, YearMonth, Duration, Hash, AccountId, PublicKey, TransactionSignature, enums, records,"
             + " sealed interfaces of records, Optional and List of these";
 
@@ -28,6 +28,6 @@ final class FieldAdvice {
             case "Set", "HashSet", "TreeSet", "SortedSet", "Collection", "ArrayList" -> "List";
             default -> name.endsWith("[]") ? "List" : "";
         };
-        return replacement.isEmpty() ? POSSIBLE : "use " + replacement + "; " + POSSIBLE;
+        return replacement.isEmpty() ? SUPPORTED_TYPES : "use " + replacement + "; " + SUPPORTED_TYPES;
     }
 }

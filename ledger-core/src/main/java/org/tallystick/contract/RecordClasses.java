@@ -116,7 +116,7 @@ final class RecordClasses implements Binding {
 
     private void count(Use use) {
         if (++parts > maxParts) {
-            throw new IllegalArgumentException("written out in full, the records have more than " + maxParts
+            throw new IllegalArgumentException("when expanded, the records have more than " + maxParts
                     + " parts, such as " + use.path() + "; use fewer fields, or nest them less deeply");
         }
     }
@@ -147,7 +147,7 @@ final class RecordClasses implements Binding {
             if (parent instanceof AnnotatedParameterizedType generic
                     && ((ParameterizedType) generic.getType()).getRawType() == of) {
                 AnnotatedType argument = generic.getAnnotatedActualTypeArguments()[0];
-                return of(new DeclaredType(argument, Map.of()), new Use(type.getSimpleName() + "'s answer", false, 0));
+                return of(new DeclaredType(argument, Map.of()), new Use(type.getSimpleName() + "'s result", false, 0));
             }
         }
         throw new IllegalArgumentException(type.getName() + " must itself implement " + of.getSimpleName() + "<…>");
@@ -258,8 +258,8 @@ final class RecordClasses implements Binding {
         collectLabels(type.getSimpleName(), type);
         RecordType made = new RecordType(full, fields);
         if (!made.equals(records.getOrDefault(full, made))) {
-            throw new IllegalArgumentException(use.path() + " has a " + full + " with other fields than elsewhere;"
-                    + " write a record for each, without type parameters");
+            throw new IllegalArgumentException(use.path() + " has a " + full + " whose fields differ from another use; declare a separate record for each, without type"
+ + " parameters");
         }
         records.put(full, made);
         return made;

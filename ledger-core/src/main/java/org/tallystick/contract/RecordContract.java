@@ -163,7 +163,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
         }
         boolean isNameTaken = tables.stream().anyMatch(table -> table.name().equals(name));
         if (tables.size() == MAX_TABLES || isNameTaken) {
-            throw new IllegalArgumentException("a contract has at most 255 tables, each with another name: " + name);
+            throw new IllegalArgumentException("a contract can have at most 255 tables, with unique names: " + name);
         }
         tables.add(new ContractSchema.Table(name, keys, values, listed));
         List<ValueCodec<Object>> keyFields = new ArrayList<>();
@@ -196,7 +196,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
     protected final <K, V> StateMap.Index<K, V> index(StateMap<K, V> table, String... fields) {
         requireUnderConstruction();
         if (!ownTables.contains(table)) { // else a call could add an index to a table that is in use
-            throw new IllegalArgumentException("only the contract that has made a table can give it an index");
+            throw new IllegalArgumentException("only the contract that created a table can add an index to it");
         }
         ContractSchema.Table indexed = tables.get(table.number() - 1).withIndex(List.of(fields));
         tables.set(table.number() - 1, indexed);
@@ -221,7 +221,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
     private void requireUnderConstruction() {
         if (codec != null) {
             throw new IllegalStateException(
-                    "calls, queries and tables are registered in the constructor of a contract");
+                    "calls, queries and tables must be registered in the constructor of a contract");
         }
     }
 

@@ -74,9 +74,9 @@ public final class StateMap<K, V> {
     }
 
     /**
-     * Changes the value of a key, and returns the new one.
+     * Updates the value of a key, and returns the new value.
      *
-     * @param initial what is changed when the key has no value
+     * @param initial the starting value if the key is absent
      */
     public V update(CallContext context, K key, V initial, UnaryOperator<V> change) {
         V changed = change.apply(get(context, key).orElse(initial));
@@ -124,7 +124,7 @@ public final class StateMap<K, V> {
 
     /** The value of a key that an index names. */
     static Bytes listedValue(StateReader state, Bytes key) {
-        return state.get(key).orElseThrow(() -> new IllegalStateException("the index names a lost key"));
+        return state.get(key).orElseThrow(() -> new IllegalStateException("the index refers to a missing key"));
     }
 
     private static void requireListSize(int size) {
@@ -137,7 +137,7 @@ public final class StateMap<K, V> {
         try {
             return codec.decode(encoded);
         } catch (MalformedException e) {
-            throw new IllegalStateException("the state holds what this contract cannot read: " + e.getMessage(), e);
+            throw new IllegalStateException("the contract cannot decode its stored state: " + e.getMessage(), e);
         }
     }
 

@@ -25,7 +25,7 @@ public interface StateReader {
      * @throws ContractRevert if the query reverts; the receipt names the contract that reverted
      */
     default <R> R query(Query<R> query) throws ContractRevert {
-        throw new IllegalStateException("no other contract can be asked here");
+        throw new IllegalStateException("other contracts cannot be queried here");
     }
 
     /**
@@ -35,7 +35,7 @@ public interface StateReader {
      * @param now the block timestamp; in a query, a time no earlier than the latest block's
      */
     default Duration stoppedFor(Instant now) {
-        throw new IllegalStateException("stops cannot be read here");
+        throw new IllegalStateException("emergency stops cannot be read here");
     }
 
     /**

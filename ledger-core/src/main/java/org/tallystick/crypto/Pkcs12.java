@@ -47,7 +47,7 @@ final class Pkcs12 {
     /** Iterations of the HMAC key derivation: the number of hashes per passphrase guess. */
     static final int MAC_ITERATIONS = 100_000;
 
-    /** Of PBKDF2, where one iteration takes two hashes; with more, trying the HMAC instead would be cheaper. */
+    /** PBKDF2 iterations, of two hashes each. With more, brute-forcing the HMAC would be the cheaper attack. */
     static final int KEY_ITERATIONS = 50_000;
 
     /** Maximum iteration count accepted when reading, which bounds the CPU time for a crafted file. */

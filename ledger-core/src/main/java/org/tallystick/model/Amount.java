@@ -92,7 +92,7 @@ public record Amount(long units) implements Comparable<Amount> {
      */
     public Amount times(long times) {
         if (times < 0) {
-            throw new IllegalArgumentException("an amount is taken at least 0 times, not " + times);
+            throw new IllegalArgumentException("the multiplier must not be negative: " + times);
         }
         if (Math.multiplyHigh(units, times) != 0 || units * times < 0) {
             throw new OutOfRangeException(units, " × ", times, false);

@@ -62,7 +62,7 @@ public record ContractCode(
         byName.putAll(classes);
         classes = Collections.unmodifiableSortedMap(byName);
         if (version < 1) {
-            throw new IllegalArgumentException("a contract's version counts from 1, not " + version);
+            throw new IllegalArgumentException("a contract version must be at least 1, not " + version);
         }
         classes.keySet().forEach(ContractCode::requireClassName);
         requireClassName(mainClass);

@@ -39,7 +39,7 @@ public record ContractRef(
         Objects.requireNonNull(schema, "schema");
         Objects.requireNonNull(codeHash, "codeHash");
         if (version < 1) {
-            throw new IllegalArgumentException("a contract's version counts from 1, not " + version);
+            throw new IllegalArgumentException("a contract version must be at least 1, not " + version);
         }
         if (schema.size() > MAX_SCHEMA) {
             throw new IllegalArgumentException(

@@ -29,7 +29,7 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
         public FirstBalance {
             Objects.requireNonNull(account, "account");
             if (amount.isZero()) {
-                throw new IllegalArgumentException("a first balance is more than 0; leave out " + account);
+                throw new IllegalArgumentException("an initial balance must be positive; omit " + account);
             }
         }
     }
@@ -52,8 +52,8 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
         public static final FeeTerms DEFAULT = new FeeTerms(1, 1_000_000, 4, 2_000_000, 10_000);
 
         public FeeTerms {
-            requireWithin("the least price", minPrice, 1, MAX_PRICE);
-            requireWithin("the highest price", maxPrice, minPrice, MAX_PRICE);
+            requireWithin("the minimum price", minPrice, 1, MAX_PRICE);
+            requireWithin("the maximum price", maxPrice, minPrice, MAX_PRICE);
             requireWithin("the units per byte", unitsPerByte, 1, 1_000);
             requireWithin("the target in units per second", targetUnitsPerSecond, 1, 1_000_000_000_000L);
             requireWithin("the doubling time in ms", doublingMs, 1, 86_400_000);
@@ -129,7 +129,7 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
         }
         if (balances.isEmpty() || balances.size() > MAX_BALANCES) {
             throw new IllegalArgumentException(
-                    "an economy has 1 to " + MAX_BALANCES + " first balances, not " + balances.size());
+                    "an economy has 1 to " + MAX_BALANCES + " initial balances, not " + balances.size());
         }
         balances = balances.stream()
                 .sorted(Comparator.comparing(FirstBalance::account))
@@ -138,11 +138,11 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
         for (int i = 0; i < balances.size(); i++) {
             FirstBalance balance = balances.get(i);
             if (i > 0 && balances.get(i - 1).account().equals(balance.account())) {
-                throw new IllegalArgumentException("account " + balance.account() + " has two first balances");
+                throw new IllegalArgumentException("account " + balance.account() + " has two initial balances");
             }
             remaining -= balance.amount().units();
             if (remaining < 0) {
-                throw new IllegalArgumentException("the first balances add up to more than " + Long.MAX_VALUE);
+                throw new IllegalArgumentException("the initial balances add up to more than " + Long.MAX_VALUE);
             }
         }
         for (Founder founder : staking.map(Staking::founders).orElse(List.of())) {

@@ -40,7 +40,7 @@ public record Genesis(
         List<GenesisAccount> accounts,
         Optional<Governance> governance,
         Optional<Economy> economy) {
-    /** The contract that a ledger with a governance lists, and no other does. */
+    /** The governance contract; listed exactly when the ledger has governors. */
     public static final ContractId GOVERNANCE_CONTRACT = new ContractId("governance");
 
     /** The contract through which governors release others. */
@@ -55,10 +55,10 @@ public record Genesis(
     /** The contract for four-eyes approval. */
     public static final ContractId APPROVALS_CONTRACT = new ContractId("approvals");
 
-    /** The contract that a ledger with an economy lists, and no other does. */
+    /** The fees contract; listed exactly when the ledger has an economy. */
     public static final ContractId FEES_CONTRACT = new ContractId("fees");
 
-    /** The contract that a ledger lists if its economy has staking, and no other does. */
+    /** The staking contract; listed exactly when the economy has staking. */
     public static final ContractId STAKING_CONTRACT = new ContractId("staking");
 
     private static final ContractId TOKEN_CONTRACT = new ContractId("token");
@@ -119,7 +119,7 @@ public record Genesis(
         requireUnique(contracts.stream().map(ContractRef::id).toList(), "contracts");
         requireUnique(accounts.stream().map(GenesisAccount::id).toList(), "accounts");
         if (contracts.stream().anyMatch(contract -> contract.id().equals(BATCH_CONTRACT))) {
-            throw new IllegalArgumentException("every ledger has the contract batch; list none of this name");
+            throw new IllegalArgumentException("the contract batch is built into every ledger and must not be listed");
         }
         boolean listed = contracts.stream().anyMatch(contract -> contract.id().equals(GOVERNANCE_CONTRACT));
         if (listed != governance.isPresent()) {
@@ -205,7 +205,7 @@ public record Genesis(
         Set<T> seen = new HashSet<>();
         for (int i = 0; i < list.size(); i++) {
             if (!seen.add(list.get(i)) || (i > 0 && list.get(i - 1).compareTo(list.get(i)) > 0)) {
-                throw new IllegalArgumentException("the " + what + " of a genesis must ascend, without duplicates");
+                throw new IllegalArgumentException("the " + what + " of a genesis must be in ascending order, without duplicates");
             }
         }
     }

@@ -55,7 +55,7 @@ public record Governance(List<Governor> governors, int threshold, int recoveryTh
                 throw new IllegalArgumentException("governors must ascend by account, without duplicates");
             }
             if (!keys.add(governor.recoveryKey())) {
-                throw new IllegalArgumentException("governor " + governor.name() + " has another's recovery key");
+                throw new IllegalArgumentException("governor " + governor.name() + " has the same recovery key as another governor");
             }
         }
         Names.requireDistinct(governors.stream().map(Governor::name).toList(), "governors");

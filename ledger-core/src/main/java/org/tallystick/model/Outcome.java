@@ -35,7 +35,7 @@ public sealed interface Outcome {
 
         public Reverted {
             if (call.orElse(0) < 0 || call.orElse(0) > 255) {
-                throw new IllegalArgumentException("the place of a call is 0 to 255, not " + call.getAsInt());
+                throw new IllegalArgumentException("the call index must be from 0 to 255, not " + call.getAsInt());
             }
             Objects.requireNonNull(contract, "contract");
             TextBounds.requireAscii(code, MAX_CODE, "a revert's code");

@@ -25,7 +25,7 @@ public record SignedTransaction(
         if (!sponsorSignatures.isEmpty()) {
             check(sponsorSignatures);
             if (body.sponsor().isEmpty()) {
-                throw new IllegalArgumentException("a transaction that names no sponsor has no signatures of one");
+                throw new IllegalArgumentException("a transaction without a sponsor must not have sponsor signatures");
             }
         }
     }

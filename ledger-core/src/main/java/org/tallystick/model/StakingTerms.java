@@ -47,7 +47,7 @@ public record StakingTerms(
         Objects.requireNonNull(minStake, "minStake");
         require(maxValidators >= 1 && maxValidators <= MAX_VALIDATORS, "1 to 100 validators are elected");
         require(minStake.units() >= MIN_STAKE, "the minimum stake is at least " + MIN_STAKE + " units");
-        require(round.compareTo(MIN_ROUND) >= 0, "a round takes at least a second");
+        require(round.compareTo(MIN_ROUND) >= 0, "a round must last at least a second");
         require(electionInterval.compareTo(round) >= 0, "the election interval is at least a round");
         require(unbonding.compareTo(MAX_UNBONDING) <= 0, "unbonding takes at most 365 days");
         require(
@@ -55,8 +55,8 @@ public record StakingTerms(
                         && unbonding.compareTo(electionInterval.multipliedBy(MAX_ERAS)) <= 0,
                 "unbonding takes 1 to " + MAX_ERAS + " election intervals");
         require(isWhole(unbonding) && isWhole(electionInterval) && isWhole(round), "times are whole milliseconds");
-        require(maxMissedRounds >= 2, "a validator may miss at least 2 rounds");
-        require(slashPercent >= 1 && slashPercent <= 100, "an offence burns 1 to 100 percent");
+        require(maxMissedRounds >= 2, "the limit of missed rounds must be at least 2");
+        require(slashPercent >= 1 && slashPercent <= 100, "slashing must be 1 to 100 percent");
     }
 
     private static boolean isWhole(Duration time) {

@@ -49,7 +49,7 @@ public record Transaction(
         require(resourceLimit > 0, "resource limit must be positive, not ", resourceLimit);
         require(attachments.size() <= MAX_ATTACHMENTS, "at most 64 attachments, not ", attachments.size());
         if (fee.isPresent() && fee.get().sponsor().equals(Optional.of(sender))) {
-            throw new IllegalArgumentException("a sender that pays for itself names no sponsor");
+            throw new IllegalArgumentException("the sponsor must differ from the sender");
         }
     }
 

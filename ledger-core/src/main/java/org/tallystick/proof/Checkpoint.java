@@ -31,7 +31,7 @@ public record Checkpoint(Hash chainId, long height, Hash block, LedgerConfig con
     private static final Bytes MAGIC = Bytes.utf8("tallystick/check");
     private static final int VERSION = 1;
 
-    /** Of a checkpoint that ends with its trusting period. */
+    /** The format version of a checkpoint with a trusting period. */
     private static final int EXPIRING = 2;
 
     /**
@@ -138,7 +138,7 @@ public record Checkpoint(Hash chainId, long height, Hash block, LedgerConfig con
         int version = in.u8("version of the checkpoint");
         if (version != VERSION && version != EXPIRING) {
             throw new MalformedException(
-                    "checkpoint version " + version + " is not known; this is version " + EXPIRING);
+                    "checkpoint version " + version + " is not supported; the current version is " + EXPIRING);
         }
         Checkpoint checkpoint = new Checkpoint(
                 in.hash("chain id"),

@@ -65,7 +65,7 @@ final class ClaimCheck {
                             header.historyRoot(),
                             continues.path()),
                     "the history of the first " + continues.size() + " blocks with root " + continues.root()
-                            + " is not proven to be its beginning");
+                            + " is not proven to be a prefix of its history");
         } else {
             throw new AssertionError(claim);
         }

@@ -184,8 +184,8 @@ public final class LightClient {
             require(
                     accepted.contains(recovery.id()),
                     Reason.RECOVERY_NOT_ACCEPTED,
-                    "the proof leads over the " + recovery.describe() + "; former governors can sign such a thing"
-                            + " too, so accept it only if the present governors confirm its id");
+                    "the proof depends on the " + recovery.describe() + "; former governors can also sign a recovery, so accept it only if the current governors"
+ + " confirm its id");
         }
         return new Verified(
                 proof,

@@ -68,7 +68,7 @@ final class ProofCodec {
             Proof proof = read(in);
             Hash computed = checksum(file, in.position());
             if (!in.hash("checksum").equals(computed)) {
-                throw new MalformedException("its checksum is wrong: the file is damaged or was modified");
+                throw new MalformedException("its checksum is wrong: the file is corrupt or was modified");
             }
             in.end("the proof");
             return proof;
@@ -125,7 +125,7 @@ final class ProofCodec {
         return switch (tag) {
             case INCLUDED ->
                 new Claim.Included(
-                        in.u32("place of the transaction", Integer.MAX_VALUE),
+                        in.u32("transaction index", Integer.MAX_VALUE),
                         EncodedTransaction.decode(in.bytes32("transaction", TransactionCodec.MAX_BYTES))
                                 .transaction(),
                         readPath(in));

@@ -50,7 +50,7 @@ record ProvenState(Proof proof, ContractId contract, List<RecordContract> others
                 return held.value();
             }
         }
-        throw new LedgerException("the proof does not have all values that the answer follows from");
+        throw new LedgerException("the proof lacks state values that the query needs");
     }
 
     @Override
@@ -61,7 +61,7 @@ record ProvenState(Proof proof, ContractId contract, List<RecordContract> others
             }
         }
         throw new LedgerException(
-                "the answer also needs the contract with " + query.getClass().getName());
+                "the query also needs the contract with " + query.getClass().getName());
     }
 
     @Override

@@ -61,7 +61,7 @@ public final class SchemaDecoder {
         for (Operation operation : Stream.concat(schema.calls().stream(), schema.queries().stream())
                 .toList()) {
             if (operation.type().equals(call.type())) {
-                return decode(operation.answer(), "answer to " + call.type().name(), answer);
+                return decode(operation.answer(), "result of " + call.type().name(), answer);
             }
         }
         throw new MalformedException(

@@ -133,7 +133,7 @@ final class SchemaJson {
                         all.containsKey("personal") ? reader.personal(all.get("personal")) : List.of(),
                         labels));
         if (!schema.toJson().equals(json)) {
-            throw new MalformedException("the schema is not written as its own printed form");
+            throw new MalformedException("the schema is not in canonical format");
         }
         return schema;
     }
@@ -268,7 +268,7 @@ final class SchemaJson {
             work.accept(more);
             parts += more;
             if (parts > SchemaUnion.MAX_PARTS) {
-                throw at.error("written out in full, the types have more than " + SchemaUnion.MAX_PARTS + " parts");
+                throw at.error("when expanded, the types have more than " + SchemaUnion.MAX_PARTS + " parts");
             }
         }
 

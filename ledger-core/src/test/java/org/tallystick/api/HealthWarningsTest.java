@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class HealthWarningsTest {
     private static final Health.ValidatorsOffline OFFLINE = new Health.ValidatorsOffline(List.of("delft", "gouda"));
-    private static final StoreDamage DAMAGE = new StoreDamage(List.of(), 3);
+    private static final StoreCorruption DAMAGE = new StoreCorruption(List.of(), 3);
 
     private static Health.Running running(Health.Warning... warnings) {
         return new Health.Running(Health.Role.VALIDATOR, List.of(warnings));
@@ -17,16 +17,16 @@ class HealthWarningsTest {
     void warningsAreFoundByTheirKind() {
         Health health = running(OFFLINE, DAMAGE);
 
-        assertThat(health.warningsOf(StoreDamage.class)).containsExactly(DAMAGE);
+        assertThat(health.warningsOf(StoreCorruption.class)).containsExactly(DAMAGE);
         assertThat(health.warningsOf(Health.MissingVersion.class)).isEmpty();
         assertThat(new Health.Closed().warningsOf(Health.Warning.class)).isEmpty();
     }
 
     @Test
     void theDescriptionHasEachWarningWithItsRemedy() {
-        assertThat(running().describe()).isEqualTo("Calls become final.");
+        assertThat(running().describe()).isEqualTo("The node is finalizing transactions.");
         assertThat(running(OFFLINE, DAMAGE).describe())
-                .isEqualTo("Calls become final. Validators are offline: delft, gouda. Start or reconnect them; if one"
+                .isEqualTo("The node is finalizing transactions. Validators are offline: delft, gouda. Start or reconnect them; if one"
  + " is running, check its health status. The store has 3 corrupt records. Check the disk, and"
  + " repair the store.");
     }

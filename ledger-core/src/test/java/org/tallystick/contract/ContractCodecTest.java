@@ -14,7 +14,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** What does not fit is refused where it is made or read, and the message names the field and what would be right. */
+/** Invalid values are rejected on encoding and decoding, with a message that names the field and its limit. */
 class ContractCodecTest {
     record Unlimited(String text) implements Call<Void> {}
 
@@ -55,11 +55,11 @@ class ContractCodecTest {
         assertImpossible(Unlimited.class, "Unlimited.text needs a limit: write @MaxBytes(…) before its type");
         assertImpossible(
                 Floating.class,
-                "Floating.amount has the type double; use Decimal, or Amount for money; possible are long,");
+                "Floating.amount has the type double; use Decimal, or Amount for money; supported types are long,");
         assertImpossible(Mapping.class, "Mapping.map has the type java.util.Map");
         assertImpossible(Endless.class, "a record cannot contain itself");
         assertImpossible(ManyOfNothing.class, "the items of a list have at least one field");
-        assertImpossible(TwoBoxes.class, "TwoBoxes.truth has a Box<Basic> with other fields than elsewhere");
+        assertImpossible(TwoBoxes.class, "TwoBoxes.truth has a Box<Basic> whose fields differ from another use");
         assertImpossible(Huge.class, "Huge can have 1001002 bytes, at most 122880 are possible");
     }
 
@@ -155,14 +155,14 @@ class ContractCodecTest {
     }
 
     @Test
-    void bytesThatAreNoCallAreRefusedWithTheField() throws MalformedException {
+    void bytesThatAreNoCallAreRejectedWithTheField() throws MalformedException {
         var order = new Shop.Order("abc", 1, Size.LARGE, Instant.ofEpochMilli(1), List.of(7L));
         String good = shop.encode(order).toHex();
         String name = Bytes.utf8("Order\0").toHex();
         assertThat(shop.call(Bytes.fromHex(good))).isEqualTo(order);
         assertUnreadable("", "call of shop begins with none of the names [Order]");
         assertUnreadable(Bytes.utf8("Order2\0").toHex(), "call of shop begins with none of the names [Order]");
-        assertUnreadable(good + "00", "the call is followed by 1 bytes that do not belong to it");
+        assertUnreadable(good + "00", "the call is followed by 1 unexpected trailing bytes");
         assertUnreadable(good.substring(0, good.length() - 2), "Order.list needs 8 bytes, but only 7 are left");
         assertUnreadable(name + "616263646566", "Order.text has more than 5 bytes");
         assertUnreadable(name + "6162", "Order.text has no zero byte at its end");

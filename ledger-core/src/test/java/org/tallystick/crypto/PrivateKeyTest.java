@@ -64,7 +64,7 @@ class PrivateKeyTest {
     }
 
     @Test
-    void refusesASeedOfAnotherLength() {
+    void rejectsASeedOfAnotherLength() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PrivateKey.fromSeed(new byte[31]))
                 .withMessageContaining("31");

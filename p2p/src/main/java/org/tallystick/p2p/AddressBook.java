@@ -184,7 +184,7 @@ final class AddressBook {
         /** The configured entry from which it derives, possibly itself; null for a discovered one. */
         volatile Entry source;
         /** The human-readable result of the last attempt; empty for a name that has addresses. */
-        volatile String outcome = "no answer yet";
+        volatile String outcome = "no response yet";
         /** The peer from which it was learned, or null. */
         NodeId advertisedBy;
         /** The node that last responded there, or null. */

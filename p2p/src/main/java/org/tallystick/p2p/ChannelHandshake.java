@@ -115,7 +115,7 @@ final class ChannelHandshake {
         if (member.isEmpty() || ledger.isOpenTo(link) || !link.isUp()) {
             return false;
         }
-        if (link.introductions().beginInviting(ledger) && link.channels().of(ledger) == null) {
+        if (link.introductions().startInviting(ledger) && link.channels().of(ledger) == null) {
             offer(link, ledger).offeredTo(member.get());
         }
         return true;
@@ -182,7 +182,7 @@ final class ChannelHandshake {
         }
         if (link.proofs().isProven(node)) {
             respond(link, offer, ledger, node);
-        } else if (link.proofs().beginCheck(offer.tag(), proof)) {
+        } else if (link.proofs().startCheck(offer.tag(), proof)) {
             check(link, proof);
         }
     }
@@ -245,8 +245,8 @@ final class ChannelHandshake {
         Bytes proof = link.proofs().unmask(masked, channel.ledger().context().chainId(), channel.number());
         NodeId node = LinkProofs.nodeOf(proof);
         if (!channel.ledger().admits(node)) {
-            DisconnectCause refusal = LedgerPeers.notAdmitted(node);
-            channel.end(refusal.code(), refusal.text());
+            DisconnectCause rejectionCause = LedgerPeers.notAdmitted(node);
+            channel.end(rejectionCause.code(), rejectionCause.text());
             return;
         } else if (!link.proofs().isProven(node) && !link.proofs().verifies(proof, verifier)) {
             throw new ProtocolViolation(INVALID_PROOF);
@@ -300,7 +300,7 @@ final class ChannelHandshake {
             rejections.record(
                     link,
                     null,
-                    new DisconnectCause(true, DisconnectReason.WRONG_CHAIN, "it asks for a ledger that is not here"));
+                    new DisconnectCause(true, DisconnectReason.WRONG_CHAIN, "the requested ledger is not hosted here"));
         }
     }
 
@@ -315,9 +315,9 @@ final class ChannelHandshake {
 
     /** Closes a channel, with the reason, if the ledger does not currently accept its peer. */
     private static boolean closeIfRejected(PeerChannel channel) {
-        Optional<DisconnectCause> refusal = channel.ledger().rejectionOf(channel.peer());
-        refusal.ifPresent(disconnectCause -> channel.end(disconnectCause.code(), disconnectCause.text()));
-        return refusal.isPresent();
+        Optional<DisconnectCause> rejectionCause = channel.ledger().rejectionOf(channel.peer());
+        rejectionCause.ifPresent(disconnectCause -> channel.end(disconnectCause.code(), disconnectCause.text()));
+        return rejectionCause.isPresent();
     }
 
     private static ByteString proofFor(PeerChannel channel) {

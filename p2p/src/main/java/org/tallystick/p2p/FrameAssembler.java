@@ -39,12 +39,12 @@ final class FrameAssembler {
             sink.onUnfinished(change);
             return;
         }
-        Unfinished begun = unfinished.remove(type.lane());
-        if (begun == null) {
+        Unfinished partial = unfinished.remove(type.lane());
+        if (partial == null) {
             sink.onFrame(type, body);
         } else {
-            sink.onUnfinished(-begun.bytes);
-            sink.onFrame(type, begun.completeWith(body));
+            sink.onUnfinished(-partial.bytes);
+            sink.onFrame(type, partial.completeWith(body));
         }
     }
 
@@ -62,14 +62,14 @@ final class FrameAssembler {
         if (more && length != Segments.MAX_BODY) {
             throw new ProtocolViolation("a segment of " + length + " bytes in a frame of type " + type);
         }
-        Unfinished begun = unfinished.get(type.lane());
-        if (begun != null && begun.type != type) {
-            throw new ProtocolViolation("a frame of type " + type + " inside one of type " + begun.type);
+        Unfinished partial = unfinished.get(type.lane());
+        if (partial != null && partial.type != type) {
+            throw new ProtocolViolation("a frame of type " + type + " inside one of type " + partial.type);
         }
-        if (begun != null && length == 0) {
+        if (partial != null && length == 0) {
             throw new ProtocolViolation("an empty segment at the end of a frame of type " + type);
         }
-        type.requireFits(length + (begun == null ? 0 : begun.bytes));
+        type.requireFits(length + (partial == null ? 0 : partial.bytes));
         return type;
     }
 

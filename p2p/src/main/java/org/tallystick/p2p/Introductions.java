@@ -49,7 +49,7 @@ final class Introductions {
         return List.copyOf(theirs);
     }
 
-    /** Those that have been proven since the last call. */
+    /** The keys proven since the last call. */
     List<NodeId> unreported() {
         List<NodeId> fresh = List.copyOf(theirs.subList(reported, theirs.size()));
         reported = theirs.size();
@@ -57,7 +57,7 @@ final class Introductions {
     }
 
     /** Whether a ledger may send its single offer now. Afterwards the peer knows its key, and can send its own offer. */
-    boolean beginInviting(LedgerPeers ledger) {
+    boolean startInviting(LedgerPeers ledger) {
         return inviting.add(ledger);
     }
 

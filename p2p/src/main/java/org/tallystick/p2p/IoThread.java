@@ -67,7 +67,7 @@ final class IoThread {
         this.owner = owner;
     }
 
-    /** The same thread for the tasks of one ledger, whose errors stop only that ledger. */
+    /** Returns a view of this thread for one ledger's tasks, so that their errors stop only that ledger. */
     IoThread forLedger(NodeRuntime ledger) {
         return new IoThread(this, ledger);
     }
@@ -187,7 +187,7 @@ final class IoThread {
         return loop.schedule(() -> run(task), delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /** Lets the thread end after what it is doing; for use on it. */
+    /** Stops the thread after its current task. I/O thread only. */
     void stop() {
         loop.shutdownGracefully(0, REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -80,6 +80,6 @@ final class KeepAliveMonitor {
     }
 
     private String stallText() {
-        return "it has not read for " + timings.writeStall().toMillis() + " ms";
+        return "the peer has not read for " + timings.writeStall().toMillis() + " ms";
     }
 }

@@ -111,7 +111,7 @@ final class LedgerMemory {
     }
 
     private static void shedSlow(PeerChannel channel) {
-        channel.end(DisconnectReason.TOO_SLOW, "it reads too slowly, and memory is short");
+        channel.end(DisconnectReason.TOO_SLOW, "slow peer dropped under memory pressure");
     }
 
     /** The unfinished frames of a channel have grown or shrunk. Above the ledger's share, ends a channel. */

@@ -158,13 +158,13 @@ final class LedgerPeers {
     Optional<DisconnectCause> rejectionOf(NodeId node) {
         long bannedMillis = penalties.bannedFor(node, io.now()).toMillis();
         if (node.equals(context.self())) {
-            return rejection(DisconnectReason.SELF, "a node does not connect with itself");
+            return rejection(DisconnectReason.SELF, "a node cannot connect to itself");
         } else if (!admits(node)) {
             return Optional.of(notAdmitted(node));
         } else if (bannedMillis > 0) {
             return rejection(DisconnectReason.BANNED, "banned for another " + (bannedMillis / 1000 + 1) + " s");
         } else if (peers.get(node) == null && !peers.hasSlotFor(node)) {
-            return rejection(DisconnectReason.FULL, "there are " + limits().maxPeers() + " connections already");
+            return rejection(DisconnectReason.FULL, "peer limit reached: " + limits().maxPeers() + " connections");
         }
         return Optional.empty();
     }
@@ -180,15 +180,15 @@ final class LedgerPeers {
     /** An offer that claims to be from a node got no response. */
     void onUnanswered(PeerLink link, NodeId claimed) {
         if (!admits(claimed)) {
-            DisconnectCause refusal = notAdmitted(claimed);
-            rejections.record(link, null, refusal);
-            search.onUnanswered(link, refusal);
+            DisconnectCause rejectionCause = notAdmitted(claimed);
+            rejections.record(link, null, rejectionCause);
+            search.onUnanswered(link, rejectionCause);
         }
     }
 
     /** Adds penalty points to a peer. */
     void penalize(NodeId peer, int points, String reason) {
-        LOG.debug("{}: {} gets {} points: {}", name, peer.shortHex(), points, SafeText.line(reason));
+        LOG.debug("{}: {} gets {} penalty points: {}", name, peer.shortHex(), points, SafeText.line(reason));
         if (!penalties.add(peer, points, io.now())) {
             return;
         }
@@ -296,7 +296,7 @@ final class LedgerPeers {
         boolean isShortLived =
                 io.now() - channel.upSince() < port.timings().refusedRetry().toNanos();
         if (isShortLived && channel.isThrottled() && (!disconnectCause.byUs() || disconnectCause.code() == DisconnectReason.REPLACED)) {
-            penalize(channel.peer(), PeerReputation.COMPLAINT, "it connects again instead of waiting for credit");
+            penalize(channel.peer(), PeerReputation.COMPLAINT, "the peer reconnects instead of waiting for flow-control credit");
         }
     }
 

@@ -96,11 +96,11 @@ final class LinkManager implements LinkEvents {
     public void onSecured(PeerLink link) {
         parts.dialer().onSecured(link);
         if (link.port().equals(self)) {
-            link.end(DisconnectReason.SELF, "a node does not connect with itself");
+            link.end(DisconnectReason.SELF, "a node cannot connect to itself");
         } else if (link.isInbound()) {
             nonces.put(link, newNonce()); // sends HELLO once it knows which address was dialled
         } else if (hasOtherDirectLink(link)) {
-            link.end(DisconnectReason.DUPLICATE, "connected already");
+            link.end(DisconnectReason.DUPLICATE, "already connected");
         } else {
             nonces.put(link, newNonce());
             Wire.Address.Builder dialled = Wire.Address.newBuilder()
@@ -157,7 +157,7 @@ final class LinkManager implements LinkEvents {
             return;
         }
         if (isDuplicate(link)) {
-            link.end(DisconnectReason.DUPLICATE, "connected already");
+            link.end(DisconnectReason.DUPLICATE, "already connected");
         } else {
             link.send(Frames.control(FrameType.READY, Wire.Ready.getDefaultInstance()));
             establish(link);
@@ -178,7 +178,7 @@ final class LinkManager implements LinkEvents {
     /** Accepts the peer's choice, unless a man in the middle delayed it until a direct link was up. */
     private void onReady(PeerLink link) {
         if (!link.isDirect() && hasOtherDirectLink(link)) {
-            link.end(DisconnectReason.DUPLICATE, "connected already");
+            link.end(DisconnectReason.DUPLICATE, "already connected");
         } else {
             establish(link);
         }

@@ -108,7 +108,7 @@ final class LinkProofs {
      * <p>A ledger whose proof is already being verified for another ledger adopts that result. If it were exempt from a
      * failure, its next response would reveal whether the other ledger is hosted here.
      */
-    boolean beginCheck(Hash tag, Bytes proof) {
+    boolean startCheck(Hash tag, Bytes proof) {
         if (!barredTags.add(tag)) {
             return false;
         }

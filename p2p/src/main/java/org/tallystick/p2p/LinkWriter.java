@@ -45,7 +45,7 @@ final class LinkWriter {
 
     /** Schedules a queue, unless it already is, until it has nothing that it may send. Thread-safe. */
     void wake(SendQueue queue) {
-        if (queue.beginDrain()) {
+        if (queue.startDrain()) {
             readyQueues.add(queue);
             scheduleDrain();
         }

@@ -88,7 +88,7 @@ public final class NettyTransport implements Transport {
             requireOwnPort("openPort");
             if (!settings.bootstrap().isEmpty()) {
                 throw new IllegalStateException(
-                        "a shared port has no addresses to connect to: give each ledger its own, with on(port).bootstrap");
+                        "a shared port has no bootstrap addresses: set them per ledger with on(port).bootstrap");
             }
             return new PeerPort(settings, InetAddress::getAllByName, "port", runtime, runtime::close);
         } catch (RuntimeException e) {
@@ -99,7 +99,7 @@ public final class NettyTransport implements Transport {
 
     private void requireOwnPort(String method) {
         if (settings.shared().isPresent()) {
-            throw new IllegalStateException(method + " is not for a ledger on a shared port: call it on listen(..)");
+            throw new IllegalStateException(method + " does not apply to a ledger on a shared port: call it on listen(..)");
         }
     }
 

@@ -171,7 +171,7 @@ final class NodeTls {
 
         private void check(X509Certificate[] chain) throws CertificateException {
             if (chain.length != 1) {
-                throw new CertificateException("a node shows exactly one certificate, not " + chain.length);
+                throw new CertificateException("a node must present exactly one certificate, not " + chain.length);
             }
             presented = SelfSignedCertificate.publicKeyOf(chain[0]);
         }

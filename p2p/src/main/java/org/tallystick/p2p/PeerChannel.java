@@ -202,13 +202,13 @@ final class PeerChannel implements FrameAssembler.Sink {
 
     // --- writing ---
 
-    /** Queues a frame; false if it was dropped. For any thread. */
+    /** Queues a frame; returns false if it was dropped. Thread-safe. */
     boolean offer(OutFrame frame) {
         SendQueue.Offer offer = outbox.offer(frame);
         if (offer == SendQueue.Offer.OVERFLOW) {
             ledger.io()
                     .execute(() ->
-                            end(DisconnectReason.TOO_SLOW, "it does not read its consensus messages fast enough"));
+                            end(DisconnectReason.TOO_SLOW, "the peer reads consensus messages too slowly"));
         } else if (offer == SendQueue.Offer.SHARED_OVERFLOW) {
             ledger.memory().onOverflow(frame, this);
         } else if (offer == SendQueue.Offer.DEFERRED) {

@@ -65,7 +65,7 @@ final class PeerExchange {
     void onPeers(PeerChannel from, ByteBuf body) throws ProtocolViolation {
         Wire.Peers message = Frames.read(Wire.Peers.parser(), body);
         if (message.getAddressesCount() > MAX_ADDRESSES) {
-            throw new ProtocolViolation(message.getAddressesCount() + " addresses at once, above " + MAX_ADDRESSES);
+            throw new ProtocolViolation(message.getAddressesCount() + " addresses in one message, above " + MAX_ADDRESSES);
         }
         TokenBucket rate = rates.computeIfAbsent(
                 from, peer -> new TokenBucket(ADDRESSES_PER_SECOND, 4L * MAX_ADDRESSES, io.now()));
@@ -111,10 +111,10 @@ final class PeerExchange {
 
     /** A peer's advertised address, or null. */
     private static Wire.Address addressOf(PeerChannel peer) {
-        Wire.Address said = peer.listenAddress();
+        Wire.Address advertised = peer.listenAddress();
         InetAddress from = peer.link().remote().getAddress();
-        String host = said.getHost().isEmpty() ? from.getHostAddress() : said.getHost();
-        int port = said.getPort();
+        String host = advertised.getHost().isEmpty() ? from.getHostAddress() : advertised.getHost();
+        int port = advertised.getPort();
         return AddressBook.acceptable(host, port, from)
                 ? Wire.Address.newBuilder().setHost(host).setPort(port).build()
                 : null;

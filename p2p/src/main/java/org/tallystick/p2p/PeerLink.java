@@ -222,9 +222,9 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
             if (done.isSuccess()) {
                 secured(ctx.pipeline().get(NodeTls.Handler.class).peer());
             } else if (done.cause() instanceof ClosedChannelException) {
-                finish(new DisconnectCause(false, null, "the connection broke during the TLS handshake"));
+                finish(new DisconnectCause(false, null, "connection lost during the TLS handshake"));
             } else if (reportsLinkageError(done.cause())) {
-                finish(new DisconnectCause(false, null, "this node cannot do TLS: " + done.cause()));
+                finish(new DisconnectCause(false, null, "TLS is unavailable on this node: " + done.cause()));
                 meter.closeAbruptly();
             } else {
                 abort(
@@ -363,7 +363,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     /** Sends a frame of the link itself, ahead of what waits in its channels. Never ends the link during the call. */
     void send(OutFrame frame) {
         if (!ended() && !writer.write(frame)) {
-            socket.eventLoop().execute(() -> abort(DisconnectReason.TOO_SLOW, "it does not read what it is sent"));
+            socket.eventLoop().execute(() -> abort(DisconnectReason.TOO_SLOW, "the peer is not reading"));
         }
     }
 
@@ -398,7 +398,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) throws Exception {
-        finish(new DisconnectCause(false, null, "the connection broke"));
+        finish(new DisconnectCause(false, null, "connection lost"));
         super.channelInactive(ctx);
     }
 
@@ -406,7 +406,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         LOG.debug("connection with {} failed", address, SafeText.thrown(cause));
         reportsLinkageError(cause);
-        finish(new DisconnectCause(false, null, "the connection broke: " + cause.getMessage()));
+        finish(new DisconnectCause(false, null, "connection lost: " + cause.getMessage()));
         meter.closeAbruptly();
     }
 

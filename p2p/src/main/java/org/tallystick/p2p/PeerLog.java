@@ -49,7 +49,7 @@ final class PeerLog {
 
     private String withCount(String format) {
         String line =
-                suppressed == 0 ? format : format + " (" + suppressed + " earlier lines about peers have the level DEBUG)";
+                suppressed == 0 ? format : format + " (" + suppressed + " earlier peer messages were logged at DEBUG)";
         suppressed = 0;
         return line;
     }

@@ -12,7 +12,7 @@ import org.tallystick.model.NodeId;
  * I/O thread only.
  */
 final class PeerSearch {
-    private static final String UNANSWERED = "no answer: it does not hold this ledger, or does not admit this node";
+    private static final String UNANSWERED = "no response: the peer does not host this ledger, or does not admit this node";
     private static final int MAX_FAILURES = 20;
 
     private final PortContext port;

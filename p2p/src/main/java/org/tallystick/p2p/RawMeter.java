@@ -60,11 +60,11 @@ final class RawMeter extends ChannelDuplexHandler {
 
     /** Adds TLS to the pipeline and passes it the buffered bytes. */
     void secure(ChannelHandler tls) {
-        ByteBuf begun = first;
+        ByteBuf initial = first;
         first = null;
         context.pipeline().addAfter(context.name(), null, tls);
-        if (begun.isReadable()) {
-            context.fireChannelRead(begun);
+        if (initial.isReadable()) {
+            context.fireChannelRead(initial);
             context.fireChannelReadComplete();
             context.channel().config().setAutoRead(true);
         }

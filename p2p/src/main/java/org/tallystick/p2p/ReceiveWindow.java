@@ -5,7 +5,7 @@ package org.tallystick.p2p;
  * delays a channel's credit, so the link can still be read for other channels. I/O thread only.
  */
 final class ReceiveWindow {
-    /** The credit with which each side begins. */
+    /** The initial credit of each side. */
     static final int SIZE = 2 << 20;
 
     /** The minimum credit per grant. */
@@ -52,7 +52,7 @@ final class ReceiveWindow {
         return bytes + segments * SEGMENT_COST;
     }
 
-    /** Makes a grant of all that has come since the last. */
+    /** Grants credit for all units received since the last grant. */
     Grant grant(long now) {
         Grant grant = new Grant(ungranted(), Math.max(byteRate.take(bytes, now), segmentRate.take(segments, now)));
         bytes = 0;

@@ -159,7 +159,7 @@ final class SendQueue {
     }
 
     /** Whether the caller must schedule this queue for writing, because it is not scheduled yet. */
-    boolean beginDrain() {
+    boolean startDrain() {
         synchronized (lock) {
             if (draining || closed) {
                 return false;

@@ -71,7 +71,7 @@ class AddressesTest extends TransportTestBase {
     void anAddressThatLedToTheNodeItselfIsTriedAgain() {
         TestNode itself = start(1, transport());
         TestNode node = start(1, transport(itself));
-        awaitAttempt(node, "a node does not connect with itself");
+        awaitAttempt(node, "a node cannot connect to itself");
         itself.close();
         awaitConnected(node, start(2, at(addressOf(itself))));
     }
@@ -149,7 +149,7 @@ class AddressesTest extends TransportTestBase {
         TestNode otherChain = start(2, Hash.fromHex("11".repeat(32)), 1, id -> true, transport());
         TestNode node = start(1, transport().bootstrap(List.of(nobody, addressOf(otherChain))));
         awaitAttempt(node, "127.0.0.21:" + nobody.getPort() + ": Connection refused");
-        awaitAttempt(node, "does not hold this ledger");
+        awaitAttempt(node, "does not host this ledger");
         assertThat(node.network().attempts()).hasSize(2);
     }
 

@@ -55,7 +55,7 @@ class ChannelHandshakeTest {
     }
 
     @Test
-    void aLedgerOffersAtOnceWhereAMemberHasProvenItsKey() {
+    void aLedgerOffersImmediatelyWhereAMemberHasProvenItsKey() {
         port.open(COMMON, only(PARTNER), THERE);
         FakeLink partner = port.answer(THERE);
         partner.join(COMMON, PARTNER, 0);
@@ -191,7 +191,7 @@ class ChannelHandshakeTest {
     }
 
     @Test
-    void ofTwoOffersAtOnceThatOfTheSmallerPortKeyCounts() {
+    void ofTwoOffersConcurrentlyThatOfTheSmallerPortKeyCounts() {
         port.open(SECRET, only(PARTNER));
 
         assertThat(responsesToCrossingOffer(portKey(/* isSmaller= */ true))).containsExactly("CLOSE DUPLICATE", "ACCEPT");

@@ -23,8 +23,8 @@ class FetchTrackerTest {
     private final PeerChannel first = join(5);
     private final PeerChannel second = join(6);
     private final PeerChannel third = join(7);
-    private final List<Hash> askedAgain = new ArrayList<>();
-    private final FetchTracker fetches = new FetchTracker(ledger.io(), FETCH_TIMEOUT, MAX, MAX_PER_PEER, askedAgain::add);
+    private final List<Hash> retried = new ArrayList<>();
+    private final FetchTracker fetches = new FetchTracker(ledger.io(), FETCH_TIMEOUT, MAX, MAX_PER_PEER, retried::add);
 
     private PeerChannel join(int node) {
         port.accept().join(LEDGER, node, 0);
@@ -32,16 +32,16 @@ class FetchTrackerTest {
     }
 
     @Test
-    void anItemThatIsLateIsAskedOfTheNextPeerThatIsStillThere() {
+    void anItemThatIsLateIsRequestedFromTheNextPeerThatIsStillThere() {
         fetches.tryStart(ITEM, first);
         fetches.addAnnouncer(ITEM, second);
         fetches.addAnnouncer(ITEM, third);
         second.end(DisconnectReason.OTHER, "gone");
         port.advance(FETCH_TIMEOUT.dividedBy(2));
-        assertThat(askedAgain).isEmpty();
+        assertThat(retried).isEmpty();
 
         port.advance(FETCH_TIMEOUT);
-        assertThat(askedAgain).containsExactly(ITEM);
+        assertThat(retried).containsExactly(ITEM);
         assertThat(fetches.next(ITEM)).isSameAs(third);
         assertThat(fetches.next(ITEM)).isNull();
         assertThat(fetches.isEmpty()).isTrue();
@@ -60,15 +60,15 @@ class FetchTrackerTest {
         fetches.tryStart(ITEM, first);
         fetches.addAnnouncer(ITEM, second);
         fetches.arrived(ITEM, first);
-        List<PeerChannel> holders = new ArrayList<>();
-        fetches.end(ITEM, holders::add);
+        List<PeerChannel> sources = new ArrayList<>();
+        fetches.end(ITEM, sources::add);
         port.advance(FETCH_TIMEOUT.multipliedBy(3));
 
-        assertThat(holders).containsExactly(first, second);
-        assertThat(askedAgain).isEmpty();
+        assertThat(sources).containsExactly(first, second);
+        assertThat(retried).isEmpty();
     }
 
-    private long beginMany(int from, PeerChannel peer) {
+    private long startMany(int from, PeerChannel peer) {
         return IntStream.range(from, from + 10)
                 .filter(number -> fetches.tryStart(item(number), peer))
                 .count();
@@ -76,9 +76,9 @@ class FetchTrackerTest {
 
     @Test
     void peersThatFillTheTableLeaveAPlaceToEachOther() {
-        assertThat(beginMany(10, first)).isEqualTo(MAX_PER_PEER);
-        assertThat(beginMany(20, second)).isEqualTo(MAX - MAX_PER_PEER);
-        assertThat(beginMany(30, third)).isOne();
+        assertThat(startMany(10, first)).isEqualTo(MAX_PER_PEER);
+        assertThat(startMany(20, second)).isEqualTo(MAX - MAX_PER_PEER);
+        assertThat(startMany(30, third)).isOne();
     }
 
     @Test
@@ -92,16 +92,16 @@ class FetchTrackerTest {
 
         assertThat(fetches.timerCount()).isLessThanOrEqualTo(2 * MAX + 1);
         port.advance(FETCH_TIMEOUT.multipliedBy(2));
-        assertThat(askedAgain).containsExactly(ITEM, item(2));
+        assertThat(retried).containsExactly(ITEM, item(2));
     }
 
     @Test
-    void whatAPeerOwesIsAskedOfOthersWhenItIsGone() {
+    void whatAPeerOwesIsRequestedFromOthersWhenItIsGone() {
         fetches.tryStart(ITEM, first);
         fetches.tryStart(item(2), first);
         fetches.tryStart(item(3), second);
         fetches.arrived(item(2), first);
         fetches.onDisconnected(first);
-        assertThat(askedAgain).containsExactly(ITEM);
+        assertThat(retried).containsExactly(ITEM);
     }
 }

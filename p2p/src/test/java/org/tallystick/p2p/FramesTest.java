@@ -64,7 +64,7 @@ class FramesTest {
     }
 
     @Test
-    void aFrameThatIsCutShortAnywhereIsRefused() {
+    void aFrameThatIsCutShortAnywhereIsRejected() {
         byte[] whole = bytes(Frames.relay(NODE, new byte[200]));
         for (int length = 0; length < whole.length; length++) {
             ByteBuf cut = Unpooled.wrappedBuffer(whole, 0, length);
@@ -79,7 +79,7 @@ class FramesTest {
 
     @Test
     @Tag("slow")
-    void noiseIsRefusedAndNothingElseIsThrown() {
+    void noiseIsRejectedAndNothingElseIsThrown() {
         Random random = new Random(1);
         for (int round = 0; round < 20_000; round++) {
             byte[] noise = new byte[random.nextInt(120)];
@@ -105,14 +105,14 @@ class FramesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0a8000", "0a810007", "0a81800007", "0a818080800007", "0a818080801007", "8a000107"})
-    void aPayloadWhoseTagOrLengthIsNotTheShortestIsRefused(String frame) {
+    void aPayloadWhoseTagOrLengthIsNotTheShortestIsRejected(String frame) {
         assertThatThrownBy(() -> Frames.readPayload(hex(frame), 100)).isInstanceOf(ProtocolViolation.class);
     }
 
     /** A padded number, length and tag; a number above 32 bits; a field twice, out of order, and with its default. */
     @ParameterizedTest
     @ValueSource(strings = {"088100", "080112810061", "880001", "088180808010", "08020801", "1201610801", "0800120161"})
-    void aControlFrameInAnotherFormThanItsOwnIsRefused(String frame) throws Exception {
+    void aControlFrameInAnotherFormThanItsOwnIsRejected(String frame) throws Exception {
         assertThat(Wire.Goodbye.parseFrom(HexFormat.of().parseHex(frame))).isNotNull();
         assertThatThrownBy(() -> Frames.read(Wire.Goodbye.parser(), hex(frame)))
                 .isInstanceOf(ProtocolViolation.class)
@@ -130,7 +130,7 @@ class FramesTest {
     }
 
     @Test
-    void aPayloadAboveItsCapIsRefused() {
+    void aPayloadAboveItsCapIsRejected() {
         ByteBuf body = body(Frames.direct(MessageKind.STATUS, new byte[101]));
         assertThatThrownBy(() -> Frames.readPayload(body, 100))
                 .isInstanceOf(ProtocolViolation.class)

@@ -39,53 +39,53 @@ class GossipTest extends TransportTestBase {
     }
 
     @Test
-    void anAnnouncedItemIsAskedForOnce() throws Exception {
+    void anAnnouncedItemIsRequestedOnce() throws Exception {
         announce(first, item(1));
-        assertThat(asked(first)).containsExactly(item(1));
+        assertThat(requested(first)).containsExactly(item(1));
         announce(second, item(1));
         deliver(first, item(1), CONTENT);
         await("the item", () -> node.listener().gossip().size() == 1);
         announce(second, item(1), item(2));
-        assertThat(asked(second)).containsExactly(item(2));
+        assertThat(requested(second)).containsExactly(item(2));
     }
 
     @Test
     void thePeerThatDoesNotDeliverIsPassedOver() throws Exception {
         announce(first, item(1));
-        assertThat(asked(first)).containsExactly(item(1));
+        assertThat(requested(first)).containsExactly(item(1));
         announce(second, item(1));
-        assertThat(asked(second)).containsExactly(item(1)); // after the wait for the first
+        assertThat(requested(second)).containsExactly(item(1)); // after the wait for the first
         deliver(second, item(1), CONTENT);
         await("the item", () -> node.listener().gossip().size() == 1);
         assertThat(node.listener().gossip().get(0).from()).isEqualTo(idOf(3));
     }
 
     @Test
-    void thePeerThatNoLongerHasItIsPassedOverAtOnce() throws Exception {
+    void thePeerThatNoLongerHasItIsPassedOverImmediately() throws Exception {
         announce(first, item(1));
-        asked(first);
+        requested(first);
         announce(second, item(1));
         first.send(Frames.ids(FrameType.MISSING, Topic.TRANSACTIONS, List.of(item(1))));
-        assertThat(asked(second)).containsExactly(item(1));
+        assertThat(requested(second)).containsExactly(item(1));
     }
 
     @Test
     void thePeerThatIsGoneIsPassedOver() throws Exception {
         announce(first, item(1));
-        asked(first);
+        requested(first);
         announce(second, item(1));
         first.close();
-        assertThat(asked(second)).containsExactly(item(1));
+        assertThat(requested(second)).containsExactly(item(1));
     }
 
     @Test
     void aFalseItemDoesNotKeepTheTrueOneOut() throws Exception {
         announce(first, item(1));
-        asked(first);
+        requested(first);
         announce(second, item(1));
         deliver(first, item(1), new byte[] {66}); // does not match the id; the listener does not publish it
         await("the false item", () -> node.listener().gossip().size() == 1);
-        assertThat(asked(second)).containsExactly(item(1));
+        assertThat(requested(second)).containsExactly(item(1));
         deliver(second, item(1), CONTENT);
         await("the true item", () -> node.listener().gossip().size() == 2);
         assertThat(node.listener().gossip().get(1).payload()).isEqualTo(CONTENT);
@@ -94,7 +94,7 @@ class GossipTest extends TransportTestBase {
     @Test
     void aFalseItemThatComesFirstEachTimeDoesNotHideTheTrueOne() throws Exception {
         announce(second, item(1));
-        asked(second);
+        requested(second);
         deliver(first, item(1), new byte[] {66});
         await("the false item", () -> node.listener().gossip().size() == 1);
 
@@ -122,7 +122,7 @@ class GossipTest extends TransportTestBase {
             attacker.close();
         }
 
-        assertThat(asked(honest)).containsExactly(item(1));
+        assertThat(requested(honest)).containsExactly(item(1));
     }
 
     @Test
@@ -134,13 +134,13 @@ class GossipTest extends TransportTestBase {
                     .mapToObj(number -> item(100 + number))
                     .toList();
             peer.send(Frames.ids(FrameType.ANNOUNCE, Topic.EVIDENCE, ids));
-            assertThat(asked(peer)).isEqualTo(ids);
+            assertThat(requested(peer)).isEqualTo(ids);
         }
         RawPeer honest = peerOf(longTimeoutNode, 6);
 
         honest.send(Frames.ids(FrameType.ANNOUNCE, Topic.EVIDENCE, List.of(item(1), item(2))));
 
-        assertThat(asked(honest)).containsExactly(item(1));
+        assertThat(requested(honest)).containsExactly(item(1));
     }
 
     @Test
@@ -155,13 +155,13 @@ class GossipTest extends TransportTestBase {
             first.send(Frames.item(Topic.EVIDENCE, item(100 + i), CONTENT));
         }
 
-        assertThat(next.type() == FrameType.REQUEST ? ids(next) : asked(second)).containsExactly(item(1));
+        assertThat(next.type() == FrameType.REQUEST ? ids(next) : requested(second)).containsExactly(item(1));
     }
 
     @Test
     void whatWasPublishedIsAnnouncedToThoseThatDoNotHaveItAndServed() throws Exception {
         announce(first, item(1));
-        asked(first);
+        requested(first);
         deliver(first, item(1), CONTENT);
         await("the item", () -> node.listener().gossip().size() == 1);
         node.network().publish(Topic.TRANSACTIONS, item(1), CONTENT);
@@ -209,15 +209,15 @@ class GossipTest extends TransportTestBase {
     }
 
     @Test
-    void whatWasPushedIsNotAskedForWhenItIsAnnounced() throws Exception {
+    void whatWasPushedIsNotRequestedWhenItIsAnnounced() throws Exception {
         node.network().push(List.of(idOf(2)), Topic.TRANSACTIONS, item(1), CONTENT);
         assertThat(first.expect(FrameType.TRANSACTION).body()).endsWith(CONTENT);
         announce(second, item(1), item(2));
-        assertThat(asked(second)).containsExactly(item(2));
+        assertThat(requested(second)).containsExactly(item(2));
     }
 
     @Test
-    void aFloodOfAnnouncementsIsAskedForWithinBounds() throws Exception {
+    void aFloodOfAnnouncementsIsRequestedWithinBounds() throws Exception {
         TestNode longTimeoutNode = start(5, timed(t -> t.withGossip(Duration.ofSeconds(30), Duration.ofMillis(2))));
         RawPeer peer = peerOf(longTimeoutNode, 6);
         int asked = 0;
@@ -287,7 +287,7 @@ class GossipTest extends TransportTestBase {
         peer.send(Frames.item(Topic.TRANSACTIONS, id, content));
     }
 
-    private static List<Hash> asked(RawPeer peer) throws Exception {
+    private static List<Hash> requested(RawPeer peer) throws Exception {
         return ids(peer.expect(FrameType.REQUEST));
     }
 

@@ -14,7 +14,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.p2p.wire.Wire;
 import org.tallystick.testkit.net.TestNode;
 
-/** Who is let in, and what those are told who are not. */
+/** Peer admission, and the reasons sent to rejected peers. */
 @Timeout(60)
 @Tag("slow")
 class HandshakeTest extends TransportTestBase {
@@ -26,7 +26,7 @@ class HandshakeTest extends TransportTestBase {
         TestNode node2 = start(2, OTHER_CHAIN, 1, id -> true, transport(node1));
         await("the reason", () -> rejected(node1, true, DisconnectReason.WRONG_CHAIN));
         assertThat(rejections(node1).get(0).peer()).isEqualTo(Optional.empty());
-        assertThat(node2.network().attempts()).singleElement().asString().contains("does not hold this ledger");
+        assertThat(node2.network().attempts()).singleElement().asString().contains("does not host this ledger");
         assertThat(node1.listener().connected()).isEmpty();
         assertThat(node2.listener().connected()).isEmpty();
     }
@@ -173,7 +173,7 @@ class HandshakeTest extends TransportTestBase {
     }
 
     @Test
-    void framesBeforeTheHandshakeAreRefused() throws Exception {
+    void framesBeforeTheHandshakeAreRejected() throws Exception {
         TestNode node = start(1, transport());
         RawPeer peer = connect(node);
         peer.send(FrameType.PING, Wire.Ping.getDefaultInstance());
@@ -183,7 +183,7 @@ class HandshakeTest extends TransportTestBase {
     }
 
     @Test
-    void aSecondHelloIsRefused() throws Exception {
+    void aSecondHelloIsRejected() throws Exception {
         TestNode node = start(1, transport());
         RawPeer peer = peerOf(node, 2);
         peer.send(FrameType.HELLO, RawPeer.hello().build());

@@ -122,7 +122,7 @@ class ItemCacheTest {
     }
 
     @Test
-    void aCacheThatBeganWhileMemoryWasShortGrowsLater() {
+    void aCacheThatStartedWhileMemoryWasShortGrowsLater() {
         ByteBudget budget = new ByteBudget(1 << 20);
         ByteBudget.Share neighbour = budget.share();
         neighbour.forceAcquire(1 << 20);

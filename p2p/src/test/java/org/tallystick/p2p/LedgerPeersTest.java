@@ -22,18 +22,18 @@ class LedgerPeersTest {
     private final Set<NodeId> members = new HashSet<>(Set.of(idOf(OWN), idOf(PEER), idOf(OTHER_PEER)));
     private final LedgerPeers ledger = port.open(LEDGER, members::contains);
 
-    private DisconnectReason refusalOf(int node) {
+    private DisconnectReason rejectionOf(int node) {
         return ledger.rejectionOf(idOf(node)).map(DisconnectCause::code).orElse(null);
     }
 
     @Test
-    void eachRefusalHasItsReason() {
+    void eachRejectionHasItsReason() {
         port.accept().join(LEDGER, PEER, 0);
 
-        assertThat(refusalOf(OWN)).isEqualTo(DisconnectReason.SELF);
-        assertThat(refusalOf(7)).isEqualTo(DisconnectReason.NOT_ADMITTED);
-        assertThat(refusalOf(OTHER_PEER)).isEqualTo(DisconnectReason.FULL);
-        assertThat(refusalOf(PEER)).as("it may replace its own channel").isNull();
+        assertThat(rejectionOf(OWN)).isEqualTo(DisconnectReason.SELF);
+        assertThat(rejectionOf(7)).isEqualTo(DisconnectReason.NOT_ADMITTED);
+        assertThat(rejectionOf(OTHER_PEER)).isEqualTo(DisconnectReason.FULL);
+        assertThat(rejectionOf(PEER)).as("it may replace its own channel").isNull();
     }
 
     @Test
@@ -62,7 +62,7 @@ class LedgerPeersTest {
         assertThat(again.received()).containsExactly("CLOSE BANNED");
         assertThat(other.peers().size()).isOne();
         port.advance(TIMINGS.ban());
-        assertThat(refusalOf(PEER)).isNull();
+        assertThat(rejectionOf(PEER)).isNull();
     }
 
     @Test

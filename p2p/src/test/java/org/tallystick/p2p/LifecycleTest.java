@@ -62,7 +62,7 @@ class LifecycleTest extends TransportTestBase {
     }
 
     @Test
-    void closingFromTheListenerIsRefusedInsteadOfWaitingForEver() {
+    void closingFromTheListenerIsRejectedInsteadOfWaitingForEver() {
         AtomicReference<Network> network = new AtomicReference<>();
         AtomicReference<Throwable> thrown = new AtomicReference<>();
         SystemRuntime runtime = closing(new SystemRuntime("closer", (thread, e) -> {}));
@@ -187,7 +187,7 @@ class LifecycleTest extends TransportTestBase {
     }
 
     @Test
-    void limitsAndTimingsThatMakeNoSenseAreRefusedByName() {
+    void limitsAndTimingsThatMakeNoSenseAreRejectedByName() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> TransportLimits.DEFAULT.withMaxPeers(0))
                 .withMessageContaining("maxPeers is 0");

@@ -42,11 +42,11 @@ class LinkProofsTest {
 
     @Test
     void aProofIsCheckedOnceForAllLedgers() {
-        assertThat(receiver.beginCheck(item(1), proof)).isTrue();
-        assertThat(receiver.beginCheck(item(2), proof)).isFalse();
+        assertThat(receiver.startCheck(item(1), proof)).isTrue();
+        assertThat(receiver.startCheck(item(2), proof)).isFalse();
         receiver.endCheck(proof, true);
         assertThat(receiver.isProven(idOf(5))).isTrue();
-        assertThat(receiver.beginCheck(item(2), Bytes.EMPTY))
+        assertThat(receiver.startCheck(item(2), Bytes.EMPTY))
                 .as("the ledger that waited can check another key")
                 .isTrue();
     }
@@ -54,10 +54,10 @@ class LinkProofsTest {
     @Test
     void aFalseProofEndsTheChecksForItsLedgerOnly() {
         Bytes noise = Bytes.wrap(new byte[LinkProofs.SIZE]);
-        assertThat(receiver.beginCheck(item(1), noise)).isTrue();
+        assertThat(receiver.startCheck(item(1), noise)).isTrue();
         receiver.endCheck(noise, false);
         assertThat(receiver.isProven(LinkProofs.nodeOf(noise))).isFalse();
-        assertThat(receiver.beginCheck(item(1), proof)).isFalse();
-        assertThat(receiver.beginCheck(item(2), proof)).isTrue();
+        assertThat(receiver.startCheck(item(1), proof)).isFalse();
+        assertThat(receiver.startCheck(item(2), proof)).isTrue();
     }
 }

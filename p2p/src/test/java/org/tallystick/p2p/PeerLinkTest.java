@@ -43,7 +43,7 @@ class PeerLinkTest {
         assertThat(sent).isBetween(64, 80);
         assertThat(connection.ended()).isFalse();
 
-        tls.goOn();
+        tls.resume();
         assertThat(events.frames).hasSize(1 + sent).startsWith(FrameType.READY).endsWith(FrameType.CLOSE);
         assertThat(connection.isUp()).isTrue();
         assertThat(channel.config().isAutoRead()).isTrue();
@@ -69,7 +69,7 @@ class PeerLinkTest {
         int sent = 0;
         while (channel.config().isAutoRead()) {
             channel.writeInbound(bytesOf(Frames.control(FrameType.PONG, Wire.Pong.getDefaultInstance())));
-            tls.goOn();
+            tls.resume();
             sent++;
         }
         assertThat(sent).isBetween(PeerPort.MAX_LEDGERS, 2 * PeerPort.MAX_LEDGERS);
@@ -87,7 +87,7 @@ class PeerLinkTest {
         return Segments.ofLink(Unpooled.buffer().alloc(), frame);
     }
 
-    /** Holds what comes until it is told to go on. */
+    /** Buffers inbound data until it is resumed. */
     private static final class SlowTls extends ChannelInboundHandlerAdapter {
         private final Deque<Object> held = new ArrayDeque<>();
         private ChannelHandlerContext context;
@@ -107,7 +107,7 @@ class PeerLinkTest {
             ctx.read(); // as TLS does, which lacks what it needs
         }
 
-        void goOn() {
+        void resume() {
             while (!held.isEmpty()) {
                 context.fireChannelRead(held.remove());
             }

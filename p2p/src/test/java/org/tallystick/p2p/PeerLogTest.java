@@ -40,7 +40,7 @@ class PeerLogTest {
         now += Duration.ofSeconds(PeerLog.SECONDS_PER_MESSAGE + 1).toNanos();
         flood();
 
-        assertThat(lines).containsExactly("warn rejected {} (1000 earlier lines about peers have the level DEBUG)");
+        assertThat(lines).containsExactly("warn rejected {} (1000 earlier peer messages were logged at DEBUG)");
     }
 
     @Test

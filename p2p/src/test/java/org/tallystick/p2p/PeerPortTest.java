@@ -116,7 +116,7 @@ class PeerPortTest extends SharedPortTestBase {
     }
 
     @Test
-    void aPortRefusesASecondNodeOfALedgerAndAllOnceItIsClosed() {
+    void aPortRejectsASecondNodeOfALedgerAndAllOnceItIsClosed() {
         PeerPort port = port();
         TestNode node = join(port, 1, 1);
         assertThatThrownBy(() -> join(port, 1, 2))
@@ -134,7 +134,7 @@ class PeerPortTest extends SharedPortTestBase {
     }
 
     @Test
-    void aSettingOnTheWrongSideIsRefusedByName() {
+    void aSettingOnTheWrongSideIsRejectedByName() {
         PeerPort port = port();
         assertThatIllegalStateException()
                 .isThrownBy(() -> NettyTransport.on(port).limits(TransportLimits.DEFAULT))

@@ -187,7 +187,7 @@ class PeerSearchTest {
     }
 
     @Test
-    void afterARefusalTheNextOfferWaits() {
+    void afterARejectionTheNextOfferWaits() {
         LedgerPeers ledger = open(GIVEN);
         FakeLink peer = port.answer(GIVEN);
         peer.close(peer.join(LEDGER, PEER, 0), DisconnectReason.FULL);
@@ -214,7 +214,7 @@ class PeerSearchTest {
     }
 
     @Test
-    void aLinkThroughAThirdPartyHasTheKnownAddressOfItsPortDialledAtOnce() {
+    void aLinkThroughAThirdPartyHasTheKnownAddressOfItsPortDialledImmediately() {
         open(GIVEN);
         PublicKey honest = port.newPortKey();
         port.answer(GIVEN, honest, /* isDirect= */ true).hangUp();

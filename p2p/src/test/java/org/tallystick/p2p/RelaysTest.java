@@ -75,12 +75,12 @@ class RelaysTest extends TransportTestBase {
         FakeLink hostile = port.accept();
         int ofHonest = honest.join(1, 3, 0);
         int ofHostile = hostile.join(1, UNKNOWN_PEER, 0);
-        sayUnreachable(honest, ofHonest, idOf(TARGET));
-        sayUnreachable(hostile, ofHostile, idOf(TARGET));
+        reportUnreachable(honest, ofHonest, idOf(TARGET));
+        reportUnreachable(hostile, ofHostile, idOf(TARGET));
         for (int number = 0; number < 1_100; number++) {
             PublicKey forgedKey =
                     new PublicKey(SignatureScheme.ED25519, item(number).toBytes());
-            sayUnreachable(hostile, ofHostile, new NodeId(forgedKey));
+            reportUnreachable(hostile, ofHostile, new NodeId(forgedKey));
         }
 
         for (int i = 0; i < 40; i++) {
@@ -91,7 +91,7 @@ class RelaysTest extends TransportTestBase {
         assertThat(hostile.received()).contains("RELAY");
     }
 
-    private static void sayUnreachable(FakeLink peer, int channel, NodeId target) {
+    private static void reportUnreachable(FakeLink peer, int channel, NodeId target) {
         peer.sendSegment(
                 channel,
                 FrameType.UNREACHABLE.code(),

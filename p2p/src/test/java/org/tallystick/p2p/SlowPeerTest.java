@@ -213,7 +213,7 @@ class SlowPeerTest extends TransportTestBase {
     }
 
     @Test
-    void aSilentPeerIsAskedForASignOfLifeAndGivenUpWithoutOne() throws Exception {
+    void aSilentPeerIsPingedAndDroppedWithoutAResponse() throws Exception {
         TestNode node = start(1, timed(t -> t.withKeepAlive(Duration.ofMillis(200), Duration.ofSeconds(2))));
         RawPeer peer = peerOf(node, 2);
         Wire.Ping ping = Wire.Ping.parseFrom(peer.expect(FrameType.PING).body());

@@ -32,7 +32,7 @@ import org.tallystick.testkit.net.TestNode;
 @Tag("slow")
 class TopologyTest extends TransportTestBase {
     @Test
-    void nodesThatDialEachOtherAtOnceSettleOnOneConnectionEach() {
+    void nodesThatDialEachOtherConcurrentlySettleOnOneConnectionEach() {
         List<InetSocketAddress> all = new ArrayList<>();
         for (int i = 1; i <= 4; i++) {
             TestNode node = start(i, transport());

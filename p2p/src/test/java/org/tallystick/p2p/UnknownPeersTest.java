@@ -97,7 +97,7 @@ class UnknownPeersTest extends TransportTestBase {
     }
 
     @Test
-    void anOlderTlsIsRefused() throws Exception {
+    void anOlderTlsIsRejected() throws Exception {
         SSLContext context = RawPeer.contextOf(SelfSignedCertificate.toJca(key(2)), SelfSignedCertificate.of(key(2)));
         assertThatThrownBy(() -> RawPeer.connect(
                         addressOf(node), context, socket -> socket.setEnabledProtocols(new String[] {"TLSv1.2"})))
@@ -105,22 +105,22 @@ class UnknownPeersTest extends TransportTestBase {
     }
 
     @Test
-    void aClientWithoutACertificateIsRefused() throws Exception {
-        assertRefused(RawPeer.contextOf(null));
+    void aClientWithoutACertificateIsRejected() throws Exception {
+        assertRejected(RawPeer.contextOf(null));
     }
 
     @Test
-    void aClientWithAnotherKindOfKeyIsRefused() throws Exception {
+    void aClientWithAnotherKindOfKeyIsRejected() throws Exception {
         KeyPair pair = KeyPairGenerator.getInstance("EC").generateKeyPair();
-        assertRefused(RawPeer.contextOf(pair.getPrivate(), ForeignCertificate.of(pair)));
+        assertRejected(RawPeer.contextOf(pair.getPrivate(), ForeignCertificate.of(pair)));
     }
 
     @Test
-    void aChainOfCertificatesIsRefused() throws Exception {
+    void aChainOfCertificatesIsRejected() throws Exception {
         KeyPair pair = KeyPairGenerator.getInstance("EC").generateKeyPair();
         X509Certificate issuer = ForeignCertificate.of(pair);
         X509Certificate leaf = ForeignCertificate.ofNodeKey(key(2), pair);
-        assertRefused(RawPeer.contextOf(SelfSignedCertificate.toJca(key(2)), leaf, issuer));
+        assertRejected(RawPeer.contextOf(SelfSignedCertificate.toJca(key(2)), leaf, issuer));
     }
 
     @Test
@@ -141,7 +141,7 @@ class UnknownPeersTest extends TransportTestBase {
         }
     }
 
-    private void assertRefused(SSLContext context) throws Exception {
+    private void assertRejected(SSLContext context) throws Exception {
         // In TLS 1.3, a client may not notice the rejection until it reads.
         assertThatThrownBy(() -> {
                     try (RawPeer peer = RawPeer.connect(addressOf(node), context, socket -> {})) {

@@ -109,7 +109,7 @@ public class VoucherBenchmark {
     }
 
     private List<EncodedTransaction> scheme() {
-        List<CanonicalWriter> calls = new ArrayList<>(List.of(encoded("Open").i64(2 * Transfers.BEGIN)));
+        List<CanonicalWriter> calls = new ArrayList<>(List.of(encoded("Open").i64(2 * Transfers.START_MILLIS)));
         for (int shop = 0; shop < SHOPS; shop++) {
             calls.add(encoded("Admit").hash(account(shop)));
         }

@@ -88,8 +88,8 @@ public final class ClusterCommand implements Callable<Integer> {
             names = "--rate",
             paramLabel = "R",
             description =
-                    "Open loop: R requests per second, each timed from its scheduled start. Requests that a"
- + " busy node rejects are counted as refused and not retried.")
+                    "Open loop: R requests per second, each timed from its scheduled start. Requests shed by a"
+ + " busy node are counted separately and not retried.")
     private double rate;
 
     @Option(
@@ -165,8 +165,8 @@ public final class ClusterCommand implements Callable<Integer> {
     @Option(
             names = "--delay",
             paramLabel = "NETWORK",
-            description = "Put each node into a network namespace of Linux, and delay its packets as the simulator does"
-                    + " on NETWORK: wan, lan, or uniform:MIN+EXTRA in nanoseconds.")
+            description = "Run each node in a Linux network namespace with the simulator's latency profile NETWORK:"
+ + " wan, lan, or uniform:MIN+EXTRA in nanoseconds.")
     private String delay;
 
     @Mixin
@@ -273,7 +273,7 @@ public final class ClusterCommand implements Callable<Integer> {
                 options.open(),
                 options.workload().kind().contract());
         if (!(options.placement() instanceof Placement.Loopback)) {
-            err.println("copying the program to " + options.nodes() + " hosts");
+            err.println("copying the jars to " + options.nodes() + " hosts");
         }
         ClusterRun run = new ClusterRun(options, setup, err);
         Thread hook = new Thread(run::close, "stop-nodes");

@@ -175,7 +175,7 @@ record ClusterReport(
         lines.add(
                 verdict.passed()
                         ? format(
-                                "PASSED: %,d blocks alike on all nodes, no %s lost or doubled", verdict.height(), write)
+                                "PASSED: %,d blocks, all nodes agree, no %s lost or duplicated", verdict.height(), write)
                         : format(
                                 "FAILED: %d problems; --json FILE lists them",
                                 verdict.problems().size()));
@@ -259,7 +259,7 @@ record ClusterReport(
                     router.get("late_ms_p99"),
                     router.get("lost"));
         } else if (!placement.isEmpty()) {
-            row(lines, "hosts", "one for each node; \"machine\" is that of the load");
+            row(lines, "hosts", "one per node; \"machine\" is the load generator's");
         }
     }
 

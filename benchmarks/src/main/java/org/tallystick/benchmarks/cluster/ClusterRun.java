@@ -85,7 +85,7 @@ final class ClusterRun implements AutoCloseable {
     ClusterReport run() throws IOException, InterruptedException, ClusterException {
         progress.start();
         progress.phase("starting " + options.nodes() + " nodes", 0);
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         cluster.start();
         createAccounts();
         cluster.awaitRunning(START_TIMEOUT);
@@ -98,7 +98,7 @@ final class ClusterRun implements AutoCloseable {
         }
         cluster.awaitSameHead(START_TIMEOUT);
         recordInitialState();
-        prepare(began);
+        prepare(startTime);
         return measure();
     }
 
@@ -124,7 +124,7 @@ final class ClusterRun implements AutoCloseable {
     }
 
     /** Creates the workload's state, starting with just enough for one write, whose finality marks the end of startup. */
-    private void prepare(long began) throws ClusterException, InterruptedException {
+    private void prepare(long startTime) throws ClusterException, InterruptedException {
         progress.phase("preparing the state", 0);
         List<Slot> lanes = slots(List.of(treasury), WorkloadInitializer.LANES);
         Iterator<Call<?>> missing = replay.missing();
@@ -132,7 +132,7 @@ final class ClusterRun implements AutoCloseable {
             callOnce(lanes.get(0), missing.next());
         }
         callOnce(slots(accounts.subList(0, 1), 1).get(0), workload.firstWrite());
-        firstFinalMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+        firstFinalMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startTime);
         WorkloadInitializer.run(dispatcher, factory, lanes, missing, START_TIMEOUT);
     }
 
@@ -238,7 +238,7 @@ final class ClusterRun implements AutoCloseable {
         if (stake.isEmpty()) {
             return Optional.empty();
         }
-        progress.phase("sharing the fees", 0);
+        progress.phase("distributing fees", 0);
         Summary summary = stake.get().awaitSettled();
         problems.addAll(stake.get().problems(summary));
         cluster.awaitSameHead(CATCH_UP_TIMEOUT);

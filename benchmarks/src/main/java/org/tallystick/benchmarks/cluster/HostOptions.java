@@ -15,8 +15,8 @@ public final class HostOptions {
     @Option(
             names = "--hosts",
             paramLabel = "FILE",
-            description = "Run the nodes on other machines. FILE has a line for each: the address for its peers, and a"
-                    + " command that runs a program there, as in \"10.0.0.1 ssh alpha\".")
+            description = "Run the nodes on remote hosts. FILE has one line per host: its peer address and a remote"
+ + " execution command, as in \"10.0.0.1 ssh alpha\".")
     private Path hosts;
 
     @Option(

@@ -99,7 +99,7 @@ record MachineLimits(
         return all;
     }
 
-    /** As named fields, in order. */
+    /** Returns the limits as an ordered map. */
     Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("processors", processors);

@@ -64,7 +64,7 @@ record Measurement(
         return round(counts.latency().getValueAtPercentile(percentile) / 1000.0, 3);
     }
 
-    /** As named fields, in order. */
+    /** Returns the measurement as an ordered map. */
     Map<String, Object> fields(MachineLimits limits, int nodes) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("clients", clients);

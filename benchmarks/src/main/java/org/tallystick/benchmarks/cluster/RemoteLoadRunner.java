@@ -78,7 +78,7 @@ final class RemoteLoadRunner {
         parts[0].lines().forEach(out::println);
         int status = load.waitFor();
         if (parts.length < 2 || status > ExitStatus.FAILED) {
-            throw new IOException("the load has ended with status " + status + " and no result; see above");
+            throw new IOException("the load generator exited with status " + status + " and no result; see above");
         }
         if (json.isPresent()) {
             Files.writeString(json.get(), parts[1]);
@@ -104,7 +104,7 @@ final class RemoteLoadRunner {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
-            System.err.println("the link to the command has broken: " + e);
+            System.err.println("lost the connection to the command: " + e);
         }
         System.exit(ExitStatus.CANNOT_RUN);
     }

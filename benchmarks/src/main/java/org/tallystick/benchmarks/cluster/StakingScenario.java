@@ -69,7 +69,7 @@ record StakingScenario(OpenNetwork network, LocalCluster local, Cluster cluster)
         while (!summary.settled()) {
             if (System.nanoTime() > end) {
                 throw new ClusterException(
-                        "the rounds of staking did not end within " + TIMEOUT.toSeconds() + " s; " + cluster.describe());
+                        "the staking rounds did not finish within " + TIMEOUT.toSeconds() + " s; " + cluster.describe());
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
             summary = summary();

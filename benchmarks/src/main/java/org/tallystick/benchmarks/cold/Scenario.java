@@ -2,7 +2,7 @@ package org.tallystick.benchmarks.cold;
 
 /** A load on four nodes that have just been started. */
 enum Scenario {
-    /** What {@code cluster.sh} does without options. */
+    /** The defaults of {@code cluster.sh}. */
     DEFAULT("--clients 50 --warmup 20s --duration 30s"),
     LONE("--clients 1 --warmup 60s --duration 10s"),
     CROWD("--clients 800 --warmup 60s --duration 15s"),

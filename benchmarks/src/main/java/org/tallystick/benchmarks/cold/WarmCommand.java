@@ -32,7 +32,7 @@ public final class WarmCommand implements Callable<Integer> {
     @Option(names = "--for", paramLabel = "TIME", description = "The length of each run, from 2m to 1h. Default: 4m.")
     private Duration length = Duration.ofMinutes(4);
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where the files go. Default: benchmarks/target/warm.")
+    @Option(names = "--out", paramLabel = "DIR", description = "Output directory. Default: benchmarks/target/warm.")
     private Path out;
 
     private WarmCommand() {}

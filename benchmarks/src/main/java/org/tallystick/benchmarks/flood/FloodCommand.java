@@ -134,7 +134,7 @@ public final class FloodCommand implements Callable<Integer> {
             calm[turn + 1] = load.rateDuring(window);
             ratios[turn] = 2 * flooded[turn] / Math.max(1, calm[turn] + calm[turn + 1]);
             Output.printLine(
-                    "turn %d: %.0f/s under the flood, between %.0f/s and %.0f/s: %.2f",
+                    "round %d: %.0f/s under the flood, between %.0f/s and %.0f/s: %.2f",
                     turn + 1, flooded[turn], calm[turn], calm[turn + 1], ratios[turn]);
         }
         double seconds = (double) rounds * windowSeconds;
@@ -157,12 +157,12 @@ public final class FloodCommand implements Callable<Integer> {
         }
         boolean wasFlooded = attack.isFloodOf(peerRate * seconds, httpRate * seconds);
         if (!wasFlooded) {
-            Output.printLine("FAILED: the attackers have sent too little, so the ratio proves nothing");
+            Output.printLine("FAILED: the attack rate was too low for a meaningful ratio");
         }
         return ExitStatus.of(wasFlooded && Median.of(ratios) >= MIN_RATIO && load.failures() == 0);
     }
 
-    /** What the flood costs all four nodes when nothing else happens. A busy machine disturbs this less than the rates. */
+    /** Measures the cost of the flood on four otherwise idle nodes. This is less sensitive to machine load than the rates are. */
     private static Map<String, Object> floodAlone(FloodProcess flood, Duration window)
             throws IOException, InterruptedException {
         TimeUnit.SECONDS.sleep(window.toSeconds()); // the last transfers become final

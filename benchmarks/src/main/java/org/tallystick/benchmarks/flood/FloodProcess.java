@@ -63,7 +63,7 @@ final class FloodProcess implements AutoCloseable {
         commands.flush();
         String response = responses.readLine();
         if (response == null) {
-            throw new IOException("the attackers' process has ended");
+            throw new IOException("the attacker process exited");
         }
         long[] counts =
                 Stream.of(response.split(" ", -1)).mapToLong(Long::parseLong).toArray();

@@ -41,9 +41,9 @@ final class PayingLoad implements AutoCloseable {
     /** Measures final transfers per second over the next window. */
     double rateDuring(Duration window) throws InterruptedException {
         long before = finals.get();
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         TimeUnit.NANOSECONDS.sleep(window.toNanos());
-        return (finals.get() - before) * 1e9 / (System.nanoTime() - began);
+        return (finals.get() - before) * 1e9 / (System.nanoTime() - startTime);
     }
 
     /** The clients that have ended because a transfer did not succeed. */

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "gateway",
         description = {
-            "Measures what HTTP, SQL, attacks and attachments cost a node.",
+            "Measures the overhead of HTTP, SQL, attacks and attachments.",
             "Four validators and 200 clients run in one process, and warm up for five minutes. Each line compares the"
                     + " throughput in one window with that of the undisturbed windows before and after it."
         },
@@ -47,7 +47,7 @@ public final class GatewayBenchCommand implements Callable<Integer> {
     private static final int LAG_SAMPLES = 400;
     private static final Duration LAG_SAMPLE_INTERVAL = Duration.ofMillis(50);
 
-    /** What can be measured. */
+    /** The available measurements. */
     enum Part {
         HTTP,
         SQL,
@@ -146,13 +146,13 @@ public final class GatewayBenchCommand implements Callable<Integer> {
         try (Projection projection = synchronizedProjection(postgres);
                 AutoCloseable load = nodes.embedded(LAG_TRANSFERS_PER_SECOND)) {
             long finalsBefore = nodes.finals.get();
-            long began = System.nanoTime();
+            long startTime = System.nanoTime();
             long maxLagMillis = 0;
             for (int sample = 0; sample < LAG_SAMPLES; sample++) {
                 TimeUnit.MILLISECONDS.sleep(LAG_SAMPLE_INTERVAL.toMillis());
                 maxLagMillis = Math.max(maxLagMillis, projection.lag().time().toMillis());
             }
-            double seconds = (System.nanoTime() - began) / 1e9;
+            double seconds = (System.nanoTime() - startTime) / 1e9;
             double rate = (nodes.finals.get() - finalsBefore) / seconds;
             printLine("PostgreSQL at %.0f/s: at most %d ms behind", rate, maxLagMillis);
         }

@@ -37,8 +37,8 @@ final class ProjectingNode {
 
     private static void awaitFurtherBlock(Ledger ledger, Projection projection) throws InterruptedException {
         long height = ledger.head().height();
-        long began = System.nanoTime();
-        while (projectedHeight(ledger, projection) <= height && System.nanoTime() - began < MAX_WAIT.toNanos()) {
+        long startTime = System.nanoTime();
+        while (projectedHeight(ledger, projection) <= height && System.nanoTime() - startTime < MAX_WAIT.toNanos()) {
             TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL.toMillis());
         }
     }

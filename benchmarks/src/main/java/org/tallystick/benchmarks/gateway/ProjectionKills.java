@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         name = "kills",
         description = {
             "Checks that a projection survives kills of its node and its database.",
-            "Needs PostgreSQL's programs."
+            "Requires the PostgreSQL binaries."
         })
 final class ProjectionKills implements Callable<Integer> {
     private static final Duration MAX_KILL_DELAY = Duration.ofMillis(600);
@@ -101,9 +101,9 @@ final class ProjectionKills implements Callable<Integer> {
 
     /** Waits until a projection has all blocks of its node, and throws if that takes more than five minutes. */
     static void awaitSynchronized(Projection projection) throws InterruptedException {
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         while (projection.lag().blocks() > 0) {
-            if (System.nanoTime() - began > MAX_CATCH_UP.toNanos()) {
+            if (System.nanoTime() - startTime > MAX_CATCH_UP.toNanos()) {
                 throw new IllegalStateException(projection.lag().suggestion());
             }
             TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL.toMillis());

@@ -24,7 +24,7 @@ public final class RawHttp implements AutoCloseable {
     private final String host;
     private BufferedReader in; // created lazily, because thousands of connections never read
 
-    /** The work of one client, which goes on while {@code running} is true. */
+    /** A client loop that runs while {@code running} is true. */
     interface Client {
         void run(int index, BooleanSupplier running) throws Exception;
     }

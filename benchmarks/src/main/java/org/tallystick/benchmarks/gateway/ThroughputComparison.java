@@ -83,9 +83,9 @@ final class ThroughputComparison {
             long finalsBefore = nodes.finals.get();
             long serviceNanosBefore = serviceNanos();
             long compilerMillisBefore = compilerMillis();
-            long began = System.nanoTime();
+            long startTime = System.nanoTime();
             TimeUnit.MILLISECONDS.sleep(WINDOW.toMillis());
-            double seconds = (System.nanoTime() - began) / 1e9;
+            double seconds = (System.nanoTime() - startTime) / 1e9;
             return new Sample(
                     (nodes.finals.get() - finalsBefore) / seconds,
                     100.0 * (serviceNanos() - serviceNanosBefore) / WINDOW.toNanos(),

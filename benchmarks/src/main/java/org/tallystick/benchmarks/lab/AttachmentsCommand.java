@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         name = "attachments",
         sortOptions = false,
         description = {
-            "Deposits, copies and erases attachments under faults, on every processor.",
+            "Simulates attachment upload, replication and erasure under faults.",
             "Prints the seed of each run that fails. The exit status is then 1."
         })
 final class AttachmentsCommand implements Callable<Integer> {

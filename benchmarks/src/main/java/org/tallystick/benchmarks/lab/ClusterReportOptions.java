@@ -19,13 +19,13 @@ final class ClusterReportOptions {
     @Option(
             names = "--report",
             description =
-                    "Instead of one run, make a report. The options from here to --duration apply to it, and those"
-                            + " above do not. Of these, one run takes only --warmup.")
+                    "Generate a report instead of a single run. The options from here to --duration apply to"
+ + " it, and those above do not. Of these, a single run accepts only --warmup.")
     private boolean report;
 
     @Option(
             names = "--quick",
-            description = "Take only some minutes: 4 nodes, 256 bytes, three loads, a warm-up of 30s.")
+            description = "Short run of a few minutes: 4 nodes, 256 bytes, three loads, 30s warm-up.")
     private boolean quick;
 
     @Option(
@@ -56,7 +56,7 @@ final class ClusterReportOptions {
             names = "--workloads",
             paramLabel = "NAME",
             split = ",",
-            description = "Of transfer, smallbank and kv. Default: transfer.")
+            description = "Any of transfer, smallbank and kv. Default: transfer.")
     private List<WorkloadKind> workloads = List.of(WorkloadKind.TRANSFER);
 
     @Option(
@@ -106,7 +106,7 @@ final class ClusterReportOptions {
             description = "Warm-up of each cluster. Default: 40s, or 20s for one run.")
     private String warmup;
 
-    @Option(names = "--duration", paramLabel = "TIME", description = "Time that is measured at each load. Default: 4s.")
+    @Option(names = "--duration", paramLabel = "TIME", description = "Measurement period per load. Default: 4s.")
     private String duration;
 
     boolean isRequested() {

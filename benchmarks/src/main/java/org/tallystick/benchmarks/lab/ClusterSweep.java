@@ -65,7 +65,7 @@ final class ClusterSweep {
                 all.stream().filter(series -> !Files.exists(file(series))).count();
         progress.printf(
                 Locale.ROOT,
-                "%d clusters, %d of them there already; the others take about %s. What they print goes to %s%n",
+                "%d clusters, %d already measured; the others take about %s. Output goes to %s%n",
                 all.size(),
                 all.size() - missing,
                 minutes(missing * each),
@@ -76,7 +76,7 @@ final class ClusterSweep {
             number++;
             String where = number + " of " + all.size() + ", " + series.text() + ": ";
             if (Files.exists(file(series))) {
-                progress.println(where + "was there");
+                progress.println(where + "cached");
                 continue;
             }
             boolean done = measure(series);
@@ -88,7 +88,7 @@ final class ClusterSweep {
         return failed;
     }
 
-    /** What has been measured, by series in their order: the peak, which has load 0, and then each load. */
+    /** Returns the results by series, in order: first the peak (load 0), then each load. */
     Map<ClusterSeries, List<Map<String, Object>>> results() throws IOException {
         Map<ClusterSeries, List<Map<String, Object>>> results = new LinkedHashMap<>();
         for (ClusterSeries series : all) {

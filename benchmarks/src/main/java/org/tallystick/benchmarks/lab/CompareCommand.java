@@ -86,7 +86,7 @@ final class CompareCommand implements Callable<Integer> {
             names = "--for",
             paramLabel = "TIME",
             defaultValue = "20s",
-            description = "Time for which the clients send. Default: ${DEFAULT-VALUE}.")
+            description = "Duration of the client load. Default: ${DEFAULT-VALUE}.")
     private String duration;
 
     @Option(names = "--out", paramLabel = "DIR", required = true, description = "Directory of the results.")
@@ -110,7 +110,7 @@ final class CompareCommand implements Callable<Integer> {
             names = "--threads",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Runs at a time. Default: one for each processor.")
+            description = "Concurrent runs. Default: one per CPU.")
     private int threads;
 
     private final AtomicInteger done = new AtomicInteger();
@@ -176,8 +176,8 @@ final class CompareCommand implements Callable<Integer> {
     }
 
     private void simulate(List<Manifest> runs) throws Exception {
-        int atOnce = threads > 0 ? threads : Runtime.getRuntime().availableProcessors();
-        ExecutorService workers = Executors.newFixedThreadPool(atOnce);
+        int parallelism = threads > 0 ? threads : Runtime.getRuntime().availableProcessors();
+        ExecutorService workers = Executors.newFixedThreadPool(parallelism);
         try {
             List<Future<?>> all = new ArrayList<>();
             for (Manifest manifest : runs) {
@@ -199,6 +199,6 @@ final class CompareCommand implements Callable<Integer> {
         if (!there) {
             Json.write(file(manifest), LabMeasurement.of(manifest).metrics());
         }
-        System.out.println(done.incrementAndGet() + " of " + of + (there ? " (was there): " : ": ") + manifest.text());
+        System.out.println(done.incrementAndGet() + " of " + of + (there ? " (cached): " : ": ") + manifest.text());
     }
 }

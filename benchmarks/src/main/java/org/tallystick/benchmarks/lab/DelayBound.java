@@ -40,16 +40,16 @@ final class DelayBound {
 
     /** Returns when each node has received n − f messages, given their send times. */
     private long[] quorumTimes(long[] sendTimes) {
-        long[] heard = new long[validators];
+        long[] arrivalTimes = new long[validators];
         long[] arrivals = new long[validators];
         for (int node = 0; node < validators; node++) {
             for (int other = 0; other < validators; other++) {
                 arrivals[other] = sendTimes[other] + profile.oneWay(other, node);
             }
             Arrays.sort(arrivals);
-            heard[node] = arrivals[quorum - 1];
+            arrivalTimes[node] = arrivals[quorum - 1];
         }
-        return heard;
+        return arrivalTimes;
     }
 
     /** The mean one-way delay between two validators, in nanoseconds. */

@@ -12,7 +12,7 @@ final class Engines {
 
     private Engines() {}
 
-    /** All of them. */
+    /** Returns all engines. */
     static List<SimEngine> all() {
         return ALL;
     }

@@ -50,7 +50,7 @@ final class ExploreCommand implements Callable<Integer> {
             names = "--threads",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Runs at a time. Default: one for each processor.")
+            description = "Concurrent runs. Default: one per CPU.")
     private int threads;
 
     @Option(
@@ -162,12 +162,12 @@ final class ExploreCommand implements Callable<Integer> {
     }
 
     private void printFinding(Finding finding) {
-        System.out.println("seed " + finding.seed() + " went wrong: " + finding.violation());
+        System.out.println("seed " + finding.seed() + " failed: " + finding.violation());
         if (!exceedsTolerance() && !stake) {
             System.out.println(
-                    "  after " + finding.attempts() + " attempts at a smaller one: " + finding.smallerViolation());
+                    "  after " + finding.attempts() + " shrink attempts: " + finding.smallerViolation());
         }
-        System.out.println("  again: " + replayCommand(finding));
+        System.out.println("  replay: " + replayCommand(finding));
     }
 
     private String replayCommand(Finding finding) {
@@ -186,7 +186,7 @@ final class ExploreCommand implements Callable<Integer> {
         return String.format(
                 Locale.ROOT,
                 "%d runs in %.0f s (%.0f ms of CPU time each), %d heights, %d events (%.0f per core-second),"
-                        + " longest recovery %.1f s, %d forks%s, %d went wrong",
+                        + " longest recovery %.1f s, %d forks%s, %d failed",
                 report.runs(),
                 report.wallNanos() / 1e9,
                 report.processorNanos() / 1e6 / Math.max(1, report.runs()),
@@ -200,22 +200,22 @@ final class ExploreCommand implements Callable<Integer> {
     }
 
     private Map<String, Object> metrics(Explorer.Report report) {
-        Map<String, Object> figures = new LinkedHashMap<>();
-        figures.put("runs", report.runs());
-        figures.put("heights", report.heights());
-        figures.put("events", report.events());
-        figures.put("simulated_s", report.simulatedNanos() / 1e9);
-        figures.put("processor_s", report.processorNanos() / 1e9);
-        figures.put("real_s", report.wallNanos() / 1e9);
+        Map<String, Object> metrics = new LinkedHashMap<>();
+        metrics.put("runs", report.runs());
+        metrics.put("heights", report.heights());
+        metrics.put("events", report.events());
+        metrics.put("simulated_s", report.simulatedNanos() / 1e9);
+        metrics.put("processor_s", report.processorNanos() / 1e9);
+        metrics.put("real_s", report.wallNanos() / 1e9);
         if (exceedsTolerance()) {
-            figures.put("forks", report.forks());
-            figures.put("fewest_culprits", report.fewestCulprits());
+            metrics.put("forks", report.forks());
+            metrics.put("fewest_culprits", report.fewestCulprits());
         }
-        figures.put("longest_recovery_s", report.longestRecovery() / 1e9);
-        figures.put("coverage_runs", report.coverage().runs());
-        figures.put("coverage_strikes", report.coverage().injections());
-        figures.put("findings", report.findings().stream().map(this::describe).toList());
-        return figures;
+        metrics.put("longest_recovery_s", report.longestRecovery() / 1e9);
+        metrics.put("coverage_runs", report.coverage().runs());
+        metrics.put("coverage_strikes", report.coverage().injections());
+        metrics.put("findings", report.findings().stream().map(this::describe).toList());
+        return metrics;
     }
 
     private Map<String, Object> describe(Finding finding) {

@@ -21,7 +21,7 @@ import org.tallystick.testkit.sim.fault.FaultType;
  */
 record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
     /** The first start of a ledger may need all validators, so a fault without a time begins after it. */
-    private static final long DEFAULT_BEGIN_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long DEFAULT_START_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long FAULT_SEED_BOUND = 1L << 62;
 
@@ -76,12 +76,12 @@ record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
                 byzantine.addAll(Collections.nCopies(count(fault), name));
             } else {
                 String[] times = faultAndTimes.length > 1 ? faultAndTimes[1].split("-", 2) : new String[0];
-                long begin = times.length > 0 ? DurationParser.parse(times[0]) : DEFAULT_BEGIN_NANOS;
+                long startTime = times.length > 0 ? DurationParser.parse(times[0]) : DEFAULT_START_NANOS;
                 long end = times.length > 1 ? DurationParser.parse(times[1]) : durationNanos;
-                if (end <= begin) {
+                if (end <= startTime) {
                     throw new IllegalArgumentException(entry + " ends before it begins");
                 }
-                addFaults(FaultCatalogue.type(name), fault, begin, end);
+                addFaults(FaultCatalogue.type(name), fault, startTime, end);
             }
         }
 
@@ -90,21 +90,21 @@ record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
                     .anyMatch(behaviour -> behaviour.name().equals(name));
         }
 
-        private void addFaults(FaultType type, String text, long begin, long end) {
+        private void addFaults(FaultType type, String text, long startTime, long end) {
             boolean strikesMachine = type.scope() != FaultType.Scope.CLUSTER;
             boolean numberIsCount = strikesMachine && !type.hasValue();
             Fault fault = numberIsCount ? type.createDefault() : FaultCatalogue.parse(text);
             int copies = numberIsCount ? count(text) : 1;
             for (int copy = 0; copy < copies; copy++) {
                 int machine = strikesMachine ? takeVictim(text) : Math.max(0, nextVictim);
-                faults.add(new SimFault(fault, 0, begin, end - begin, machine, random.nextLong(FAULT_SEED_BOUND)));
+                faults.add(new SimFault(fault, 0, startTime, end - startTime, machine, random.nextLong(FAULT_SEED_BOUND)));
             }
         }
 
         private int takeVictim(String fault) {
             if (nextVictim < 0) {
                 throw new IllegalArgumentException(
-                        "with " + fault + " the faults strike more machines than there are: " + validators);
+                        "with " + fault + " the faults affect more machines than there are: " + validators);
             }
             return nextVictim--;
         }

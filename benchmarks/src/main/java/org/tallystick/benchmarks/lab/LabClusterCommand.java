@@ -49,15 +49,15 @@ final class LabClusterCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         if (report.isRequested()) {
             if (!hosts.arguments().isEmpty()) {
-                throw new IllegalArgumentException("--hosts and --load-on go with one run, not with --report");
+                throw new IllegalArgumentException("--hosts and --load-on cannot be combined with --report");
             }
-            rejectOptionsOf("options", "", " goes with one run, not with --report");
+            rejectOptionsOf("options", "", " cannot be combined with --report");
             return report.generate(LabClusterCommand::run, System.out);
         }
         if (json == null) {
             throw new IllegalArgumentException("give --json FILE for one run, or --report --out DIR for a sweep");
         }
-        rejectOptionsOf("report", "--warmup", " goes with --report");
+        rejectOptionsOf("report", "--warmup", " requires --report");
         Manifest manifest = options.manifest();
         if (manifest.load().pause() != 0 || !manifest.load().ownNode()) {
             throw new IllegalArgumentException(

@@ -16,7 +16,7 @@ import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimRun;
 
-/** One measured run in the simulator, and what is reported of it. */
+/** Runs one simulation and reports its metrics. */
 final class LabMeasurement {
     /** Which percentiles of finality are reported. */
     static final int[] PERCENTILES = {0, 5, 10, 25, 50, 75, 90, 95, 99, 100};

@@ -42,9 +42,9 @@ final class LabMeter implements SimProbe {
         if (over) {
             return;
         }
-        Long begun = proposed.get(hash);
-        if (begun != null) {
-            finality.add(now - begun);
+        Long startTime = proposed.get(hash);
+        if (startTime != null) {
+            finality.add(now - startTime);
         }
         if (header.height() > highest) {
             highest = header.height();

@@ -52,7 +52,7 @@ final class ManifestOptions {
             names = "--for",
             paramLabel = "TIME",
             defaultValue = "60s",
-            description = "Time for which the clients send. Default: ${DEFAULT-VALUE}.")
+            description = "Duration of the client load. Default: ${DEFAULT-VALUE}.")
     private String duration;
 
     @Option(

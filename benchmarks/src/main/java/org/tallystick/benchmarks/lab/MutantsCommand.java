@@ -35,7 +35,7 @@ public final class MutantsCommand implements Callable<Integer> {
     @Option(names = "--only", paramLabel = "TEXT", description = "Search only for the bugs whose names contain TEXT.")
     private String only = "";
 
-    @Option(names = "--from", paramLabel = "TEXT", description = "Begin with the first bug whose name contains TEXT.")
+    @Option(names = "--from", paramLabel = "TEXT", description = "Start at the first bug whose name contains TEXT.")
     private String from = "";
 
     @Option(
@@ -47,7 +47,7 @@ public final class MutantsCommand implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "S", description = "Seed of the first scenario. Default: ${DEFAULT-VALUE}.")
     private long seed = 1;
 
-    @Option(names = "--threads", paramLabel = "N", description = "Runs at a time. Default: one for each processor.")
+    @Option(names = "--threads", paramLabel = "N", description = "Concurrent runs. Default: one per CPU.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
     private MutantsCommand() {}

@@ -28,7 +28,7 @@ record RealRun(Manifest manifest, List<String> hostOptions, Optional<String> war
         manifest.profile();
         String faults = manifest.faults();
         if (!faults.isEmpty() && (!faults.startsWith("crash") || faults.contains(","))) {
-            throw new IllegalArgumentException("of the faults only crash can be made real, not " + faults);
+            throw new IllegalArgumentException("real nodes support only the fault crash, not " + faults);
         }
     }
 

@@ -71,7 +71,7 @@ record SimplexReport(List<SimplexRow> rows) {
                         "Every message takes δ = " + any.delay().toMillis() + " ms. The view timeout is 3Δ, with Δ = "
                                 + any.bound().toMillis() + " ms. Times are in multiples of δ.",
                         "The paper is Chan and Pass, Simplex Consensus, TCC 2023. Its values are upper bounds."
-                                + " ledger-core/docs/extend/simplex.md defines each figure and explains the differences."),
+                                + " ledger-core/docs/extend/simplex.md defines each metric and explains the differences."),
                 List.of(
                         honestChart(),
                         crashedChart(),
@@ -121,28 +121,28 @@ record SimplexReport(List<SimplexRow> rows) {
     private static Map<String, Object> metrics(SimplexRow row) {
         SimplexCase setting = row.setting();
         boolean hasCrashes = row.crashedView().isPresent();
-        Map<String, Object> figures = new LinkedHashMap<>();
-        figures.put("leaders", setting.leaders().label());
-        figures.put("validators", setting.validators());
-        figures.put("crashed", setting.crashed());
-        figures.put("delay_ms", setting.delay().toMillis());
-        figures.put("bound_ms", setting.bound().toMillis());
-        figures.put("views", setting.endView() - setting.firstView());
-        figures.put("block_time", round(row.blockTime()));
-        figures.put("paper_block_time", PAPER_BLOCK_TIME);
-        figures.put("proposal_confirmation", round(row.proposalConfirmation()));
-        figures.put("paper_proposal_confirmation", PAPER_PROPOSAL_CONFIRMATION);
-        figures.put("mean_confirmation", round(row.meanConfirmation()));
-        figures.put("longest_confirmation", round(row.longestConfirmation()));
-        figures.put("paper_longest_confirmation", round(setting.paperConfirmation()));
-        figures.put("crashed_view", hasCrashes ? round(row.crashedView().getAsDouble()) : null);
-        figures.put("paper_crashed_view", hasCrashes ? round(setting.paperCrashedView()) : null);
-        figures.put("view_liveness", round(row.viewLiveness()));
-        figures.put("paper_view_liveness", round(setting.paperViewLiveness()));
-        figures.put("multicasts", round(row.multicasts()));
-        figures.put("paper_multicasts", PAPER_MULTICASTS);
-        figures.put("messages_per_block", row.messagesPerBlock());
-        figures.put("bytes_per_block", row.bytesPerBlock());
-        return figures;
+        Map<String, Object> metrics = new LinkedHashMap<>();
+        metrics.put("leaders", setting.leaders().label());
+        metrics.put("validators", setting.validators());
+        metrics.put("crashed", setting.crashed());
+        metrics.put("delay_ms", setting.delay().toMillis());
+        metrics.put("bound_ms", setting.bound().toMillis());
+        metrics.put("views", setting.endView() - setting.firstView());
+        metrics.put("block_time", round(row.blockTime()));
+        metrics.put("paper_block_time", PAPER_BLOCK_TIME);
+        metrics.put("proposal_confirmation", round(row.proposalConfirmation()));
+        metrics.put("paper_proposal_confirmation", PAPER_PROPOSAL_CONFIRMATION);
+        metrics.put("mean_confirmation", round(row.meanConfirmation()));
+        metrics.put("longest_confirmation", round(row.longestConfirmation()));
+        metrics.put("paper_longest_confirmation", round(setting.paperConfirmation()));
+        metrics.put("crashed_view", hasCrashes ? round(row.crashedView().getAsDouble()) : null);
+        metrics.put("paper_crashed_view", hasCrashes ? round(setting.paperCrashedView()) : null);
+        metrics.put("view_liveness", round(row.viewLiveness()));
+        metrics.put("paper_view_liveness", round(setting.paperViewLiveness()));
+        metrics.put("multicasts", round(row.multicasts()));
+        metrics.put("paper_multicasts", PAPER_MULTICASTS);
+        metrics.put("messages_per_block", row.messagesPerBlock());
+        metrics.put("bytes_per_block", row.bytesPerBlock());
+        return metrics;
     }
 }

@@ -3,7 +3,7 @@ package org.tallystick.benchmarks.lab;
 import java.util.OptionalDouble;
 
 /**
- * What one run measured. Times are in message delays, and end when the last live validator has reached the point.
+ * The results of one run. Times are in message delays, and end when the last live validator has reached the point.
  *
  * @param setting the run
  * @param blockTime the mean length of a view with a live leader

@@ -58,7 +58,7 @@ final class SimulateCommand implements Callable<Integer> {
         }
         if (trace) {
             throw new IllegalArgumentException(
-                    "--trace goes with --scenario or --random; every run prints its scenario");
+                    "--trace requires --scenario or --random; every run prints its scenario");
         }
         LabMeasurement measurement = LabMeasurement.of(manifest);
         report(measurement.metrics());

@@ -57,7 +57,7 @@ final class WanComparison {
 
     /** Returns a text table that ends with the verdict. */
     List<String> lines() {
-        List<String> lines = new ArrayList<>(List.of("validators  figure        simulated      real  difference"));
+        List<String> lines = new ArrayList<>(List.of("validators  metric        simulated      real  difference"));
         for (Pair pair : pairs) {
             for (int percentile : List.of(50, 90, 99)) {
                 lines.add(row(pair, "p" + percentile + ", ms", pair.latency(percentile)));
@@ -104,7 +104,7 @@ final class WanComparison {
 
     Chart chart(String network) {
         Chart chart = new Chart(
-                "Real sockets beside the simulator, network " + network,
+                "Real sockets versus the simulator, network " + network,
                 "percentile of the transfers",
                 "ms from submission to receipt");
         for (Pair pair : pairs) {

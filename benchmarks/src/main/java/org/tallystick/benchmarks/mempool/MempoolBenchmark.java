@@ -66,7 +66,7 @@ public class MempoolBenchmark {
     }
 
     private static void add(Mempool pool, EncodedTransaction transfer) {
-        if (!(pool.add(transfer, () -> key -> null, Transfers.BEGIN, 0) instanceof Mempool.Admission.Added)) {
+        if (!(pool.add(transfer, () -> key -> null, Transfers.START_MILLIS, 0) instanceof Mempool.Admission.Added)) {
             throw new IllegalStateException("a transfer was rejected");
         }
     }
@@ -110,7 +110,7 @@ public class MempoolBenchmark {
     public int becameFinal() {
         for (int from = 0; from < SIZE; from += BLOCK) {
             full.candidates(BLOCK);
-            full.onFinalized(transfers.subList(from, from + BLOCK), Transfers.BEGIN);
+            full.onFinalized(transfers.subList(from, from + BLOCK), Transfers.START_MILLIS);
         }
         return full.size();
     }

@@ -119,12 +119,12 @@ public final class PollBenchCommand implements Callable<Integer> {
             TimedRun our = launcher.run(directory, List.of(program, "verify-poll", copy.toString()));
             TimedRun their = launcher.run(directory, REFERENCE);
             if (our.status() != 0 || their.status() != 0) {
-                printLine("Not both accept the record.%nverify-poll:%n%s%nbelenios-tool:%n%s", our.output(), their.output());
+                printLine("A verifier rejected the record.%nverify-poll:%n%s%nbelenios-tool:%n%s", our.output(), their.output());
                 return ExitStatus.FAILED;
             }
             ours[turn] = our.cpuSeconds();
             theirs[turn] = their.cpuSeconds();
-            printLine("turn %d: ours %.2f s, belenios-tool %.2f s", turn + 1, ours[turn], theirs[turn]);
+            printLine("run %d: ours %.2f s, belenios-tool %.2f s", turn + 1, ours[turn], theirs[turn]);
         }
         return report(version.output().strip(), Median.of(ours), Median.of(theirs));
     }

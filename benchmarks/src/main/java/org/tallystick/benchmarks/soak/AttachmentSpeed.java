@@ -60,16 +60,16 @@ final class AttachmentSpeed implements Callable<Integer> {
         List<Hash> commitments = new ArrayList<>();
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long cpuBefore = threads.getCurrentThreadCpuTime();
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         for (int i = 0; i < count; i++) {
             commitments.add(store(files, bytes));
         }
         long stored = System.nanoTime();
-        double busyPercent = 100.0 * (threads.getCurrentThreadCpuTime() - cpuBefore) / (stored - began);
+        double busyPercent = 100.0 * (threads.getCurrentThreadCpuTime() - cpuBefore) / (stored - startTime);
         for (Hash commitment : commitments) {
             read(files, commitment);
         }
-        double writesPerSecond = count * 1e9 / (stored - began);
+        double writesPerSecond = count * 1e9 / (stored - startTime);
         double readsPerSecond = count * 1e9 / (System.nanoTime() - stored);
         printLine(
                 "%,10d bytes: %,.0f stored per second (%.0f MB/s, %.0f %% of a core), %,.0f read (%.0f MB/s)",

@@ -63,9 +63,9 @@ final class CountingStorage implements Storage {
 
         @Override
         public void commit(WriteBatch batch) {
-            long begin = System.nanoTime();
+            long startTime = System.nanoTime();
             store.commit(batch);
-            nanos.addAndGet(System.nanoTime() - begin);
+            nanos.addAndGet(System.nanoTime() - startTime);
             commits.incrementAndGet();
             long[] counts = new long[ColumnFamily.values().length];
             for (WriteBatch.Change change : batch.changes()) {
@@ -79,9 +79,9 @@ final class CountingStorage implements Storage {
             if (column != ColumnFamily.STATE) {
                 return store.get(column, key);
             }
-            long begin = System.nanoTime();
+            long startTime = System.nanoTime();
             byte[] value = store.get(column, key);
-            readNanos.addAndGet(System.nanoTime() - begin);
+            readNanos.addAndGet(System.nanoTime() - startTime);
             reads.incrementAndGet();
             return value;
         }

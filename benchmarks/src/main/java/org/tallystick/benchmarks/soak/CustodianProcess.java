@@ -74,10 +74,10 @@ final class CustodianProcess {
 
     /** Repeats a command until it succeeds, also while the process is killed and started again. Returns its result. */
     String request(String command) throws InterruptedException {
-        long begin = System.nanoTime();
+        long startTime = System.nanoTime();
         String response = requestOnce(command);
         while (!response.startsWith(CustodianProgram.SUCCESS)) {
-            if (System.nanoTime() - begin > RESPONSE_TIMEOUT.toNanos()) {
+            if (System.nanoTime() - startTime > RESPONSE_TIMEOUT.toNanos()) {
                 throw new IllegalStateException("node " + number + " cannot " + command.split(" ")[0] + ": " + response);
             }
             TimeUnit.NANOSECONDS.sleep(RETRY_INTERVAL.toNanos());

@@ -218,7 +218,7 @@ final class ErasureSoak implements Callable<Integer> {
                 replaceDestroyedNode();
             }
         }
-        printProgress("All orders given");
+        printProgress("All erasure orders submitted");
     }
 
     private List<Hash> commitmentsOf(int order) {
@@ -267,11 +267,11 @@ final class ErasureSoak implements Callable<Integer> {
 
     /** Verifies the receipt of each order with nothing but the genesis. */
     private int countValidReceipts() throws InterruptedException {
-        LightClient outsider = LightClient.of(cluster.genesis(), new BftEngine()::finalityVerifier);
+        LightClient lightClient = LightClient.of(cluster.genesis(), new BftEngine()::finalityVerifier);
         int valid = 0;
         for (int order = 0; order < orders; order++) {
             Bytes proof = Bytes.fromHex(nodes.get(NEWCOMER).request("receipt " + (order + 1)));
-            if (outsider.verify(proof) instanceof VerificationResult.Verified verified
+            if (lightClient.verify(proof) instanceof VerificationResult.Verified verified
                     && isAccurate(ErasureReceipts.in(verified).orElseThrow(), order)) {
                 valid++;
             }

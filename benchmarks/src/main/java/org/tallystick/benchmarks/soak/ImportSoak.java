@@ -204,14 +204,14 @@ final class ImportSoak implements Callable<Integer> {
             while (follower.head().height() < first) {
                 TimeUnit.MILLISECONDS.sleep(5);
             }
-            long begin = System.nanoTime();
+            long startTime = System.nanoTime();
             long from = follower.head().height();
             storage.reset();
             ThreadTimes before = ThreadTimes.now();
             while (follower.head().height() < chain.last()) {
                 TimeUnit.MILLISECONDS.sleep(5);
             }
-            double seconds = (System.nanoTime() - begin) / 1e9;
+            double seconds = (System.nanoTime() - startTime) / 1e9;
             ThreadTimes after = ThreadTimes.now();
             int passed = from == first ? 0 : chain.transactions(first + 1, from).size();
             double imported = transfers - passed;

@@ -125,18 +125,18 @@ final class InMemoryChainTransport implements Transport {
             } catch (InvalidProtocolBufferException e) {
                 throw new IllegalArgumentException("not a request", e);
             }
-            Blocks.Builder answer = Blocks.newBuilder().setId(request.getId());
+            Blocks.Builder response = Blocks.newBuilder().setId(request.getId());
             long bytes = 0;
             for (long height = request.getFrom(); height <= last(); height++) {
                 StoredBlock block = blocks.get((int) height);
-                answer.addBlocks(encoded.get((int) height));
+                response.addBlocks(encoded.get((int) height));
                 bytes += block.size();
-                boolean enough = bytes >= MAX_RESPONSE_BYTES || answer.getBlocksCount() >= request.getMaxBlocks();
+                boolean enough = bytes >= MAX_RESPONSE_BYTES || response.getBlocksCount() >= request.getMaxBlocks();
                 if (enough && block.certificate().size() > 0) {
                     break;
                 }
             }
-            return SyncResponse.newBuilder().setBlocks(answer).build().toByteArray();
+            return SyncResponse.newBuilder().setBlocks(response).build().toByteArray();
         }
 
         @Override

@@ -67,7 +67,7 @@ final class JoinSoak implements Callable<Integer> {
     private String heap;
 
     private final AtomicLong done = new AtomicLong();
-    private final AtomicLong refused = new AtomicLong();
+    private final AtomicLong rejected = new AtomicLong();
     private final List<AccountClient> clients = new ArrayList<>();
     private volatile boolean shouldStop;
     private int issued;
@@ -111,7 +111,7 @@ final class JoinSoak implements Callable<Integer> {
         long height = cluster.node(0).head().height();
         printLine("%d calls in %d blocks", done.get(), height);
         AtomicLong joined = new AtomicLong();
-        long begin = System.nanoTime();
+        long startTime = System.nanoTime();
         try (ChildJvm child = joining(cluster, true, line -> {
             if (line.startsWith("HEIGHT ") && Long.parseLong(line.substring(7)) >= height) {
                 joined.compareAndSet(0, System.nanoTime());
@@ -120,12 +120,12 @@ final class JoinSoak implements Callable<Integer> {
             while (joined.get() == 0 && child.isAlive()) {
                 TimeUnit.MILLISECONDS.sleep(50);
             }
-            double seconds = (joined.get() - begin) / 1e9;
-            long most = peakResidentMebibytes(child);
+            double seconds = (joined.get() - startTime) / 1e9;
+            long max = peakResidentMebibytes(child);
             printLine(
                     "fetched %d blocks with %d calls in %.1f s, %.0f calls/s; resident at most %d MiB",
-                    height, done.get(), seconds, done.get() / seconds, most);
-            return joined.get() != 0 && most < MAX_MEBIBYTES ? 0 : 1;
+                    height, done.get(), seconds, done.get() / seconds, max);
+            return joined.get() != 0 && max < MAX_MEBIBYTES ? 0 : 1;
         }
     }
 
@@ -143,26 +143,26 @@ final class JoinSoak implements Callable<Integer> {
     private int join(LocalCluster cluster, double rate) throws Exception {
         AtomicReference<String> state = new AtomicReference<>("started");
         AtomicLong joined = new AtomicLong();
-        long begin = System.nanoTime();
-        long least = cluster.node(0).head().height();
+        long startTime = System.nanoTime();
+        long min = cluster.node(0).head().height();
         try (ChildJvm child = joining(cluster, false, line -> {
             if (line.startsWith("HEIGHT ")
-                    && Long.parseLong(line.substring(7)) >= least
+                    && Long.parseLong(line.substring(7)) >= min
                     && joined.compareAndSet(0, System.nanoTime())) {
                 state.set(line);
             } else if (!line.startsWith("HEIGHT ")) {
-                printLine("%.1f s: %s", (System.nanoTime() - begin) / 1e9, line);
+                printLine("%.1f s: %s", (System.nanoTime() - startTime) / 1e9, line);
             }
         })) {
             double during = openLoop(rate, 4 * MAX_SECONDS, () -> joined.get() != 0);
-            double seconds = (joined.get() - begin) / 1e9;
-            long most = peakResidentMebibytes(child);
+            double seconds = (joined.get() - startTime) / 1e9;
+            long max = peakResidentMebibytes(child);
             printLine(
-                    "joined a state of %d accounts in %.1f s at %s; load %.0f/s of %.0f/s, %.2f; %d refused; resident at"
+                    "joined a state of %d accounts in %.1f s at %s; load %.0f/s of %.0f/s, %.2f; %d rejected; resident at"
                             + " most %d MiB",
-                    accounts, seconds, state.get(), during, rate, during / rate, refused.get(), most);
+                    accounts, seconds, state.get(), during, rate, during / rate, rejected.get(), max);
             boolean good =
-                    joined.get() != 0 && seconds < MAX_SECONDS && during >= MIN_RATIO * rate && most < MAX_MEBIBYTES;
+                    joined.get() != 0 && seconds < MAX_SECONDS && during >= MIN_RATIO * rate && max < MAX_MEBIBYTES;
             return good ? 0 : 1;
         }
     }
@@ -170,7 +170,7 @@ final class JoinSoak implements Callable<Integer> {
     private void fill(LocalCluster cluster) {
         Ledger node = cluster.node(0);
         AccountClient filler = node.account(cluster.accountKey("filler"));
-        long begin = System.nanoTime();
+        long startTime = System.nanoTime();
         for (int from = 0; from < accounts; from += FillContract.MAX_SIZE) {
             filler.call(FillContract.ID, FillContract.accounts(from, Math.min(FillContract.MAX_SIZE, accounts - from)))
                     .join()
@@ -181,8 +181,8 @@ final class JoinSoak implements Callable<Integer> {
             call(filler).join();
         }
         printLine(
-                "%d accounts made in %.1f s, block %d",
-                accounts, (System.nanoTime() - begin) / 1e9, node.head().height());
+                "%d accounts created in %.1f s, block %d",
+                accounts, (System.nanoTime() - startTime) / 1e9, node.head().height());
     }
 
     private CompletableFuture<SubmitResult> call(AccountClient client) {
@@ -216,14 +216,14 @@ final class JoinSoak implements Callable<Integer> {
         if (result instanceof SubmitResult.Final) {
             done.incrementAndGet();
         } else {
-            refused.incrementAndGet();
+            rejected.incrementAndGet();
         }
     }
 
     /** Sends calls at a fixed rate; returns final calls per second. */
     private double openLoop(double rate, int maxSeconds, java.util.function.BooleanSupplier shouldStop)
             throws InterruptedException {
-        long begin = System.nanoTime();
+        long startTime = System.nanoTime();
         long from = done.get();
         long sent = 0;
         double seconds = 0;
@@ -234,7 +234,7 @@ final class JoinSoak implements Callable<Integer> {
                 }
             }
             TimeUnit.MILLISECONDS.sleep(2);
-            seconds = (System.nanoTime() - begin) / 1e9;
+            seconds = (System.nanoTime() - startTime) / 1e9;
         }
         return (done.get() - from) / seconds;
     }

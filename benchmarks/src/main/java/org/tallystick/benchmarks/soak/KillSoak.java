@@ -65,7 +65,7 @@ final class KillSoak implements Callable<Integer> {
             names = "--seed",
             paramLabel = "S",
             defaultValue = "1",
-            description = "Seed that chooses the moments. Default: ${DEFAULT-VALUE}.")
+            description = "Random seed for the kill times. Default: ${DEFAULT-VALUE}.")
     private long seed;
 
     private final Set<Hash> acknowledged = ConcurrentHashMap.newKeySet();
@@ -114,11 +114,11 @@ final class KillSoak implements Callable<Integer> {
     /** Starts the node, waits until it is up, lets it work for a time, and kills it. */
     private static ProcessRun runAndKill(LocalCluster cluster, int round, int uptimeMillis) throws InterruptedException {
         Set<Hash> receipts = ConcurrentHashMap.newKeySet();
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         AtomicLong startNanos = new AtomicLong(Long.MAX_VALUE);
         Consumer<String> reader = line -> {
             if (line.equals("UP")) {
-                startNanos.compareAndSet(Long.MAX_VALUE, System.nanoTime() - began);
+                startNanos.compareAndSet(Long.MAX_VALUE, System.nanoTime() - startTime);
             } else if (line.length() == 2 * Hash.SIZE) { // the kill may have cut the last line short
                 receipts.add(Hash.fromHex(line));
             }

@@ -22,8 +22,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
 /**
- * Notes the secrets of attachments before they are erased, and searches for them afterwards. It reads the nodes' files
- * directly, so the nodes must be stopped. Not thread-safe.
+ * Records the secrets of attachments before erasure, and searches for them afterwards. Reads the nodes' files directly, so the
+ * nodes must be stopped. Not thread-safe.
  */
 final class SecretSearch {
     private static final int REMNANTS_PER_NODE = 10;
@@ -87,7 +87,7 @@ final class SecretSearch {
             }
         }
         if (secrets.countIn(oldKeys.iterator().next()) != 1) {
-            throw new IllegalStateException("the search does not find a key that is there");
+            throw new IllegalStateException("positive control failed: the search missed a known key");
         }
     }
 
@@ -156,7 +156,7 @@ final class SecretSearch {
 
     private void addRemnant(byte[] file, byte[] itsKey) {
         if (new AesGcm(itsKey).open(0, file).isEmpty()) {
-            throw new IllegalStateException("a live key does not open its file, so trying keys shows nothing");
+            throw new IllegalStateException("positive control failed: a live key does not decrypt its file");
         }
         remnants.add(file);
     }

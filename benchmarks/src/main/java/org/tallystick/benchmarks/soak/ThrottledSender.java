@@ -65,7 +65,7 @@ final class ThrottledSender implements AutoCloseable {
 
     private void submit(SignedTransaction signed) {
         ledger.submit(signed).whenComplete((result, error) -> {
-            if (result instanceof SubmitResult.Rejected refused && isRetryable(refused.rejection())) {
+            if (result instanceof SubmitResult.Rejected rejectedResult && isRetryable(rejectedResult.rejection())) {
                 retries.incrementAndGet();
                 scheduler.schedule(() -> submit(signed), RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS);
                 return;

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
  + " genesis and store, and on restart. An empty JVM is the baseline."
         })
 public final class StartCommand implements Callable<Integer> {
-    /** What a process prints when it is ready. */
+    /** The line that a process prints when it is ready. */
     static final String READY = "ready";
 
     @Option(

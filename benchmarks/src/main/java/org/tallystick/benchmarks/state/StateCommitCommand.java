@@ -68,7 +68,7 @@ public final class StateCommitCommand implements Callable<Integer> {
             names = "--seconds",
             paramLabel = "SECONDS",
             defaultValue = "30",
-            description = "Time that is measured. Default: ${DEFAULT-VALUE}.")
+            description = "Measurement period. Default: ${DEFAULT-VALUE}.")
     private int seconds;
 
     @CommandLine.Option(
@@ -131,13 +131,13 @@ public final class StateCommitCommand implements Callable<Integer> {
                 .withBlockCacheBytes(storeCacheMib * MIB)
                 .withWriteBufferBytes(writeBufferMib * MIB);
         RocksDbStorage storage = RocksDbStorage.at(directory, options);
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         ExecutorService trieHelper = Executors.newSingleThreadExecutor();
         try (LedgerStore opened = storage.open(CHAIN, 1)) {
             store = opened;
             trie = BucketTrie.open(store, cacheMib * MIB, trieHelper);
             head = trie;
-            printLine("open: %.2f s, root %s", secondsSince(began), trie.root().shortHex());
+            printLine("open: %.2f s, root %s", secondsSince(startTime), trie.root().shortHex());
             fill();
             StateWorkload workload = new StateWorkload(seed);
             commitFor(Duration.ofSeconds(warmUp), workload);
@@ -163,12 +163,12 @@ public final class StateCommitCommand implements Callable<Integer> {
         if (filled >= keys) {
             return;
         }
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         StateWorkload workload = new StateWorkload(filled);
         for (int first = filled; first < keys; first += KEYS_PER_FILLING_BLOCK) {
             commit(workload.range(first, endOfFillingBlock(first)).applyTo(head));
         }
-        printLine("filled in %.1f s", secondsSince(began));
+        printLine("filled in %.1f s", secondsSince(startTime));
     }
 
     private int endOfFillingBlock(int firstKey) {
@@ -231,7 +231,7 @@ public final class StateCommitCommand implements Callable<Integer> {
                 keys, block, updates / elapsed, blocks / elapsed, elapsed);
         printLine(
                 "per update: %.2f buckets read, %.2f rows read, %.1f hashes, %.0f bytes handed to the store (%.2f times"
-                        + " key and value), %.0f bytes written to the device, %.1f us of processor",
+                        + " key and value), %.0f bytes written to the device, %.1f us of CPU time",
                 (after.bucketsRead() - before.bucketsRead()) / updates,
                 (after.leavesRead() - before.leavesRead()) / updates,
                 (after.hashes() - before.hashes()) / updates,
@@ -248,9 +248,9 @@ public final class StateCommitCommand implements Callable<Integer> {
         for (int round = 0; round < 2; round++) {
             for (int i = 0; i < PROOFS; i++) {
                 HashedKey key = workload.randomKey(2 * keys);
-                long began = System.nanoTime();
+                long startTime = System.nanoTime();
                 int bytes = KeyProofCodec.encode(head.prove(key.hash(), store)).size();
-                micros[i] = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - began);
+                micros[i] = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - startTime);
                 maxBytes = Math.max(maxBytes, bytes);
             }
         }

@@ -147,7 +147,7 @@ final class HostProgram {
 
     private String createLedgers(int from, int to, LedgerTemplate template, String reader) {
         Map<String, String> own = Map.of(Setting.GATEWAY_READERS.key(), reader);
-        return list(from, to, ledger -> host.found(TenantWorkload.ledgerName(ledger), template, TenantWorkload.hostNames(), own));
+        return list(from, to, ledger -> host.createTenant(TenantWorkload.ledgerName(ledger), template, TenantWorkload.hostNames(), own));
     }
 
     private String setQuota(String name, String megabytes) {

@@ -77,7 +77,7 @@ final class LeakSearch {
     private void asReader() throws IOException, InterruptedException {
         TenantReader reader = new TenantReader(fleet.httpPort(0));
         Optional<String> own = reader.token(chains.get(OWN_LEDGER), THIRD_PARTY);
-        require(reader.get(OWN_LEDGER, "/v1/status", own).status() == 200, "the outsider cannot read its own ledger");
+        require(reader.get(OWN_LEDGER, "/v1/status", own).status() == 200, "the non-member cannot read its own ledger");
         for (int ledger = 1; ledger <= lastTried(); ledger++) {
             for (Optional<String> token :
                     List.of(Optional.<String>empty(), own, reader.token(chains.get(ledger), THIRD_PARTY))) {
@@ -100,13 +100,13 @@ final class LeakSearch {
     private static Optional<String> difference(String path, TenantReader.ObservedResponse existing, TenantReader.ObservedResponse absent) {
         return existing.equals(absent)
                 ? Optional.empty()
-                : Optional.of(path + " answers " + existing + " for a ledger, and " + absent + " for none");
+                : Optional.of(path + " returns " + existing + " for a ledger, and " + absent + " for none");
     }
 
     private void asPeer(Predicate<NodeId> admission) throws InterruptedException {
         require(
                 dial(chains.get(OWN_LEDGER), admission).startsWith(Listener.CONTACTED),
-                "the outsider cannot join its own ledger");
+                "the non-member cannot join its own ledger");
         String absent = dial(NO_CHAIN, admission);
         for (int ledger = 1; ledger <= LEDGERS_DIALLED; ledger++) {
             String existing = dial(chains.get(ledger), admission);
@@ -116,7 +116,7 @@ final class LeakSearch {
         }
     }
 
-    /** What a node learns in some seconds when it asks the first host for a chain. */
+    /** Requests a chain from the first host, and returns what the node observes within a few seconds. */
     private String dial(Hash chain, Predicate<NodeId> admission) throws InterruptedException {
         URI address = URI.create("tcp://" + fleet.peerAddress(0));
         NettyTransport transport = NettyTransport.listen("127.0.0.1", 0)

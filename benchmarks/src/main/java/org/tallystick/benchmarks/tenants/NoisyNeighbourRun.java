@@ -68,13 +68,13 @@ final class NoisyNeighbourRun {
         readers.interrupt();
         readers.join();
         long millis = sum(fleet.requestAll("millis", hostile, hostile + 1, CPU_TIME_METRIC));
-        long answered = sum(fleet.requestAll("calm", hostile));
-        if (answered == 0) {
-            throw new IllegalStateException("the phase proves nothing: no request of the flood was answered");
+        long responseCount = sum(fleet.requestAll("calm", hostile));
+        if (responseCount == 0) {
+            throw new IllegalStateException("invalid phase: no flood request received a response");
         }
         Output.printLine(
-                "  %,6.0f transfers/s beside a flood %s (it got %,d answers and %,d ms)",
-                rate, quota == NO_QUOTA ? "without a quota" : "at a full quota", answered, millis);
+                "  %,6.0f transfers/s during a flood %s (it got %,d responses and %,d ms)",
+                rate, quota == NO_QUOTA ? "without a quota" : "at a full quota", responseCount, millis);
         return rate;
     }
 
@@ -82,9 +82,9 @@ final class NoisyNeighbourRun {
     private double rate() throws InterruptedException {
         TimeUnit.NANOSECONDS.sleep(phase.toNanos() / 4);
         long before = sum(fleet.requestAll("confirmed", 0, busy));
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         TimeUnit.NANOSECONDS.sleep(phase.toNanos());
-        return (sum(fleet.requestAll("confirmed", 0, busy)) - before) / secondsSince(began);
+        return (sum(fleet.requestAll("confirmed", 0, busy)) - before) / secondsSince(startTime);
     }
 
     /** Requests the hostile tenant's blocks. Throttled, because this client shares the hosts' CPUs. */

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         showDefaultValues = true,
         description = {
-            "Runs hundreds of ledgers on four hosts, with a flood, a crash and a move.",
+            "Runs hundreds of ledgers on four hosts, with flood, crash and migration.",
             "Each host is a process, and a validator of every ledger. Each ledger has a gateway but no"
  + " SQL projection. Needs Linux, 6 GB of memory and 4 GB of disk. The hosts' logs are kept if"
  + " the run cannot be finished."
@@ -62,7 +62,7 @@ public final class TenantsCommand implements Callable<Integer> {
             names = "--floods-until",
             paramLabel = "TIME",
             defaultValue = "440s",
-            description = "Repeat the phases with a flood and without until the run is this old.")
+            description = "Alternate flood and baseline phases until this time has elapsed.")
     private Duration floodsUntil;
 
     @Option(

@@ -48,7 +48,7 @@ final class TenantsScenario {
     private final Path root;
     private final List<Hash> chains = new ArrayList<>();
     private final Map<String, Object> results = new LinkedHashMap<>();
-    private final long began = System.nanoTime();
+    private final long startTime = System.nanoTime();
     private long[] confirmedBeforeTheKill;
 
     TenantsScenario(Fleet fleet, Plan plan, Path root) {
@@ -71,7 +71,7 @@ final class TenantsScenario {
         step("checking the balances");
         long lost = lostTransfers();
         results.put("lost", lost + migrateTenant());
-        results.put("run_s", Math.round(NoisyNeighbourRun.secondsSince(began)));
+        results.put("run_s", Math.round(NoisyNeighbourRun.secondsSince(startTime)));
         return results;
     }
 
@@ -87,10 +87,10 @@ final class TenantsScenario {
     }
 
     private void step(String doing) {
-        Output.printLine("%4.0f s  %s", NoisyNeighbourRun.secondsSince(began), doing);
+        Output.printLine("%4.0f s  %s", NoisyNeighbourRun.secondsSince(startTime), doing);
     }
 
-    /** What the worst host needs for each ledger beyond its first. No garbage collection is forced. */
+    /** Measures the resource use per additional ledger on the worst host, without forcing garbage collection. */
     private void measureIdleLedgers() throws InterruptedException {
         step("creating one ledger");
         createLedgers(0, 1, fleet.template("with-outsider", LeakSearch.THIRD_PARTY), LeakSearch.THIRD_PARTY);
@@ -161,10 +161,10 @@ final class TenantsScenario {
         List<NeighbourRates> samples = new ArrayList<>();
         double roundSeconds;
         do {
-            long roundBegan = System.nanoTime();
+            long roundStart = System.nanoTime();
             samples.addAll(trial.round());
-            roundSeconds = NoisyNeighbourRun.secondsSince(roundBegan);
-        } while (NoisyNeighbourRun.secondsSince(began) + roundSeconds
+            roundSeconds = NoisyNeighbourRun.secondsSince(roundStart);
+        } while (NoisyNeighbourRun.secondsSince(startTime) + roundSeconds
                 < plan.floodsUntil().toSeconds());
         fleet.requestAll("quota", hostile, 0);
         fleet.requestAll("resume", hostile);
@@ -237,7 +237,7 @@ final class TenantsScenario {
      * host is then killed, so that the next call needs the moved validator's vote. Returns the transfers that were lost.
      */
     private long migrateTenant() throws IOException, InterruptedException {
-        step("moving a tenant");
+        step("migrating a tenant");
         int moved = 1;
         int payer = 1;
         try (NodeSettings settings =
@@ -249,14 +249,14 @@ final class TenantsScenario {
             }
             try (NodeHost second = NodeHost.builder(settings).open()) {
                 fleet.request(payer, "load", moved, moved + 1, CLIENTS_OF_EACH_HOST);
-                long moveBegan = System.nanoTime();
+                long migrationStart = System.nanoTime();
                 fleet.request(MOVED_FROM, "move", moved, second.moveAddress().orElseThrow());
                 await(
                         "the tenant is open",
                         () -> second.ledger(TenantWorkload.ledgerName(moved)).isPresent());
                 Ledger ledger = second.ledger(TenantWorkload.ledgerName(moved)).orElseThrow();
                 await("the tenant is ready", ledger.ready()::isDone);
-                results.put("move_s", round(NoisyNeighbourRun.secondsSince(moveBegan)));
+                results.put("move_s", round(NoisyNeighbourRun.secondsSince(migrationStart)));
                 stopLoad();
 
                 fleet.kill(KILLED);

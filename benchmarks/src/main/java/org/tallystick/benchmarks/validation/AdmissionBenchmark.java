@@ -126,7 +126,7 @@ public class AdmissionBenchmark {
             boolean[] good = validator.verifySignatures(transactions);
             for (int i = 0; i < good.length; i++) {
                 if (good[i]) {
-                    mempool.add(transactions.get(i), ledger::head, Transfers.BEGIN + 1, 0);
+                    mempool.add(transactions.get(i), ledger::head, Transfers.START_MILLIS + 1, 0);
                 }
             }
         }

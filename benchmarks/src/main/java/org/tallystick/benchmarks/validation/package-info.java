@@ -1,2 +1,2 @@
-/** What the admission of a transaction costs. */
+/** Benchmarks of transaction admission. */
 package org.tallystick.benchmarks.validation;

@@ -44,7 +44,7 @@ class ClusterSweepTest {
                 .doesNotContain("src=", "href=");
         assertThat(Files.readAllLines(directory.resolve("results.csv"))).hasSize(1 + 8);
         assertThat(printed.toString(StandardCharsets.UTF_8))
-                .startsWith("2 clusters, 0 of them there already; the others take");
+                .startsWith("2 clusters, 0 already measured; the others take");
     }
 
     @Test

@@ -9,13 +9,13 @@ import org.tallystick.testkit.sim.ScenarioText;
 
 class FaultPlanTest {
     private static final int VALIDATORS = 4;
-    private static final long LASTING = Duration.ofSeconds(3).toNanos();
+    private static final long DURATION_NANOS = Duration.ofSeconds(3).toNanos();
 
     /** The text of a scenario has the beginning, the length, the machine and the seed of each fault. */
     @Test
     void aListAndASeedAlwaysGiveTheSameFaults() {
         Manifest manifest = new Manifest(
-                "bft", VALIDATORS, "lan", "loss=0.1,slow-disk=20@1s-2s", LoadSpec.parse("clients=32"), 1, LASTING, 0);
+                "bft", VALIDATORS, "lan", "loss=0.1,slow-disk=20@1s-2s", LoadSpec.parse("clients=32"), 1, DURATION_NANOS, 0);
         assertThat(ScenarioText.of(manifest.scenario()))
                 .endsWith("faults=loss=0.1@0+1000000000~2000000000:3#1227844342346046657"
                         + ";slow-disk=20@0+1000000000~1000000000:3#4533873174211652711");
@@ -41,6 +41,6 @@ class FaultPlanTest {
     }
 
     private static FaultPlan parse(String text) {
-        return FaultPlan.parse(text, Engines.named("bft"), VALIDATORS, LASTING, 1);
+        return FaultPlan.parse(text, Engines.named("bft"), VALIDATORS, DURATION_NANOS, 1);
     }
 }

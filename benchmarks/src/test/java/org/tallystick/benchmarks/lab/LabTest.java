@@ -52,7 +52,7 @@ class LabTest {
 
     @Test
     @LongRun
-    void explorationTellsWhatItCovered() throws Exception {
+    void explorationReportsItsCoverage() throws Exception {
         Path file = directory.resolve("explored.json");
         int runs = RunLength.of(2, 6);
         assertThat(lab("explore", "--runs", "" + runs, "--engine", "bft", "--threads", "1", "--json", "" + file))
@@ -75,7 +75,7 @@ class LabTest {
     }
 
     @Test
-    void aSweepGoesOnWhereItStoppedAndShardsAreMerged() throws Exception {
+    void aSweepResumesAndShardsAreMerged() throws Exception {
         Path firstShard = directory.resolve("one");
         Path secondShard = directory.resolve("two");
         String[] sweep = {
@@ -107,7 +107,7 @@ class LabTest {
     }
 
     @Test
-    void aSweepThatMakesNoSenseIsRefusedBeforeItsFirstRun() {
+    void anInvalidSweepIsRejectedBeforeItsFirstRun() {
         Path out = directory.resolve("out");
         String[] sweep = {"compare", "--out", "" + out, "--validators", "4", "--for", "2s"};
         assertThat(lab(with(sweep, "--faults", "none/loss=2"))).isEqualTo(2);

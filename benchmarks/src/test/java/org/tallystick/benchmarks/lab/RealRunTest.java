@@ -43,7 +43,7 @@ class RealRunTest {
     void whatCannotBeMadeRealIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> options("wan", "loss=0.1"))
-                .withMessageContaining("only crash");
+                .withMessageContaining("only the fault crash");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> options("moon", "", "--hosts=file"))
                 .withMessageContaining("no network");

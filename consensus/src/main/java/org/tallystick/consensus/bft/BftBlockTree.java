@@ -254,9 +254,9 @@ final class BftBlockTree {
     }
 
     /**
-     * The first block that is missing or unchecked below another.
+     * The first missing or unvalidated ancestor of a block.
      *
-     * @param held whether it is held and only waits to be checked
+     * @param held whether the block is present and only awaits validation
      */
     record Missing(Hash block, long height, boolean held) {}
 

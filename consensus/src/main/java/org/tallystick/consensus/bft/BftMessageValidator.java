@@ -164,12 +164,12 @@ final class BftMessageValidator {
         Committee committee = core.committee();
         List<Vote> fresh = new ArrayList<>();
         long verified = 0;
-        long underWay = 0;
+        long inFlight = 0;
         for (Vote vote : certificate.votes()) {
             if (tally.has(vote)) {
                 verified += committee.power(vote.validator());
             } else if (tally.isPending(vote)) {
-                underWay += committee.power(vote.validator());
+                inFlight += committee.power(vote.validator());
             } else {
                 fresh.add(vote);
             }
@@ -178,7 +178,7 @@ final class BftMessageValidator {
             complete(tally, certificate.subject()); // of votes that the journal restored
             return;
         }
-        long lacking = committee.quorum() - verified - underWay;
+        long lacking = committee.quorum() - verified - inFlight;
         if (lacking <= 0) {
             tally.park(from, certificate); // in-flight votes will probably complete one locally
             return;
@@ -188,7 +188,7 @@ final class BftMessageValidator {
             lacking -= committee.power(fresh.get(taken++).validator());
         }
         List<Vote> needed = List.copyOf(fresh.subList(0, taken));
-        if (underWay > 0) {
+        if (inFlight > 0) {
             tally.park(from, certificate);
         }
         needed.forEach(tally::startCheck);

@@ -15,10 +15,10 @@ import org.tallystick.spi.consensus.ProposedBlock;
 record BftProposal(long view, long parentView, ProposedBlock block, Bytes signature) implements Item {
     BftProposal {
         if (view < 1 || view > Limits.MAX_VIEW || parentView < 0 || parentView >= view) {
-            throw new IllegalArgumentException("a proposal of view " + view + " on one of view " + parentView);
+            throw new IllegalArgumentException("invalid proposal: view " + view + " with parent view " + parentView);
         }
         if (block.header().height() < 1) {
-            throw new IllegalArgumentException("genesis is not proposed");
+            throw new IllegalArgumentException("the genesis block cannot be proposed");
         }
     }
 

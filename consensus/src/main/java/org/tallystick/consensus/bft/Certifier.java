@@ -29,9 +29,9 @@ final class Certifier {
         ViewSlot slot = core.views().at(certificate.view());
         boolean entering = certificate.view() >= core.views().current();
         List<Item> durable = new ArrayList<>(3);
-        List<Item> told = new ArrayList<>(2);
+        List<Item> announced = new ArrayList<>(2);
         if (certificate.kind() != VoteKind.FINALIZE) {
-            told.add(certificate);
+            announced.add(certificate);
         }
         if (certificate.kind() != VoteKind.FINALIZE || entering) {
             durable.add(certificate); // it justifies entering a view, a finalize vote, or a later parent
@@ -39,12 +39,12 @@ final class Certifier {
         Vote finalize = certificate.kind() == VoteKind.NOTARIZE ? voter.finalizeVote(slot) : null;
         if (finalize != null) {
             durable.addAll(voter.withBlock(slot, finalize));
-            told.add(finalize);
+            announced.add(finalize);
         }
         if (core.isVoting() && !durable.isEmpty()) {
             core.journal().write(certificate.view(), durable);
         }
-        core.out().broadcast(told, false);
+        core.out().broadcast(announced, false);
         if (entering) {
             enter(certificate.view() + 1);
         }

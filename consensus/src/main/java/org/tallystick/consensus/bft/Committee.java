@@ -37,7 +37,7 @@ final class Committee {
         }
     }
 
-    /** What a header of an epoch carries for this engine. It has no view, so that a block can be proposed again. */
+    /** The engine fields of a header in the given epoch. They omit the view, so that a block can be proposed again. */
     static Bytes engineFields(long epoch) {
         return new CanonicalWriter(16).u64(epoch).toBytes();
     }

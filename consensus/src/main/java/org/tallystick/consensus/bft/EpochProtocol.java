@@ -295,12 +295,12 @@ final class EpochProtocol {
         ViewTable views = core.views();
         String leader = core.committee().name(core.committee().leader(views.current()));
         return switch (core.role()) {
-            case CONFIRMING -> "other validators have not confirmed yet that they hold no later vote of it";
+            case CONFIRMING -> "waiting for the other validators to confirm that they hold no later vote from this node";
             case LOST_JOURNAL ->
                 core.committee().size() > 1
-                        ? "its record of earlier votes is incomplete"
-                        : "its record of earlier votes is incomplete, and the ledger may have gone on beyond its blocks."
-                                + " If it is the only validator again, see \"Restore\" in backup-and-upgrade.md";
+                        ? "its vote journal is incomplete"
+                        : "its vote journal is incomplete, and the chain may have advanced beyond its last block. If"
+ + " it is the only validator again, see \"Restore\" in backup-and-upgrade.md";
             default ->
                 views.hasUnfinal()
                         ? "view " + views.current() + ", led by " + leader + "; the block of view "

@@ -31,9 +31,9 @@ final class FutureMessageBuffer {
         bytes += message.message().size();
         bySender.computeIfAbsent(message.from(), sender -> new ArrayList<>()).add(message);
         while (bytes > MAX_BYTES) {
-            List<EngineEvent.Received> most =
+            List<EngineEvent.Received> largest =
                     Collections.max(bySender.values(), Comparator.comparingLong(FutureMessageBuffer::bytesOf));
-            bytes -= most.remove(most.size() - 1).message().size();
+            bytes -= largest.remove(largest.size() - 1).message().size();
         }
     }
 

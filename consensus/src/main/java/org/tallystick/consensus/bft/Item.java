@@ -24,7 +24,7 @@ sealed interface Item permits Item.Unsigned, Certificate, BftProposal, Vote {
     record CertificateRequest(long from, long to) implements Unsigned {
         public CertificateRequest {
             if (from < 0 || to < from || to - from >= Limits.MAX_RANGE || to > Limits.MAX_VIEW) {
-                throw new IllegalArgumentException("no range of views: " + from + " to " + to);
+                throw new IllegalArgumentException("invalid view range: " + from + " to " + to);
             }
         }
     }

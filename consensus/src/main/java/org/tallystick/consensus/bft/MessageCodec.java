@@ -128,7 +128,7 @@ final class MessageCodec {
             throw new MalformedException("unknown flags " + flags);
         }
         if (!in.hash("chain id").equals(chainId)) {
-            throw new MalformedException("the message is of another chain");
+            throw new MalformedException("the message belongs to another chain");
         }
         long named = in.u64("epoch");
         if (named != epoch) {

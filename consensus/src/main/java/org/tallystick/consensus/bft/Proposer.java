@@ -35,7 +35,7 @@ final class Proposer {
         this.voter = voter;
     }
 
-    /** New transactions can be ordered, or returned ones. */
+    /** Signals that new or requeued transactions are ready. */
     void workChanged() {
         workStamp++;
     }

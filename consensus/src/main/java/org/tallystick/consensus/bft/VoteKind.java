@@ -6,7 +6,7 @@ enum VoteKind {
     NOTARIZE(1),
     /** This view may be skipped. */
     NULLIFY(2),
-    /** I have seen this block notarized, and did not and will not nullify this view. */
+    /** The voter has seen this block notarized, and never nullifies this view. */
     FINALIZE(3);
 
     private static final VoteKind[] ALL = values();

@@ -35,20 +35,20 @@ record PoaHeaderFields(long epoch, int quiet, List<Integer> recent) {
 
     /** Derives the fields of a header's child; empty if the header is not from this engine. */
     static Optional<PoaHeaderFields> forChildOf(BlockHeader parent, ValidatorSet authorities) {
-        int most = span(authorities.size()) - 1;
+        int max = span(authorities.size()) - 1;
         if (parent.height() == 0) {
-            return Optional.of(new PoaHeaderFields(authorities.epoch(), most, List.of()));
+            return Optional.of(new PoaHeaderFields(authorities.epoch(), max, List.of()));
         }
         PoaHeaderFields below = decode(parent.engineFields());
         int sealer = authorities.indexOf(parent.proposer()).orElse(-1);
-        if (below == null || sealer < 0 || below.recent().size() > most) {
+        if (below == null || sealer < 0 || below.recent().size() > max) {
             return Optional.empty();
         }
         List<Integer> recent = new ArrayList<>();
         recent.add(sealer);
         recent.addAll(below.recent());
-        int quiet = parent.transactionCount() > 0 ? 0 : Math.min(most, below.quiet() + 1);
-        return Optional.of(new PoaHeaderFields(authorities.epoch(), quiet, recent.subList(0, Math.min(most, recent.size()))));
+        int quiet = parent.transactionCount() > 0 ? 0 : Math.min(max, below.quiet() + 1);
+        return Optional.of(new PoaHeaderFields(authorities.epoch(), quiet, recent.subList(0, Math.min(max, recent.size()))));
     }
 
     /** The authority in turn at a height. */

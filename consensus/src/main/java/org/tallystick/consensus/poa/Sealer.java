@@ -100,7 +100,7 @@ final class Sealer implements Producer {
 
     /** All connected peers have reported their heads, and their blocks are known. */
     private void endSettling() {
-        awaited.values().removeIf(told -> told.height() <= tree.rootHeight() || tree.knows(told.head()));
+        awaited.values().removeIf(reported -> reported.height() <= tree.rootHeight() || tree.knows(reported.head()));
         if (settling && !fixedSettling && awaited.isEmpty()) {
             settling = false;
             core.out().cancel(SETTLE);
@@ -109,7 +109,7 @@ final class Sealer implements Producer {
 
     @Override
     public void onPeerHead(NodeId peer, Hash head, long height) {
-        awaited.computeIfPresent(peer, (node, told) -> new ReportedHead(head, height));
+        awaited.computeIfPresent(peer, (node, reported) -> new ReportedHead(head, height));
         core.validators().indexOf(peer).ifPresent(authority -> {
             if (authority != core.self()) {
                 reporters.add(authority);
@@ -284,6 +284,6 @@ final class Sealer implements Producer {
     public String detail() {
         int due = PoaHeaderFields.inTurn(tree.headHeight() + 1, core.validators().size());
         return "the next block is due from " + core.validators().get(due).name()
-                + (role == Role.CONFIRMING ? "; asks the other authorities for blocks that it sealed before" : "");
+                + (role == Role.CONFIRMING ? "; querying the other authorities for blocks that it sealed before" : "");
     }
 }

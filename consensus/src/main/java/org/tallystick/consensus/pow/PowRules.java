@@ -39,8 +39,8 @@ final class PowRules implements ForkRules {
 
     /** An idle period counts as one interval at most. */
     private long clockAt(BlockHeader header, Work work) {
-        long most = (long) settings.intervalMs() * (work.quiet() >= settings.depth() ? 1 : MAX_INTERVALS);
-        return work.clock() + Math.max(0, Math.min(header.timestamp() - work.parentTime(), most));
+        long max = (long) settings.intervalMs() * (work.quiet() >= settings.depth() ? 1 : MAX_INTERVALS);
+        return work.clock() + Math.max(0, Math.min(header.timestamp() - work.parentTime(), max));
     }
 
     private Work work(int quiet, long clock, BlockHeader parent) {

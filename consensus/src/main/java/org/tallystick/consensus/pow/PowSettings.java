@@ -28,7 +28,7 @@ public record PowSettings(int depth, int intervalMs, int halfLifeMs, int anchorT
         check("half-life", halfLifeMs, intervalMs, MAX_HALF_LIFE);
         if (!Target.isCanonical(anchorTarget)) {
             throw new IllegalArgumentException("0x" + Integer.toHexString(anchorTarget)
-                    + " is no target in compact form, positive and at most 0x207fffff");
+                    + " is not a valid compact target: it must be positive and at most 0x207fffff");
         }
     }
 

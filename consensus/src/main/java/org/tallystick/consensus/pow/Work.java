@@ -23,7 +23,7 @@ record Work(long epoch, int quiet, long clock, long parentTime, int target, long
 
     private static final int VERSION = 1;
 
-    /** The same with another nonce. */
+    /** Returns a copy with another nonce. */
     Work with(long other) {
         return new Work(epoch, quiet, clock, parentTime, target, other);
     }

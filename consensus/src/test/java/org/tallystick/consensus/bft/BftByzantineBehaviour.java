@@ -34,8 +34,8 @@ abstract class BftByzantineBehaviour implements ConsensusProtocol {
         codec = new MessageCodec(context.chainId(), committee.epoch(), committee.size());
     }
 
-    /** Something was heard. */
-    abstract void heard(Item item);
+    /** Called for each received item. */
+    abstract void onReceived(Item item);
 
     /** Whether what the honest protocol says is passed on. */
     boolean passes(Effect effect) {
@@ -56,7 +56,7 @@ abstract class BftByzantineBehaviour implements ConsensusProtocol {
             }
         });
         if (event instanceof EngineEvent.Received received && committee.isMember()) {
-            items(received.message()).forEach(this::heard);
+            items(received.message()).forEach(this::onReceived);
         }
     }
 
@@ -85,15 +85,15 @@ abstract class BftByzantineBehaviour implements ConsensusProtocol {
         return signer.sign(subject.signedMessage(chain, epoch));
     }
 
-    void tell(int to, Item item) {
+    void sendTo(int to, Item item) {
         if (to != committee.self()) {
             effects.accept(new Effect.Send(node(to), codec.encode(item)));
         }
     }
 
-    void tellAll(Item item) {
+    void sendToAll(Item item) {
         for (int i = 0; i < committee.size(); i++) {
-            tell(i, item);
+            sendTo(i, item);
         }
     }
 

@@ -18,7 +18,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.testkit.sim.SimForensics;
 
-/** Puts all votes together that honest machines have heard in the first epoch, and lets {@link BftEvidence} judge. */
+/** Collects the votes that honest machines received in the first epoch, and checks them with {@link BftEvidence}. */
 final class BftForensics implements SimForensics {
     private record Place(int validator, long view) {}
 
@@ -40,13 +40,13 @@ final class BftForensics implements SimForensics {
     @Override
     public void observe(Bytes message) {
         try {
-            codec.decode(message).items().forEach(this::heard);
+            codec.decode(message).items().forEach(this::onReceived);
         } catch (MalformedException e) {
             return; // noise convicts nobody
         }
     }
 
-    private void heard(Item item) {
+    private void onReceived(Item item) {
         if (item instanceof Vote vote) {
             add(vote);
         } else if (item instanceof Certificate certificate) {

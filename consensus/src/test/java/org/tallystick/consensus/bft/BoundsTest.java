@@ -83,13 +83,13 @@ class BoundsTest {
     }
 
     @Test
-    void aFalseCertificateIsCheckedOnceThoughOtherChecksAreUnderWay() {
+    void aFalseCertificateIsCheckedOnceThoughOtherChecksAreInFlight() {
         probe.autoVerify = false;
-        Vote underWay = probe.vote(0, Subject.nullify(1));
-        Vote forged = new Vote(Subject.nullify(1), 1, underWay.signature());
+        Vote inFlight = probe.vote(0, Subject.nullify(1));
+        Vote forged = new Vote(Subject.nullify(1), 1, inFlight.signature());
         Vote third = probe.vote(2, Subject.nullify(1));
-        probe.receive(0, underWay);
-        probe.receive(2, new Certificate(Subject.nullify(1), java.util.List.of(underWay, forged, third)));
+        probe.receive(0, inFlight);
+        probe.receive(2, new Certificate(Subject.nullify(1), java.util.List.of(inFlight, forged, third)));
         assertThat(probe.effects(Effect.Verify.class)).hasSize(2);
         probe.handle(probe.respond(probe.effects(Effect.Verify.class).get(1)));
         assertThat(probe.effects(Effect.Verify.class)).hasSize(2);
@@ -117,7 +117,7 @@ class BoundsTest {
     }
 
     @Test
-    void blocksThatNobodyAskedForAreNotKept() {
+    void blocksThatNobodyRequestedAreNotKept() {
         ProposedBlock block = probe.block(1, genesis, 5);
         probe.receive(0, new Item.BlockReply(block));
         assertThat(probe.effects(Effect.Check.class)).isEmpty();

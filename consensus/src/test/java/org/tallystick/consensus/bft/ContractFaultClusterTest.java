@@ -97,7 +97,7 @@ class ContractFaultClusterTest {
 
     @Test
     @Tag("slow")
-    void onlyAnErrorInACertifiedBlockStopsANodeAndItGoesOnOnceItCanExecuteIt() {
+    void onlyAnErrorInACertifiedBlockStopsANodeAndItContinuesOnceItCanExecuteIt() {
         boolean[] broken = {true};
         SimCluster cluster = cluster((machine, fault) -> machine == 2 && broken[0]);
         CompletableFuture<SubmitResult> call = submit(cluster, 0, 0, 0, Fault.MISSING_CLASS.whenExecuted());
@@ -111,7 +111,7 @@ class ContractFaultClusterTest {
                                 .isInstanceOfSatisfying(
                                         Health.Failure.ContractError.class,
                                         error -> assertThat(error.message())
-                                                .contains("contract token ends with java.lang.NoClassDefFoundError")));
+                                                .contains("contract token failed with java.lang.NoClassDefFoundError")));
 
         broken[0] = false;
         cluster.crash(2);

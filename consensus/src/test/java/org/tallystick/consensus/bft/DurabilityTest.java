@@ -150,7 +150,7 @@ class DurabilityTest {
     }
 
     @Test
-    void aRecordThatThisVersionDidNotWriteIsRefused() {
+    void aRecordThatThisVersionDidNotWriteIsRejected() {
         probe.journal.add(new VoteJournal.Entry(1, new byte[] {9, 9}));
         assertThatThrownBy(probe::start)
                 .isInstanceOf(IllegalStateException.class)

@@ -137,7 +137,7 @@ class EpochTest {
     }
 
     @Test
-    void theOthersAreAskedAgainWhatTheyHoldOfItsVotes() {
+    void theOthersAreQueriedAgainWhatTheyHoldOfItsVotes() {
         probe.effects.clear();
         finish(boundary(probe.block(1, genesis, 5)));
         List<Item> asked = probe.effects(Effect.Send.class).stream()

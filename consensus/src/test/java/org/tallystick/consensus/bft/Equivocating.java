@@ -11,8 +11,8 @@ import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
 
 /**
- * Signs every kind of vote for whatever it hears of, says one thing to some and another thing to others, proposes its
- * block in two versions, and confirms what was nullified.
+ * Signs every kind of vote for every block, sends conflicting votes to different peers, proposes two versions of its block, and
+ * finalizes nullified views.
  */
 record Equivocating() implements ByzantineBehaviour {
     @Override
@@ -32,14 +32,14 @@ record Equivocating() implements ByzantineBehaviour {
         }
 
         @Override
-        void heard(Item item) {
+        void onReceived(Item item) {
             if (item instanceof BftProposal proposal) {
                 confuse(proposal.subject());
                 twist(proposal);
             } else if (item instanceof Vote vote && vote.kind() != VoteKind.NULLIFY) {
                 confuse(vote.subject());
             } else if (item instanceof Certificate certificate && certificate.kind() == VoteKind.NULLIFY) {
-                tell(someone(), sign(Subject.nullify(certificate.view())));
+                sendTo(someone(), sign(Subject.nullify(certificate.view())));
             }
         }
 
@@ -52,7 +52,7 @@ record Equivocating() implements ByzantineBehaviour {
                 if (item instanceof BftProposal own) {
                     twist(own);
                     for (int to = 1; to < committee.size(); to += 2) {
-                        tell(to, own);
+                        sendTo(to, own);
                     }
                     return false;
                 }
@@ -63,10 +63,10 @@ record Equivocating() implements ByzantineBehaviour {
         private void confuse(Subject seen) {
             for (int to = 0; to < committee.size(); to++) {
                 switch (random.nextInt(10)) {
-                    case 0 -> tell(to, sign(Subject.notarize(seen.view(), seen.height(), seen.block())));
-                    case 1 -> tell(to, sign(Subject.finalize(seen.view(), seen.height(), seen.block())));
-                    case 2 -> tell(to, sign(Subject.nullify(seen.view())));
-                    case 3 -> tell(to, sign(Subject.notarize(seen.view(), seen.height(), other(seen.block()))));
+                    case 0 -> sendTo(to, sign(Subject.notarize(seen.view(), seen.height(), seen.block())));
+                    case 1 -> sendTo(to, sign(Subject.finalize(seen.view(), seen.height(), seen.block())));
+                    case 2 -> sendTo(to, sign(Subject.nullify(seen.view())));
+                    case 3 -> sendTo(to, sign(Subject.notarize(seen.view(), seen.height(), other(seen.block()))));
                     default -> {
                         // nothing for this one
                     }
@@ -86,10 +86,10 @@ record Equivocating() implements ByzantineBehaviour {
             BftProposal twisted = new BftProposal(view, proposal.parentView(), block, vote.signature());
             if (committee.leads(view)) {
                 for (int to = 0; to < committee.size(); to += 2) {
-                    tell(to, twisted);
+                    sendTo(to, twisted);
                 }
             } else if (random.nextInt(4) == 0) {
-                tell(someone(), twisted);
+                sendTo(someone(), twisted);
             }
         }
 

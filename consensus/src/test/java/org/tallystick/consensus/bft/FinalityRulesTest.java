@@ -72,7 +72,7 @@ class FinalityRulesTest {
     }
 
     @Test
-    void aMissingFinalBlockIsAskedForFromThoseThatVoted() {
+    void aMissingFinalBlockIsRequestedFromThoseThatVoted() {
         ProposedBlock block = probe.block(1, genesis, 5);
         probe.receive(0, probe.certificate(Probe.finalize(1, block), 0, 1, 2));
         assertThat(probe.effects(Effect.Finalize.class)).isEmpty();
@@ -145,7 +145,7 @@ class FinalityRulesTest {
     }
 
     @Test
-    void anEmptyBlockOnAFinalParentIsRefused() {
+    void anEmptyBlockOnAFinalParentIsRejected() {
         probe.receive(1, probe.proposal(1, 0, probe.block(1, genesis)));
         assertThat(probe.votes(VoteKind.NOTARIZE)).isEmpty();
         assertThat(probe.timers).as("but the view it spoils is got rid of").containsKey(Timers.VIEW);

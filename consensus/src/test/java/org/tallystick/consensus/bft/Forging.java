@@ -34,7 +34,7 @@ record Forging() implements ByzantineBehaviour {
         }
 
         @Override
-        void heard(Item item) {
+        void onReceived(Item item) {
             if (item instanceof Vote vote) {
                 remember(vote);
                 if (random.nextInt(3) == 0) {
@@ -47,7 +47,7 @@ record Forging() implements ByzantineBehaviour {
                 remember(proposal.vote(committee.leader(proposal.view())));
                 forge(proposal.subject());
             } else if (item instanceof Item.VoteQuery query) {
-                tell(query.validator(), new Item.VoteReport(query.validator(), Optional.empty()));
+                sendTo(query.validator(), new Item.VoteReport(query.validator(), Optional.empty()));
             }
         }
 
@@ -63,7 +63,7 @@ record Forging() implements ByzantineBehaviour {
             if (random.nextBoolean()) {
                 // a single vote in another's name, under a signature of its own or of the other's for another thing
                 int victim = someone();
-                tell(someone(), new Vote(subject, victim, signature(subject, victim)));
+                sendTo(someone(), new Vote(subject, victim, signature(subject, victim)));
                 return;
             }
             int enough = committee.validators().sufficientCount();
@@ -76,7 +76,7 @@ record Forging() implements ByzantineBehaviour {
                 }
             }
             if (!votes.isEmpty()) {
-                tell(someone(), new Certificate(subject, votes));
+                sendTo(someone(), new Certificate(subject, votes));
             }
         }
 

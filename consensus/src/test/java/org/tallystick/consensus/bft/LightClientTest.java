@@ -39,7 +39,7 @@ class LightClientTest {
         return (VerificationResult.Verified) verdict;
     }
 
-    private void assertRefused(Proof proof, Reason reason) {
+    private void assertRejected(Proof proof, Reason reason) {
         assertThat(client.verify(proof))
                 .isInstanceOfSatisfying(
                         VerificationResult.Rejected.class,
@@ -81,7 +81,7 @@ class LightClientTest {
         assertThat(verified(later.verify(whole)).proof())
                 .as("begins before what is trusted")
                 .isEqualTo(shorter);
-        assertRefused(shorter, Reason.NOT_FROM_HERE);
+        assertRejected(shorter, Reason.NOT_FROM_HERE);
     }
 
     @Test
@@ -104,7 +104,7 @@ class LightClientTest {
                 FIXTURE.certificate(3, 0, 1, 2),
                 Bytes.EMPTY);
         for (Bytes certificate : bad) {
-            assertRefused(
+            assertRejected(
                     new Proof(List.of(), header, certificate, Optional.empty(), List.of()), Reason.BAD_CERTIFICATE);
         }
         assertThat(verified(client.verify(new Proof(
@@ -114,14 +114,14 @@ class LightClientTest {
     }
 
     @Test
-    void validatorsThatNobodyNamedAreRefused() {
+    void validatorsThatNobodyNamedAreRejected() {
         EpochTransition step = FIXTURE.steps(0, 1).get(0);
         EpochTransition forged = new EpochTransition(step.last(), step.certificate(), ProofChainFixture.config(2));
         EpochTransition notLast =
                 new EpochTransition(FIXTURE.headers.get(3), FIXTURE.certificate(3, 0, 1, 2), ProofChainFixture.config(1));
         Proof proof = FIXTURE.block(6);
         for (EpochTransition bad : List.of(forged, notLast)) {
-            assertRefused(
+            assertRejected(
                     new Proof(List.of(bad), proof.attested(), proof.certificate(), Optional.empty(), List.of()),
                     Reason.BAD_STEP);
         }
@@ -165,28 +165,28 @@ class LightClientTest {
 
     @Test
     void claimsOfOneBlockDoNotHoldForAnother() {
-        assertRefused(FIXTURE.of(3, Optional.empty(), List.of(FIXTURE.ended(2, 0))), Reason.BAD_CLAIM);
-        assertRefused(FIXTURE.of(4, Optional.of(FIXTURE.ancestor(1, 3)), List.of()), Reason.BAD_ANCESTOR);
-        assertRefused(FIXTURE.of(3, Optional.of(FIXTURE.ancestor(3, 4)), List.of()), Reason.BAD_ANCESTOR);
-        assertRefused(FIXTURE.of(4, Optional.empty(), List.of(FIXTURE.continues(2, 3))), Reason.BAD_CLAIM);
+        assertRejected(FIXTURE.of(3, Optional.empty(), List.of(FIXTURE.ended(2, 0))), Reason.BAD_CLAIM);
+        assertRejected(FIXTURE.of(4, Optional.of(FIXTURE.ancestor(1, 3)), List.of()), Reason.BAD_ANCESTOR);
+        assertRejected(FIXTURE.of(3, Optional.of(FIXTURE.ancestor(3, 4)), List.of()), Reason.BAD_ANCESTOR);
+        assertRejected(FIXTURE.of(4, Optional.empty(), List.of(FIXTURE.continues(2, 3))), Reason.BAD_CLAIM);
         Claim.Held held = (Claim.Held) FIXTURE.held();
         Claim.Held absent = (Claim.Held) FIXTURE.absent();
         List<Claim> lies = List.of(
                 new Claim.Held(held.space(), held.key(), Optional.of(Bytes.EMPTY), held.proof()),
                 new Claim.Held(held.space(), held.key(), Optional.empty(), absent.proof()),
                 new Claim.Held("other", held.key(), held.value(), held.proof()));
-        lies.forEach(lie -> assertRefused(FIXTURE.of(3, Optional.empty(), List.of(lie)), Reason.BAD_CLAIM));
+        lies.forEach(lie -> assertRejected(FIXTURE.of(3, Optional.empty(), List.of(lie)), Reason.BAD_CLAIM));
     }
 
     @Test
-    void stepsOutOfOrderOrTwiceAreRefused() {
+    void stepsOutOfOrderOrTwiceAreRejected() {
         Proof proof = FIXTURE.block(11);
         List<EpochTransition> reversed = new ArrayList<>(proof.steps());
         Collections.reverse(reversed);
         List<EpochTransition> twice = new ArrayList<>(proof.steps());
         twice.add(1, twice.get(0));
         for (List<EpochTransition> steps : List.of(reversed, twice)) {
-            assertRefused(
+            assertRejected(
                     new Proof(steps, proof.attested(), proof.certificate(), Optional.empty(), List.of()),
                     Reason.NOT_FROM_HERE);
         }

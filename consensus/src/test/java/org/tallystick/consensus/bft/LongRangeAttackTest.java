@@ -157,7 +157,7 @@ class LongRangeAttackTest {
     }
 
     @Test
-    void aClientWithinItsPeriodRefusesTheUnbondedKeys() {
+    void aClientWithinItsPeriodRejectsTheUnbondedKeys() {
         LightClient client = fromGenesis.movedTo(ofDayNine()).at(day(17));
         assertThat(rejected(client.verify(NEVER_LEFT)).reason()).isEqualTo(Reason.NOT_FROM_HERE);
         assertThat(rejected(client.verify(BACKDATED)).reason()).isEqualTo(Reason.NOT_FROM_HERE);
@@ -165,7 +165,7 @@ class LongRangeAttackTest {
     }
 
     @Test
-    void aClientThatSleptRefusesEverythingWhateverItsDateAndSaysWhatToDo() {
+    void aClientThatSleptRejectsEverythingWhateverItsDateAndSaysWhatToDo() {
         for (Proof proof : List.of(NEVER_LEFT, BACKDATED, REAL)) {
             Rejected result = rejected(fromGenesis.at(day(17)).verify(proof));
             assertThat(result.reason()).isEqualTo(Reason.EXPIRED);

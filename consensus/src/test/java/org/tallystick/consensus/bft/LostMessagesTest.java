@@ -47,7 +47,7 @@ class LostMessagesTest {
     }
 
     @Test
-    void theLeaderSendsItsProposalAgainToThoseThatHaveNotAnswered() {
+    void theLeaderSendsItsProposalAgainToThoseThatHaveNotResponded() {
         Probe leader = Probe.running(4, 1);
         leader.work(5);
         BftProposal proposal = leader.items(BftProposal.class).get(0);
@@ -62,7 +62,7 @@ class LostMessagesTest {
     }
 
     @Test
-    void aValidatorThatConnectsGetsWhatIsUnfinishedAtOnce() {
+    void aValidatorThatConnectsGetsWhatIsUnfinishedImmediately() {
         probe.handle(new EngineEvent.PeerConnected(probe.node(0)));
         assertThat(probe.items(Item.VoteQuery.class))
                 .as("only the question for lost votes")
@@ -153,7 +153,7 @@ class LostMessagesTest {
     }
 
     @Test
-    void certificatesThatLeadToAProposalAheadAreAskedFor() {
+    void certificatesThatLeadToAProposalAheadAreRequested() {
         ProposedBlock block = probe.block(2, genesis, 5);
         probe.receive(2, probe.proposal(2, 0, block));
         assertThat(probe.votes(VoteKind.NOTARIZE)).isEmpty();
@@ -166,7 +166,7 @@ class LostMessagesTest {
     }
 
     @Test
-    void certificatesThatLeadToVotesOfMoreThanTheFaultyAreAskedFor() {
+    void certificatesThatLeadToVotesOfMoreThanTheFaultyAreRequested() {
         probe.receive(0, probe.vote(0, Subject.nullify(9)));
         assertThat(probe.timers).isEmpty();
         probe.receive(1, probe.vote(1, Subject.nullify(9)));
@@ -175,7 +175,7 @@ class LostMessagesTest {
     }
 
     @Test
-    void oneValidatorAfterAnotherIsAsked() {
+    void oneValidatorAfterAnotherIsQueried() {
         ProposedBlock block = probe.block(1, genesis, 5);
         probe.receive(0, probe.certificate(Probe.notarize(1, block), 0, 1, 2));
         probe.effects.clear();
@@ -188,7 +188,7 @@ class LostMessagesTest {
     }
 
     @Test
-    void aNullificationThatAProposalNeedsIsAskedForThoughTheViewIsNotarized() {
+    void aNullificationThatAProposalNeedsIsRequestedThoughTheViewIsNotarized() {
         Probe voter = Probe.running(4, 1);
         ProposedBlock passedOver = voter.block(1, genesis, 5);
         voter.receive(0, voter.certificate(Probe.notarize(1, passedOver), 0, 2, 3));

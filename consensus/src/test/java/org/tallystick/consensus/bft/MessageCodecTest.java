@@ -77,53 +77,53 @@ class MessageCodecTest {
     }
 
     @Test
-    void aTruncatedOrProlongedMessageIsRefused() {
+    void aTruncatedOrProlongedMessageIsRejected() {
         for (Item item : oneOfEach()) {
             byte[] whole = codec.encode(item).toArray();
             for (int size = 0; size < whole.length; size++) {
-                assertRefused(Bytes.copyOf(whole, 0, size));
+                assertRejected(Bytes.copyOf(whole, 0, size));
             }
-            assertRefused(Bytes.copyOf(java.util.Arrays.copyOf(whole, whole.length + 1)));
+            assertRejected(Bytes.copyOf(java.util.Arrays.copyOf(whole, whole.length + 1)));
         }
     }
 
     @Test
-    void aMessageOfAnotherChainOrEpochOrVersionIsRefused() {
+    void aMessageOfAnotherChainOrEpochOrVersionIsRejected() {
         Item item = probe.vote(1, Subject.nullify(1));
         Hash other = Sha256.hash(new byte[] {1});
-        assertRefused(new MessageCodec(other, 0, 10).encode(item));
-        assertRefused(new MessageCodec(Probe.CHAIN, 1, 10).encode(item));
+        assertRejected(new MessageCodec(other, 0, 10).encode(item));
+        assertRejected(new MessageCodec(Probe.CHAIN, 1, 10).encode(item));
         byte[] version = codec.encode(item).toArray();
         version[0] = 2;
-        assertRefused(Bytes.wrap(version));
+        assertRejected(Bytes.wrap(version));
         byte[] flags = codec.encode(item).toArray();
         flags[1] = 2;
-        assertRefused(Bytes.wrap(flags));
+        assertRejected(Bytes.wrap(flags));
     }
 
     @Test
-    void aValidatorOutOfRangeIsRefused() {
+    void aValidatorOutOfRangeIsRejected() {
         MessageCodec larger = new MessageCodec(Probe.CHAIN, 0, 11);
         Vote vote = new Vote(
                 Subject.nullify(1), 10, probe.vote(1, Subject.nullify(1)).signature());
-        assertRefused(larger.encode(vote));
-        assertRefused(larger.encode(new Item.VoteQuery(10)));
+        assertRejected(larger.encode(vote));
+        assertRejected(larger.encode(new Item.VoteQuery(10)));
         // The same number of bytes holds the signers of 10 and of 11 validators; the eleventh bit must be rejected.
-        assertRefused(larger.encode(new Certificate(Subject.nullify(1), List.of(vote))));
+        assertRejected(larger.encode(new Certificate(Subject.nullify(1), List.of(vote))));
     }
 
     @Test
-    void aNullifyThatNamesABlockAndAVoteThatNamesNoneAreRefused() {
+    void aNullifyThatNamesABlockAndAVoteThatNamesNoneAreRejected() {
         assertThatThrownBy(() -> new Subject(VoteKind.NULLIFY, 1, 0, block.hash()))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Subject.notarize(1, 1, Hash.ZERO)).isInstanceOf(IllegalArgumentException.class);
         byte[] nullify = codec.encode(probe.vote(1, Subject.nullify(1))).toArray();
         nullify[nullify.length - 100] ^= 1; // inside the zero hash
-        assertRefused(Bytes.wrap(nullify));
+        assertRejected(Bytes.wrap(nullify));
     }
 
     @Test
-    void tooManyItemsOrNoneAreRefused() {
+    void tooManyItemsOrNoneAreRejected() {
         List<Item> many = new ArrayList<>();
         for (int i = 0; i <= Limits.MAX_ITEMS; i++) {
             many.add(new Item.VoteQuery(1));
@@ -132,7 +132,7 @@ class MessageCodecTest {
         byte[] none =
                 java.util.Arrays.copyOf(codec.encode(new Item.VoteQuery(1)).toArray(), 2 + 32 + 8 + 1);
         none[none.length - 1] = 0;
-        assertRefused(Bytes.wrap(none));
+        assertRejected(Bytes.wrap(none));
     }
 
     @Test
@@ -148,7 +148,7 @@ class MessageCodecTest {
         assertThat(Bytes.wrap(signed).toHex()).isEqualTo(expected);
     }
 
-    private void assertRefused(Bytes message) {
+    private void assertRejected(Bytes message) {
         assertThatThrownBy(() -> codec.decode(message)).isInstanceOf(MalformedException.class);
     }
 }

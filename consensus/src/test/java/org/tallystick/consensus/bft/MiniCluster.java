@@ -38,9 +38,9 @@ final class MiniCluster {
     private final Map<Long, Hash> finalByHeight = new HashMap<>();
     private final Map<String, Subject> said = new HashMap<>();
     private final MessageCodec codec;
-    private final Set<Integer> traitors = new HashSet<>();
+    private final Set<Integer> byzantine = new HashSet<>();
     private final boolean[][] cut;
-    private Traitor traitor;
+    private ByzantineValidator attacker;
     private long now = 1_000_000;
     private long order;
     private double loss;
@@ -133,12 +133,12 @@ final class MiniCluster {
 
     /** Makes one member dishonest: it signs whatever suits it. */
     void betray(int index) {
-        traitors.add(index);
-        traitor = new Traitor(this, index);
+        byzantine.add(index);
+        attacker = new ByzantineValidator(this, index);
     }
 
     boolean isHonest(int index) {
-        return !traitors.contains(index);
+        return !byzantine.contains(index);
     }
 
     void startAll() {
@@ -241,7 +241,7 @@ final class MiniCluster {
         transmit(from, to, message);
     }
 
-    /** Sends without looking, which is what traitors need. */
+    /** Sends without checks, for Byzantine validators. */
     void transmit(int from, int to, Bytes message) {
         messages++;
         int copies = random.nextDouble() < duplication ? 2 : 1;
@@ -262,7 +262,7 @@ final class MiniCluster {
         if (isHonest(to)) {
             nodes.get(to).receive(from, message);
         } else {
-            traitor.receive(message);
+            attacker.receive(message);
         }
     }
 

@@ -92,7 +92,7 @@ class MiniClusterTest {
     }
 
     @Test
-    void aValidatorThatLosesItsJournalIsSilentAndTheOthersGoOn() {
+    void aValidatorThatLosesItsJournalIsSilentAndTheOthersContinue() {
         for (long seed = 1; seed <= 20; seed++) {
             MiniCluster cluster = new MiniCluster(seed, 4);
             cluster.startAll();

@@ -19,7 +19,7 @@ import org.tallystick.testkit.sim.SimLatency;
 import org.tallystick.testkit.sim.SimProbe;
 import org.tallystick.testkit.sim.SimWorkload;
 
-/** Whole nodes in simulated time: how soon they go on after an outage of any length, and what dead leaders cost. */
+/** Full nodes in simulated time: how soon they resume after an outage of any length, and the cost of dead leaders. */
 @Tag("slow")
 class OutageTest {
     private static final long SECOND = 1_000_000_000L;
@@ -27,7 +27,7 @@ class OutageTest {
             .maxTransactionLifetime(Duration.ofDays(30))
             .build();
     /** A day, or in the short form an hour. */
-    private static final long LONGEST = RunLength.of(3_600, 86_400) * SECOND;
+    private static final long MAX_OUTAGE = RunLength.of(3_600, 86_400) * SECOND;
 
     private static final long CAP = PARAMETERS.maxViewTimeoutMs() * 1_000_000L;
 
@@ -37,7 +37,7 @@ class OutageTest {
     @Test
     @LongRun
     void theFirstBlockComesSoonAfterAnOutageOfAnyLength() {
-        for (long outage : new long[] {5 * SECOND, 60 * SECOND, LONGEST}) {
+        for (long outage : new long[] {5 * SECOND, 60 * SECOND, MAX_OUTAGE}) {
             assertThat(recovery(outage, 0)).as("after %d s", outage / SECOND).isLessThanOrEqualTo(CAP + NETWORK);
         }
     }
@@ -45,7 +45,7 @@ class OutageTest {
     @Test
     @LongRun
     void deadLeadersCostAtMostATimeoutEach() {
-        for (long outage : new long[] {5 * SECOND, LONGEST}) {
+        for (long outage : new long[] {5 * SECOND, MAX_OUTAGE}) {
             assertThat(recovery(outage, 2)).as("after %d s", outage / SECOND).isLessThanOrEqualTo(3 * CAP + NETWORK);
         }
     }
@@ -69,9 +69,9 @@ class OutageTest {
         cluster.healNetwork();
         long healed = cluster.scheduler().now();
         workload.skipPauses();
-        boolean goesOn = cluster.runUntil(() -> cluster.checks().head() > head, 120 * SECOND);
+        boolean resumes = cluster.runUntil(() -> cluster.checks().head() > head, 120 * SECOND);
         assertThat(cluster.checks().violations()).isEmpty();
-        assertThat(goesOn).isTrue();
+        assertThat(resumes).isTrue();
         return cluster.scheduler().now() - healed;
     }
 

@@ -39,7 +39,7 @@ record Replaying() implements ByzantineBehaviour {
     }
 
     private static final class Replayer extends BftByzantineBehaviour {
-        private final List<Item> heard = new ArrayList<>();
+        private final List<Item> seen = new ArrayList<>();
         private int replays;
 
         Replayer(ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator random) {
@@ -47,10 +47,10 @@ record Replaying() implements ByzantineBehaviour {
         }
 
         @Override
-        void heard(Item item) {
-            heard.add(item);
-            if (heard.size() > 128) {
-                heard.remove(random.nextInt(heard.size()));
+        void onReceived(Item item) {
+            seen.add(item);
+            if (seen.size() > 128) {
+                seen.remove(random.nextInt(seen.size()));
             }
             if (item instanceof Vote vote) {
                 replay(vote.subject(), vote);
@@ -58,7 +58,7 @@ record Replaying() implements ByzantineBehaviour {
                 replay(proposal.subject(), proposal.vote(committee.leader(proposal.view())));
             }
             if (random.nextInt(8) == 0) {
-                tell(someone(), heard.get(random.nextInt(heard.size())));
+                sendTo(someone(), seen.get(random.nextInt(seen.size())));
             }
         }
 
@@ -87,9 +87,9 @@ record Replaying() implements ByzantineBehaviour {
                 votes.add(new Vote(subject, i, signature));
             }
             if (random.nextBoolean()) {
-                tell(to, new Certificate(subject, votes));
+                sendTo(to, new Certificate(subject, votes));
             } else {
-                tell(to, votes.get(random.nextInt(votes.size())));
+                sendTo(to, votes.get(random.nextInt(votes.size())));
             }
         }
 
@@ -101,12 +101,12 @@ record Replaying() implements ByzantineBehaviour {
             }
             if (vote.kind() == VoteKind.NULLIFY) {
                 if (!otherKind) {
-                    tell(someone(), new Vote(Subject.nullify(view), vote.validator(), vote.signature()));
+                    sendTo(someone(), new Vote(Subject.nullify(view), vote.validator(), vote.signature()));
                 }
                 return;
             }
             Subject subject = new Subject(kind, view, height, vote.subject().block());
-            tellAll(new Vote(subject, vote.validator(), vote.signature()));
+            sendToAll(new Vote(subject, vote.validator(), vote.signature()));
         }
     }
 }

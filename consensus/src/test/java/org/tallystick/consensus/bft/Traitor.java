@@ -9,17 +9,17 @@ import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.testkit.MockSigner;
 
 /**
- * A validator that tries to split the others: it signs every kind of vote for whatever it sees and tells different
- * things to different validators, proposes two blocks at once, tampers with bodies, and sends noise.
+ * A Byzantine validator that tries to cause a fork: it signs every kind of vote, sends conflicting votes and proposals, tampers
+ * with block bodies, and sends garbage.
  */
-final class Traitor {
+final class ByzantineValidator {
     private final MiniCluster cluster;
     private final int self;
     private final MiniLedger forge;
     private final List<ProposedBlock> seen = new ArrayList<>();
     private long lastView;
 
-    Traitor(MiniCluster cluster, int self) {
+    ByzantineValidator(MiniCluster cluster, int self) {
         this.cluster = cluster;
         this.self = self;
         forge = new MiniLedger(cluster.chainId(), 0, MockSigner.numbered(self).publicKey());
@@ -49,12 +49,12 @@ final class Traitor {
         } else if (item instanceof Item.BlockReply reply) {
             remember(reply.block());
         } else if (item instanceof Item.VoteQuery query) {
-            tell(query.validator(), new Item.VoteReport(query.validator(), java.util.Optional.empty()));
+            sendTo(query.validator(), new Item.VoteReport(query.validator(), java.util.Optional.empty()));
         } else if (item instanceof Item.BlockRequest request) {
             for (ProposedBlock block : seen) {
                 if (block.hash().equals(request.block())) {
                     ProposedBlock spoilt = new ProposedBlock(block.header(), block.hash(), Bytes.utf8("spoiltxx"));
-                    tell(someone(), new Item.BlockReply(spoilt));
+                    sendTo(someone(), new Item.BlockReply(spoilt));
                 }
             }
         } else if (item instanceof Vote vote && vote.kind() != VoteKind.NULLIFY) {
@@ -90,7 +90,7 @@ final class Traitor {
                         1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1
                     }));
             };
-            tell(to, sign(said));
+            sendTo(to, sign(said));
         }
     }
 
@@ -102,7 +102,7 @@ final class Traitor {
             Vote vote = sign(Subject.notarize(view, block.header().height(), block.hash()));
             for (int to = copy; to < cluster.size(); to += 2) {
                 if (to != self) {
-                    tell(to, new BftProposal(view, parentView, block, vote.signature()));
+                    sendTo(to, new BftProposal(view, parentView, block, vote.signature()));
                 }
             }
         }
@@ -113,7 +113,7 @@ final class Traitor {
         return new Vote(subject, self, signer.sign(subject.signedMessage(cluster.chainId(), 0)));
     }
 
-    private void tell(int to, Item item) {
+    private void sendTo(int to, Item item) {
         cluster.transmit(self, to, cluster.codec().encode(item));
     }
 

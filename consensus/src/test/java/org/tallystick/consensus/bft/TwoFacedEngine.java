@@ -17,9 +17,8 @@ import org.tallystick.spi.consensus.EvidenceVerifier;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
 /**
- * The engine for one of two machines that vote with one key (Bano and others, "Twins", 2020): the real protocol, but it
- * is never told of the other's votes, which would make it fall silent. Together the two are a validator that says one
- * thing to some and another thing to others.
+ * The engine for one of two machines that share a voting key (Bano and others, "Twins", 2020). It runs the real protocol but
+ * never sees its twin's votes, which would stop it voting. Together the two equivocate.
  */
 public final class TwoFacedEngine implements ConsensusEngine {
     private final BftEngine engine = new BftEngine();

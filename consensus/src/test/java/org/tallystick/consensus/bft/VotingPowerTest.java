@@ -84,7 +84,7 @@ class VotingPowerTest {
     }
 
     @Test
-    void aValidatorThatIsAQuorumAloneGoesOnAfterACrashBetweenItsVoteAndTheCertificate() {
+    void aValidatorThatIsAQuorumAloneContinuesAfterACrashBetweenItsVoteAndTheCertificate() {
         Probe heavy = Probe.running(probe(List.of(90L, 10L), 0));
         heavy.autoBuild = false;
         heavy.work(1);

@@ -318,7 +318,7 @@ class VotingRulesTest {
     }
 
     @Test
-    void aHigherCertifiedViewIsJoinedAtOnce() {
+    void aHigherCertifiedViewIsJoinedImmediately() {
         probe.receive(0, probe.certificate(Subject.nullify(700), 0, 1, 2));
         assertThat(probe.status().view()).isEqualTo(701);
     }

@@ -143,7 +143,7 @@ class PoaProtocolTest {
         assertThat(probe.status().role()).isEqualTo(Role.CONFIRMING);
         for (int other = 0; other < FOUR; other++) {
             if (other != self) {
-                probe.tellHead(other, HeaderCodec.hash(ForkProbe.genesis()), 0, 0);
+                probe.announceHead(other, HeaderCodec.hash(ForkProbe.genesis()), 0, 0);
             }
         }
         probe.fire(SETTLE);
@@ -163,7 +163,7 @@ class PoaProtocolTest {
     }
 
     @Test
-    void aSealedBlockIsOnDiskBeforeItIsTold() {
+    void aSealedBlockIsOnDiskBeforeItIsBroadcast() {
         ForkProbe probe = ready(1);
         probe.handle(new EngineEvent.PendingTransactions(1));
         probe.fire(SEAL);
@@ -236,8 +236,8 @@ class PoaProtocolTest {
         probe.handle(new EngineEvent.PendingTransactions(1));
         probe.fire(SETTLE);
         assertThat(probe.status().role()).isEqualTo(Role.CONFIRMING); // nobody was heard of yet
-        probe.tellHead(2, earlier.hash(), 1, 0);
-        probe.tellHead(3, HeaderCodec.hash(ForkProbe.genesis()), 0, 0);
+        probe.announceHead(2, earlier.hash(), 1, 0);
+        probe.announceHead(3, HeaderCodec.hash(ForkProbe.genesis()), 0, 0);
         assertThat(probe.status().role()).isEqualTo(Role.VALIDATOR);
         assertThat(probe.published()).isEmpty();
     }
@@ -273,7 +273,7 @@ class PoaProtocolTest {
     }
 
     @Test
-    void theParentOfABlockThatWasPassedOnIsAskedOfNobody() {
+    void theParentOfABlockThatWasPassedOnIsRequestedFromNobody() {
         ForkProbe probe = probe(FOUR, 0);
         SealedBlock block1 = block(ForkProbe.genesis(), 1, 1);
         SealedBlock block2 = block(block1.header(), 2, 1);
@@ -297,7 +297,7 @@ class PoaProtocolTest {
     }
 
     @Test
-    void missingParentsAreAskedForABoundedNumberOfTimes() {
+    void missingParentsAreRequestedABoundedNumberOfTimes() {
         ForkProbe probe = probe(FOUR, 0);
         SealedBlock block1 = block(ForkProbe.genesis(), 1, 1);
         SealedBlock block2 = block(block1.header(), 2, 1);
@@ -317,7 +317,7 @@ class PoaProtocolTest {
     void namesOfBlocksThatDoNotExistCostABoundedNumberOfRequests() {
         ForkProbe probe = probe(FOUR, 0);
         for (int i = 0; i < 1_000; i++) {
-            probe.tellHead(3, org.tallystick.crypto.Sha256.hash(Bytes.utf8("lie " + i)), 1 + i % 9, 0);
+            probe.announceHead(3, org.tallystick.crypto.Sha256.hash(Bytes.utf8("lie " + i)), 1 + i % 9, 0);
         }
         for (int i = 0; i < 40 && probe.timers.containsKey(2); i++) {
             probe.fireFetch();

@@ -181,7 +181,7 @@ class PowProtocolTest {
             BlockHeader at = ForkProbe.genesis();
             for (int i = 0; i < 60; i++) {
                 Work work = rules.forChildOf(at).orElseThrow();
-                assertThat(work.clock()).isLessThanOrEqualTo(at.timestamp() - ForkProbe.BEGIN);
+                assertThat(work.clock()).isLessThanOrEqualTo(at.timestamp() - ForkProbe.START_TIME);
                 long step = random.nextInt(3) == 0 ? 1 : 1 + random.nextLong(40L * INTERVAL);
                 // the rule looks at no proof below, so none is made here
                 at = ForkProbe.child(at, 0, random.nextInt(2), at.timestamp() + step, work.encode());

@@ -59,7 +59,7 @@ public final class PowSimEngine implements SimEngine {
     private static final Set<String> ISOLATING_FAULTS = Set.of("lying-sync", "power-cut", "clock-freeze");
 
     /** In ns; alone for that long and until the others are back, a miner does not get 20 blocks far. */
-    private static final long LONGEST_CUT = 5_000_000_000L;
+    private static final long MAX_PARTITION = 5_000_000_000L;
 
     /** Makes one; all are alike. */
     public PowSimEngine() {}
@@ -113,7 +113,7 @@ public final class PowSimEngine implements SimEngine {
     public SimFault clamp(SimFault drawn) {
         Fault fault = drawn.fault();
         if (ISOLATING_FAULTS.contains(fault.name())) {
-            return drawn.withDuration(Math.min(drawn.duration(), LONGEST_CUT));
+            return drawn.withDuration(Math.min(drawn.duration(), MAX_PARTITION));
         }
         boolean late = fault.name().equals("reordering") || fault.name().equals("delay");
         return late && fault.value() > MAX_DELAY

@@ -14,8 +14,8 @@ import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
 
 /**
- * Keeps its blocks to itself until others find one or it has two, then tells them all at once (Eyal and Sirer, "Majority is
- * not enough", 2014); says nothing else meanwhile.
+ * Selfish mining (Eyal and Sirer, "Majority is not enough", 2014): withholds its blocks until others find one or it has two,
+ * then broadcasts them. Sends nothing else meanwhile.
  */
 record PrivateMining() implements ByzantineBehaviour {
     /** Offset of the message kind, and its value for blocks; see {@code consensus-poa.md}. */

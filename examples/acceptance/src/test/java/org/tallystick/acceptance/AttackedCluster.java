@@ -155,7 +155,7 @@ final class AttackedCluster implements AutoCloseable {
     }
 
     /** A poll for which the key ceremony has begun. The first organisation names the given account, the others their services. */
-    CodedPoll begin(int voters, Duration open, AccountId firstTrustee) {
+    CodedPoll startCeremony(int voters, Duration open, AccountId firstTrustee) {
         CodedPoll poll = new CodedPoll(Registrar.newPollId(), Registrar.newCodes(voters));
         Registrar registrar = Registrar.of(poll.id(), poll.codes());
         propose(registrar, open);
@@ -174,7 +174,7 @@ final class AttackedCluster implements AutoCloseable {
 
     /** A poll that four honest trustees have opened. */
     CodedPoll open(int voters, Duration open) {
-        CodedPoll poll = begin(voters, open, governor(0).id());
+        CodedPoll poll = startCeremony(voters, open, governor(0).id());
         await(poll, Phase.OPEN);
         return poll;
     }

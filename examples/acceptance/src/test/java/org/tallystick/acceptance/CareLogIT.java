@@ -101,7 +101,7 @@ class CareLogIT extends TownBrowser {
         TermsBuilder terms = new TermsBuilder(
                 TermsDesk.partyOf(insurer), TermsDesk.partyOf(home), born.minusDays(60), born.plusDays(90));
         TermsDesk.agree(
-                terms.words("Kraamzorg", "").rate("Kraamzorg", 6_000).care(3).build(), insurer, home);
+                terms.titleAndDescription("Kraamzorg", "").rate("Kraamzorg", 6_000).care(3).build(), insurer, home);
     }
 
     private static void fill(Page page, String... namesAndValues) {

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Stands in for kubelet and the DNS: runs each pod of the StatefulSet {@code hosts} as a process, by its specification in the API
+ * Fake kubelet and DNS: runs each pod of the StatefulSet {@code hosts} as a process, by its specification in the API
  * server. A pod has a loopback address of its own. A volume is a directory, and paths below a mount point are rewritten to it.
  */
 final class FakeKubelet implements AutoCloseable {

@@ -186,7 +186,7 @@ class HostsIT {
         copyFilesOf("ledger-core/docs/run/hosts.md");
         for (String host : List.of("Plain", "LedgerFactory")) {
             assertThat(maven("-q compile exec:java -Dexec.mainClass=example." + host))
-                    .contains("Calls become final.");
+                    .contains("The node is finalizing transactions.");
         }
     }
 }

@@ -94,7 +94,7 @@ class KitPagesIT extends InBrowser {
             readTheJournal(anna, bram);
             Page phone = activate(printLetters(anna, bram));
             lookAtCharts(anna, bram);
-            refuseABrowserWithoutStorage();
+            rejectABrowserWithoutStorage();
             cluster.stopAll();
             phone.reload();
             see(phone, "Code uit uw brief");
@@ -319,7 +319,7 @@ class KitPagesIT extends InBrowser {
         assertThat(anna.locator(".chart.line td").last().innerText()).isEqualTo("€5,200.00 (€4,400.00 – €5,900.00)");
     }
 
-    private void refuseABrowserWithoutStorage() {
+    private void rejectABrowserWithoutStorage() {
         Page page = visitor("en", PHONE, address);
         page.addInitScript(
                 "Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('', 'SecurityError'); } })");

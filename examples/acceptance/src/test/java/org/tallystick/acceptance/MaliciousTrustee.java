@@ -40,7 +40,7 @@ final class MaliciousTrustee {
 
     MaliciousTrustee(AttackedCluster cluster) {
         this.cluster = cluster;
-        this.poll = cluster.begin(3, Duration.ofDays(1), cluster.attacker.id());
+        this.poll = cluster.startCeremony(3, Duration.ofDays(1), cluster.attacker.id());
     }
 
     void certify(Bytes certificate) {

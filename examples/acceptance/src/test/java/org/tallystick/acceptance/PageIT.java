@@ -241,7 +241,7 @@ class PageIT extends InBrowser {
     }
 
     @Test
-    void aProofIsCheckedAndAForgedOneRefused() throws Exception {
+    void aProofIsCheckedAndAForgedOneRejected() throws Exception {
         Hash id = Town.call(ledger, Town.grant(1, 30_000, "bicycle")).transactionId();
         Page page = as(MUNICIPALITY);
         go(page, "contracts/grants/given");

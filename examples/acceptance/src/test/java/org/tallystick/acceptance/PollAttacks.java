@@ -108,12 +108,12 @@ abstract class PollAttacks {
                 .toList();
     }
 
-    void assertRefused(Bytes ballot, Verdict ofRelay, PollFault ofLedger) throws IOException {
-        assertRefused(shared, ballot, ofRelay, new Invalid(ofLedger));
+    void assertRejected(Bytes ballot, Verdict ofRelay, PollFault ofLedger) throws IOException {
+        assertRejected(shared, ballot, ofRelay, new Invalid(ofLedger));
     }
 
-    /** The next relay refuses a ballot, so does the ledger when a member sends it straight there, and the poll stays as it is. */
-    void assertRefused(CodedPoll poll, Bytes ballot, Verdict ofRelay, Reason ofLedger) throws IOException {
+    /** The next relay rejects a ballot, so does the ledger when a member sends it straight there, and the poll stays as it is. */
+    void assertRejected(CodedPoll poll, Bytes ballot, Verdict ofRelay, Reason ofLedger) throws IOException {
         Head before = cluster.head(poll);
         assertThat(cluster.post(usedRelays++ % AttackedCluster.SIZE + 1, poll.id(), ballot))
                 .isEqualTo(ofRelay.name());

@@ -86,18 +86,18 @@ class PollAttacksIT extends PollAttacks {
     }
 
     private void assertFalseVote(List<Integer> first, List<Integer> second, PollFault fault) throws IOException {
-        assertRefused(maker.encrypt(nextCode(), List.of(first, second)), Verdict.FALSE_PROOF, fault);
+        assertRejected(maker.encrypt(nextCode(), List.of(first, second)), Verdict.FALSE_PROOF, fault);
     }
 
     @Test
     void copiedAnswersOrThoseOfAnotherPoll() throws Exception {
         Bytes victims = maker.createBallot(nextCode(), YES);
-        assertRefusedAsOwn(nextCode(), victims);
+        assertRejectedAsOwn(nextCode(), victims);
 
         String code = nextCode();
         List<Bytes> half = Words.split(maker.createBallot(code, NO));
         IntStream.range(FIRST_ALPHA, SECOND_ALPHA).forEach(word -> half.set(word, Words.at(victims, word)));
-        assertRefusedAsOwn(code, Words.join(half));
+        assertRejectedAsOwn(code, Words.join(half));
 
         // The same voter, key and questions: only the hash of the election differs.
         code = nextCode();
@@ -107,13 +107,13 @@ class PollAttacksIT extends PollAttacks {
                         electionOf(shared).key(),
                         electionOf(shared).questions()))
                 .createBallot(code, YES);
-        assertRefused(ofAnother, Verdict.FALSE_SIGNATURE, PollFault.SIGNATURE);
-        assertRefusedAsOwn(code, ofAnother);
+        assertRejected(ofAnother, Verdict.FALSE_SIGNATURE, PollFault.SIGNATURE);
+        assertRejectedAsOwn(code, ofAnother);
     }
 
-    private void assertRefusedAsOwn(String code, Bytes answers) throws IOException {
+    private void assertRejectedAsOwn(String code, Bytes answers) throws IOException {
         Bytes relabelled = withWord(answers, 0, credential -> BallotEncryptor.credentialOf(shared.id(), code));
-        assertRefused(maker.sign(code, relabelled), Verdict.FALSE_PROOF, PollFault.CHOICE_PROOF);
+        assertRejected(maker.sign(code, relabelled), Verdict.FALSE_PROOF, PollFault.CHOICE_PROOF);
     }
 
     @Test
@@ -124,12 +124,12 @@ class PollAttacksIT extends PollAttacks {
             for (UnaryOperator<Bytes> change : changes) {
                 String code = nextCode();
                 Bytes ballot = maker.sign(code, withWord(maker.createBallot(code, YES), word, change));
-                assertRefused(ballot, Verdict.FALSE_PROOF, PollFault.POINT);
+                assertRejected(ballot, Verdict.FALSE_PROOF, PollFault.POINT);
             }
         }
         String code = nextCode();
         Bytes twin = maker.sign(code, withWord(maker.createBallot(code, YES), 0, PollReverts::outsideGroup));
-        assertRefused(shared, twin, Verdict.NOT_LISTED, new NotListed());
+        assertRejected(shared, twin, Verdict.NOT_LISTED, new NotListed());
         assertCannotBeListed(Words.at(twin, 0));
     }
 
@@ -174,11 +174,11 @@ class PollAttacksIT extends PollAttacks {
         Bytes ballot = maker.createBallot(nextCode(), YES);
         int last = ballot.size() / Words.SIZE - 1;
         for (int word : List.of(FIRST_CHALLENGE, FIRST_CHALLENGE + 1, last - 1, last)) {
-            assertRefused(plusOrder(ballot, word), Verdict.MALFORMED, PollFault.SCALAR);
+            assertRejected(plusOrder(ballot, word), Verdict.MALFORMED, PollFault.SCALAR);
         }
         String json = electionOf(shared).write(group, ballot).orElseThrow().json();
-        assertRefused(Bytes.utf8(json), Verdict.MALFORMED, PollFault.MALFORMED);
-        assertRefused(Words.join(List.of(ballot, IDENTITY)), Verdict.MALFORMED, PollFault.MALFORMED);
+        assertRejected(Bytes.utf8(json), Verdict.MALFORMED, PollFault.MALFORMED);
+        assertRejected(Words.join(List.of(ballot, IDENTITY)), Verdict.MALFORMED, PollFault.MALFORMED);
 
         cluster.send(new Cast(shared.id(), ballot));
         cluster.catchUp();
@@ -192,14 +192,14 @@ class PollAttacksIT extends PollAttacks {
     @Test
     void anUnlistedOrIdentityCredentialOrAFalseSignature() throws Exception {
         Bytes unlisted = maker.createBallot(Registrar.newCodes(1).get(0), YES);
-        assertRefused(shared, unlisted, Verdict.NOT_LISTED, new NotListed());
-        assertRefused(shared, withWord(unlisted, 0, key -> IDENTITY), Verdict.NOT_LISTED, new NotListed());
+        assertRejected(shared, unlisted, Verdict.NOT_LISTED, new NotListed());
+        assertRejected(shared, withWord(unlisted, 0, key -> IDENTITY), Verdict.NOT_LISTED, new NotListed());
         assertCannotBeListed(IDENTITY);
 
         Bytes ballot = maker.createBallot(nextCode(), YES);
-        assertRefused(maker.sign(nextCode(), ballot), Verdict.FALSE_SIGNATURE, PollFault.SIGNATURE);
+        assertRejected(maker.sign(nextCode(), ballot), Verdict.FALSE_SIGNATURE, PollFault.SIGNATURE);
         Bytes changed = withWord(ballot, FIRST_BETA, beta -> Words.at(unlisted, FIRST_BETA));
-        assertRefused(changed, Verdict.FALSE_SIGNATURE, PollFault.SIGNATURE);
+        assertRejected(changed, Verdict.FALSE_SIGNATURE, PollFault.SIGNATURE);
     }
 
     @Test
@@ -208,28 +208,28 @@ class PollAttacksIT extends PollAttacks {
         BallotEncryptor own = makerOf(poll);
         String code = poll.codes().get(0);
         List<Bytes> rivals = List.of(own.createBallot(code, YES), own.createBallot(code, NO));
-        Future<String> atFirst = threads.submit(() -> lastingVerdict(1, poll, rivals.get(0)));
-        List<String> verdicts = new ArrayList<>(List.of(lastingVerdict(2, poll, rivals.get(1))));
+        Future<String> atFirst = threads.submit(() -> finalVerdict(1, poll, rivals.get(0)));
+        List<String> verdicts = new ArrayList<>(List.of(finalVerdict(2, poll, rivals.get(1))));
         verdicts.add(0, atFirst.get());
         assertThat(verdicts).containsExactlyInAnyOrder("RECORDED", "ALREADY_USED");
         int winner = verdicts.indexOf("RECORDED");
         cluster.catchUp();
 
-        assertRefused(poll, rivals.get(1 - winner), Verdict.ALREADY_USED, new AlreadyUsed());
+        assertRejected(poll, rivals.get(1 - winner), Verdict.ALREADY_USED, new AlreadyUsed());
         assertThat(cluster.post(3, poll.id(), rivals.get(winner))).isEqualTo("RECORDED");
         assertThat(cluster.send(new Cast(poll.id(), rivals.get(winner)))).isOne();
-        assertRefused(shared, rivals.get(winner), Verdict.NOT_LISTED, new NotListed());
+        assertRejected(shared, rivals.get(winner), Verdict.NOT_LISTED, new NotListed());
 
         cluster.voter().vote(poll.id(), poll.codes().get(1), winner == 0 ? NO : YES);
         Bytes late = own.createBallot(poll.codes().get(2), YES);
         assertCountedTwo(cluster.passDeadline(poll, Phase.COUNTED));
-        assertRefused(poll, late, Verdict.CLOSED, new WrongPhase(Phase.COUNTED));
+        assertRejected(poll, late, Verdict.CLOSED, new WrongPhase(Phase.COUNTED));
     }
 
     /** Sends again while a relay cannot tell, as a voter does. */
-    private String lastingVerdict(int relay, CodedPoll poll, Bytes ballot) throws IOException {
-        Set<String> lasting = Set.of("RECORDED", "ALREADY_USED");
-        await("a verdict", () -> lasting.contains(cluster.post(relay, poll.id(), ballot)));
+    private String finalVerdict(int relay, CodedPoll poll, Bytes ballot) throws IOException {
+        Set<String> finalVerdicts = Set.of("RECORDED", "ALREADY_USED");
+        await("a verdict", () -> finalVerdicts.contains(cluster.post(relay, poll.id(), ballot)));
         return cluster.post(relay, poll.id(), ballot);
     }
 

@@ -117,7 +117,7 @@ class QuotaPageIT extends InBrowser {
     }
 
     @Test
-    void aCallBeyondTheLimitOfAMinuteIsToldToSlowDown() throws IOException {
+    void aCallBeyondThePerMinuteLimitIsRateLimited() throws IOException {
         try (Ledger ledger =
                 Town.node(directory).genesis(closedNetwork()).service(gateway).open()) {
             Quota slow = new Quota(1 << 20, 1 << 20, Optional.of(1L));

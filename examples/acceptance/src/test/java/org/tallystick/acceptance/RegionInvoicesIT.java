@@ -61,7 +61,7 @@ class RegionInvoicesIT extends TownBrowser {
         look(desk, "Your browser has checked the proof", "invoice");
         desk.pdf(new Page.PdfOptions().setPreferCSSPageSize(true).setPath(Path.of("target/screenshots/invoice.pdf")));
         assertThat(save(desk, "E-invoice (Peppol)")).hasBinaryContent(new InvoiceDesk(supplier).xml(id));
-        checkAsAnOutsider(save(desk, "Save the proof"), id);
+        checkAsAThirdParty(save(desk, "Save the proof"), id);
         showAnotherAmount(desk, id);
 
         speak("nl");
@@ -84,7 +84,7 @@ class RegionInvoicesIT extends TownBrowser {
                         TermsDesk.partyOf(supplier),
                         today.withDayOfMonth(1),
                         today.plusYears(1))
-                .words(TITLE, "")
+                .titleAndDescription(TITLE, "")
                 .maximum(1_000_000)
                 .rate(RATE, 8_733)
                 .rate("Landmeter", 6_050);
@@ -116,7 +116,7 @@ class RegionInvoicesIT extends TownBrowser {
         return file;
     }
 
-    private void checkAsAnOutsider(Path proof, InvoiceId id) throws IOException {
+    private void checkAsAThirdParty(Path proof, InvoiceId id) throws IOException {
         StringWriter report = new StringWriter();
         assertThat(checkProof(proof, report)).as("%s", report).isZero();
         assertThat(report.toString())
@@ -126,9 +126,9 @@ class RegionInvoicesIT extends TownBrowser {
                 .doesNotContain("Kuipers", "Molenaar", TITLE);
 
         Files.write(proof, withHigherTotal(Files.readAllBytes(proof)));
-        StringWriter refusal = new StringWriter();
-        assertThat(checkProof(proof, refusal)).isOne();
-        assertThat(refusal.toString()).contains("proves nothing (BAD_CLAIM)");
+        StringWriter rejection = new StringWriter();
+        assertThat(checkProof(proof, rejection)).isOne();
+        assertThat(rejection.toString()).contains("proves nothing (BAD_CLAIM)");
     }
 
     /** Forges the total and recomputes the file's checksum. */

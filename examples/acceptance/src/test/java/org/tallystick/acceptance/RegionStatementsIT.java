@@ -70,7 +70,7 @@ class RegionStatementsIT extends TownBrowser {
         TermsDesk.budget(client, day.getYear(), 100 * MAXIMUM);
         TermsBuilder terms = new TermsBuilder(
                         TermsDesk.partyOf(client), TermsDesk.partyOf(supplier), period.atDay(1), day.plusYears(1))
-                .words("Hulp bij vergunningen", "")
+                .titleAndDescription("Hulp bij vergunningen", "")
                 .rate("Adviseur", 8_750)
                 .rate("Toezichthouder", 6_400)
                 .milestone("Eindrapport", 250_000)

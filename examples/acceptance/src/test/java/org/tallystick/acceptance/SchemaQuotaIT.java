@@ -76,7 +76,7 @@ class SchemaQuotaIT {
                 NodeSettings.singleNodeGenesis(settings.identity(), key, List.of()),
                 List.of(new LedgerTemplate.Member(settings.validator("us"), governor, List.of())),
                 List.of());
-        host.found(name, template, List.of("us"), Map.of());
+        host.createTenant(name, template, List.of("us"), Map.of());
         until(() -> host.ledger(name).orElseThrow().health().isRunning());
         return host.ledger(name).orElseThrow();
     }

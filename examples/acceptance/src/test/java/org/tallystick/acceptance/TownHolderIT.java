@@ -20,7 +20,7 @@ import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 
 /** From the letter to a parent's phone, back in after a loss, and school costs and complaints to the office and the auditor. */
-class TownHolderIT extends TownBrowser {
+class TownBeneficiaryIT extends TownBrowser {
     private static final String WITHOUT_ED25519 = """
         for (const name of ['generateKey', 'importKey', 'sign', 'verify']) {
           const real = SubtleCrypto.prototype[name];
@@ -150,7 +150,7 @@ class TownHolderIT extends TownBrowser {
         Page next = open("holder");
         enter(next, code);
         look(next, "Is dit de telefoon", "which-phone");
-        next.route("**/app/LetterStanding", TownHolderIT::alterSeal);
+        next.route("**/app/LetterStanding", TownBeneficiaryIT::alterSeal);
         press(next, "Nee, stop de oude telefoon");
         look(next, "Onze kopie van uw brief is beschadigd", "altered-seal");
         next.unrouteAll();

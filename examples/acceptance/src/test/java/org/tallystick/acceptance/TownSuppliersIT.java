@@ -100,7 +100,7 @@ class TownSuppliersIT extends TownBrowser {
         TermsDesk.publish(client);
         TermsDesk.budget(client, today.getYear(), BUDGET);
         OfferedTerms offer = new TermsBuilder(TermsDesk.partyOf(client), party, today, today.plusYears(1))
-                .words("Onderhoud van de binnentuin", "")
+                .titleAndDescription("Onderhoud van de binnentuin", "")
                 .rate("Hovenier", 5_000)
                 .build();
         TermsDesk.propose(client, offer);

@@ -179,7 +179,7 @@ class TownVoteIT extends TownBrowser {
     }
 
     @Test
-    void anotherKeyOrLedgerIsRefusedAndOneHonestRelayIsEnough() throws Exception {
+    void anotherKeyOrLedgerIsRejectedAndOneHonestRelayIsEnough() throws Exception {
         speak("en");
         String key = town.query(new ElectionOf(poll.id())).orElseThrow().key().toHex();
         String address = desk.address(poll.id(), unusedCode());

@@ -49,10 +49,10 @@ final class TownPair implements AutoCloseable {
         LedgerTemplate ofTown = template(new CityPass(), members);
         LedgerTemplate ofPair = template(new Settlement(), members);
         for (TownHost town : List.of(delft, gouda)) {
-            town.host.found(
+            town.host.createTenant(
                     town.name, ofTown, List.of(town.name), Map.of("bridges", "settlement/settlement:citypass/Honour"));
             String routes = town.name + "/citypass:settlement/Guarantee, " + town.name + "/citypass:settlement/Charge";
-            town.host.found(SETTLEMENT, ofPair, List.of("delft", "gouda"), Map.of("bridges", routes));
+            town.host.createTenant(SETTLEMENT, ofPair, List.of("delft", "gouda"), Map.of("bridges", routes));
         }
         for (TownHost town : List.of(delft, gouda)) {
             town.own().ready().get();

@@ -71,8 +71,8 @@ class TrueReceiptsIT extends CustodianClusterFixture {
         assertThatThrownBy(() -> open(ARCHIVE)).hasMessageContaining("older copy");
         unmount(ARCHIVE, "attachments");
         byte[] vault = Files.readAllBytes(home(ARCHIVE).resolve("vault"));
-        StorageException refusal = catchThrowableOfType(StorageException.class, () -> open(ARCHIVE));
-        assertThat(refusal.kind()).isEqualTo(StorageException.Kind.LOST);
+        StorageException rejection = catchThrowableOfType(StorageException.class, () -> open(ARCHIVE));
+        assertThat(rejection.kind()).isEqualTo(StorageException.Kind.LOST);
         assertThat(home(ARCHIVE).resolve("vault")).hasBinaryContent(vault);
 
         unmount(ARCHIVE, "vault", "store");
@@ -150,9 +150,9 @@ class TrueReceiptsIT extends CustodianClusterFixture {
         open(ARCHIVE);
         until(() -> node(NEIGHBOUR).attachments().usage().missingElsewhere() == 0);
 
-        Path damaged = file(NEIGHBOUR, id).orElseThrow();
-        Files.write(damaged, new byte[(int) Files.size(damaged)]);
-        until(() -> !Files.exists(damaged) || copies(id) > 1);
+        Path corruptFile = file(NEIGHBOUR, id).orElseThrow();
+        Files.write(corruptFile, new byte[(int) Files.size(corruptFile)]);
+        until(() -> !Files.exists(corruptFile) || copies(id) > 1);
         assertThat(read(NEIGHBOUR, id).child()).isEqualTo(CHILD);
     }
 

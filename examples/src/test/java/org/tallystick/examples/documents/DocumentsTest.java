@@ -132,7 +132,7 @@ class DocumentsTest {
     }
 
     @Test
-    void theReadmeIsShortAndBeginsWithTheTwoCommands() throws IOException {
+    void theReadmeIsShortAndStartsWithTheTwoCommands() throws IOException {
         List<String> lines = Files.readAllLines(ROOT.resolve("README.md"));
         assertThat(lines).hasSizeLessThanOrEqualTo(130);
         assertThat(String.join("\n", lines.subList(0, 20)))

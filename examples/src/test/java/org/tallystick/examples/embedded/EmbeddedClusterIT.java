@@ -81,26 +81,26 @@ class EmbeddedClusterIT {
     }
 
     @Test
-    void validatorsThatFailWhileTheirProcessLivesAreNamedAndTheLedgerIsReadyWhenTheyGoOn() throws Exception {
+    void validatorsThatFailWhileTheirProcessLivesAreNamedAndTheLedgerIsReadyWhenTheyContinue() throws Exception {
         Health expected = new Health.Stalled(new Health.StallReport.NoQuorum(2, 3, List.of("node-2", "node-3")));
-        List<Health> told = new CopyOnWriteArrayList<>();
+        List<Health> reported = new CopyOnWriteArrayList<>();
         InMemoryStorage disk = new InMemoryStorage();
         InMemoryStorage other = new InMemoryStorage();
         try (LocalCluster cluster = TokenLedger.in(directory).found()) {
-            Ledger node = cluster.start(0, builder -> builder.onHealthChange(told::add));
+            Ledger node = cluster.start(0, builder -> builder.onHealthChange(reported::add));
             cluster.start(1);
             cluster.start(2, builder -> builder.storage(disk));
             cluster.start(3, builder -> builder.storage(other));
             node.ready().get(30, TimeUnit.SECONDS);
             AccountClient account = TokenLedger.newAccount(cluster.node(0));
             TokenLedger.issue(account);
-            await().atMost(Duration.ofSeconds(20)).until(() -> told.stream().anyMatch(Health::isRunning));
-            told.clear(); // the same two may have been missing at the start
+            await().atMost(Duration.ofSeconds(20)).until(() -> reported.stream().anyMatch(Health::isRunning));
+            reported.clear(); // the same two may have been missing at the start
             disk.faults(new FullDisk());
             other.faults(new FullDisk());
             CompletableFuture<SubmitResult> waiting =
                     account.call(TokenContract.ID, TokenCalls.issue("USD", account.id(), 1));
-            await().atMost(Duration.ofSeconds(20)).until(() -> told.contains(expected));
+            await().atMost(Duration.ofSeconds(20)).until(() -> reported.contains(expected));
             CompletableFuture<Void> ready = node.ready();
             assertThat(ready).isNotDone();
             disk.faults(StorageFaults.NONE);
@@ -128,7 +128,7 @@ class EmbeddedClusterIT {
     }
 
     @Test
-    void twoOfFourCannotGoOnAndSaySoAndGoOnWhenAThirdComes() throws Exception {
+    void twoOfFourReportAStallAndResumeWhenAThirdJoins() throws Exception {
         try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
             cluster.awaitRunning();
             AccountClient issuer = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));

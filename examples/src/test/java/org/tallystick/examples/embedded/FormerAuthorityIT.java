@@ -221,7 +221,7 @@ class FormerAuthorityIT {
                             .checkpoint(checkpoint)
                             .open())
                     .isInstanceOf(LedgerException.class)
-                    .hasMessageContaining("by the checkpoint");
+                    .hasMessageContaining("in the checkpoint");
         }
     }
 }

@@ -201,7 +201,7 @@ class GovernedLedgerIT {
     }
 
     @Test
-    void aNodeWithoutConsentWarnsStopsAndGoesOnWithItAndANewOneNeedsOnlyTheLastVersion() throws Exception {
+    void aNodeWithoutConsentWarnsStopsAndContinuesWithItAndANewOneNeedsOnlyTheLastVersion() throws Exception {
         cluster = TokenLedger.in(directory)
                 .validators(4)
                 .observers(1)
@@ -400,7 +400,7 @@ class GovernedLedgerIT {
     }
 
     @Test
-    void twoOrganisationsStopAContractAndRefundsGoOn() throws Exception {
+    void twoOrganisationsStopAContractAndRefundsContinue() throws Exception {
         createNetwork(1, 1, genesis -> genesis.contract(new Entitlement().ref()));
         Ledger ledger = daysLater(0);
         AccountClient shop = newAccount(1);

@@ -64,7 +64,7 @@ class JoinBySnapshotIT {
     }
 
     @Test
-    void newNodeBeginsWithASnapshotAndTakesPartFromThereOn() throws Exception {
+    void newNodeStartsWithASnapshotAndTakesPartFromThereOn() throws Exception {
         try (LocalCluster cluster = TokenLedger.in(directory)
                 .observers(1)
                 .governors("Board")

@@ -40,7 +40,7 @@ class LongAbsenceIT {
     }
 
     @Test
-    void validatorSaysThatItsBlocksAreGoneAndBeginsAnewWhereItMay() throws Exception {
+    void validatorSaysThatItsBlocksAreGoneAndStartsOverWhereItMay() throws Exception {
         Retention least = Retention.ofBlocks(Retention.MIN_BLOCKS);
         try (LocalCluster cluster = TokenLedger.in(directory).found()) {
             for (int i = 0; i < 4; i++) {

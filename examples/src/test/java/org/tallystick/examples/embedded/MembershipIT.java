@@ -123,7 +123,7 @@ class MembershipIT {
     }
 
     @Test
-    void governorsLetTheLedgerGoOnAfterHalfOfItsValidatorsAreGone() throws Exception {
+    void governorsLetTheLedgerContinueAfterHalfOfItsValidatorsAreGone() throws Exception {
         try (LocalCluster cluster =
                 TokenLedger.in(directory).observers(2).found().startAll()) {
             AccountClient payer = cluster.node(0).account(PrivateKey.generate(new SecureRandom()));

@@ -153,7 +153,7 @@ class OpenCloseIT {
     }
 
     @Test
-    void directoryOfAnotherChainIsRefusedAndLeftAsItIs() {
+    void directoryOfAnotherChainIsRejectedAndLeftAsItIs() {
         alone.builder(0).open().close();
         try (LocalCluster other =
                 TokenLedger.in(directory.resolve("other")).validators(1).found()) {
@@ -166,7 +166,7 @@ class OpenCloseIT {
     }
 
     @Test
-    void secondNodeOnADirectoryIsRefused() {
+    void secondNodeOnADirectoryIsRejected() {
         try (Ledger first = alone.builder(0).open()) {
             assertThatThrownBy(() -> alone.builder(0)
                             .transport(NettyTransport.listen("127.0.0.1", 0))

@@ -87,7 +87,7 @@ class OtherEnginesIT {
     }
 
     @Test
-    void aNodeWithAnotherEngineThanTheGenesisNamesRefuses() {
+    void aNodeWithAnotherEngineThanTheGenesisNamesRejects() {
         try (LocalCluster cluster =
                 TokenLedger.in(directory).engine(new PoaEngine()).found()) {
             assertThatThrownBy(() ->
@@ -99,7 +99,7 @@ class OtherEnginesIT {
     }
 
     @Test
-    void settingsOfAnotherEngineAreRefusedClearly() {
+    void settingsOfAnotherEngineAreRejectedClearly() {
         Bytes settings = new PoaSettings(5, 300).encode();
         Parameters parameters =
                 Parameters.DEFAULT.toBuilder().engineSettings(settings).build();

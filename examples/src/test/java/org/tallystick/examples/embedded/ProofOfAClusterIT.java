@@ -38,7 +38,7 @@ class ProofOfAClusterIT {
     }
 
     @Test
-    void everythingProvenByANodeIsVerifiedOfflineAndAChangedByteIsRefused() throws Exception {
+    void everythingProvenByANodeIsVerifiedOfflineAndAChangedByteIsRejected() throws Exception {
         Path genesis = directory.resolve("genesis.json");
         Path transfer;
         Path balance;

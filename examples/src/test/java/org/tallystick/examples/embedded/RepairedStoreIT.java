@@ -98,7 +98,7 @@ class RepairedStoreIT {
     }
 
     @Test
-    void blockInADamagedFileIsFetchedFromPeersWhileTheNodeRuns() throws Exception {
+    void blockInACorruptFileIsFetchedFromPeersWhileTheNodeRuns() throws Exception {
         try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
             FinalBlock block = fill(cluster);
             long height = block.block().header().height();
@@ -139,7 +139,7 @@ class RepairedStoreIT {
     }
 
     @Test
-    void replacedStoreThatBeginsWithASnapshotGetsItsOldBlocksBack() throws Exception {
+    void replacedStoreThatStartsWithASnapshotGetsItsOldBlocksBack() throws Exception {
         try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
             FinalBlock block = fill(cluster);
             damage(cluster.storage(3).directory().resolve("db"), signatureIn(block)); // has to come from peers

@@ -109,7 +109,7 @@ class RestoredValidatorIT {
     }
 
     @Test
-    void damagedStoreIsSetAsideAndFetchedAnewAndItsVotesStay() throws Exception {
+    void corruptStoreIsQuarantinedAndFetchedAnewAndItsVotesStay() throws Exception {
         try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
             cluster.awaitRunning(3);
             AccountClient account = TokenLedger.newAccount(cluster.node(0));

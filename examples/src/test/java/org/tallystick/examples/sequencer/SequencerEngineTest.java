@@ -62,7 +62,7 @@ class SequencerEngineTest {
 
     @Test
     @LongRun
-    void whateverFailsButTheSequencersDiskTheLedgerStaysOneAndGoesOn() {
+    void whateverFailsButTheSequencersDiskTheLedgerStaysOneAndContinues() {
         for (long seed = 1; seed <= RUNS; seed++) {
             SimRun.Result result = SimRun.run(scenario(seed), SimCrypto.MOCK, new LedgerNodes(new Simulated()));
             assertThat(result.violations()).as("seed %d", seed).isEmpty();

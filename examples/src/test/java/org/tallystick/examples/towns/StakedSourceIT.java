@@ -62,7 +62,7 @@ class StakedSourceIT {
 
     @Test
     void aRelayReportsPrunedBlocksOnceAndCarriesAnEventAcrossAnElection() {
-        Genesis withFees = founding("shared", new Settlement()).economy(fees).build();
+        Genesis withFees = genesisBuilder("shared", new Settlement()).economy(fees).build();
         try (PeerPort port = NettyTransport.listen("127.0.0.1", 0).openPort();
                 Ledger delft = open(staked(), identity, NettyTransport.on(port));
                 Ledger shared = open(withFees, identity, NettyTransport.listen("127.0.0.1", 0))) {
@@ -104,7 +104,7 @@ class StakedSourceIT {
         return Identity.of(PrivateKey.generate(RANDOM), Optional.of(PrivateKey.generate(RANDOM)));
     }
 
-    private Genesis.Builder founding(String name, Contract<?> contract) {
+    private Genesis.Builder genesisBuilder(String name, Contract<?> contract) {
         Governor chair =
                 new Governor("chair", account, PrivateKey.generate(RANDOM).publicKey());
         return Genesis.builder(name, BftEngine.NAME, Instant.now())
@@ -120,7 +120,7 @@ class StakedSourceIT {
         List<Economy.Founder> founders = List.of(
                 new Economy.Founder(account, Amount.of(1_000_000), 0),
                 new Economy.Founder(new AccountId(Hash.ZERO), Amount.of(1_000), 0));
-        return founding("delft", new CityPass())
+        return genesisBuilder("delft", new CityPass())
                 .validator(absent.validator("absent"))
                 .economy(fees.withStaking(TERMS, founders))
                 .build();

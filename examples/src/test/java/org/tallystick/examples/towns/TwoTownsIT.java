@@ -41,12 +41,12 @@ class TwoTownsIT {
         Map<Setting, String> withHttp = Map.of(Setting.GATEWAY_LISTEN, "127.0.0.1:0", Setting.GATEWAY_PUBLIC, "all");
         try (TownPair towns = new TownPair(directory, withHttp)) {
             towns.createLedgers();
-            List<String> told = new ArrayList<>();
-            TwoTowns story = new TwoTowns(towns, told::add);
+            List<String> outputLines = new ArrayList<>();
+            TwoTowns scenario = new TwoTowns(towns, outputLines::add);
 
-            story.runScenario();
+            scenario.runScenario();
 
-            assertThat(String.join("\n", told))
+            assertThat(String.join("\n", outputLines))
                     .containsSubsequence(
                             "80 euros in Delft reverts with AmountBelowZero",
                             "19 more in Gouda reverts with AmountBelowZero",
@@ -59,9 +59,9 @@ class TwoTownsIT {
             assertThat(towns.gouda.settlement().operations().metrics().series())
                     .extracting(Metrics.Series::family)
                     .contains("tallystick_bridge_delivered_total");
-            carryByHandAndThenResume(towns, story);
-            assertNeverSeen(idOf(story.anna), towns.delft.own(), towns.gouda.settlement(), towns.gouda.own());
-            assertNeverSeen(story.museum, towns.gouda.own(), towns.delft.settlement());
+            carryByHandAndThenResume(towns, scenario);
+            assertNeverSeen(idOf(scenario.anna), towns.delft.own(), towns.gouda.settlement(), towns.gouda.own());
+            assertNeverSeen(scenario.museum, towns.gouda.own(), towns.delft.settlement());
             await("idle relays have no thread")
                     .atMost(Duration.ofMinutes(2))
                     .until(() -> Thread.getAllStackTraces().keySet().stream()
@@ -70,44 +70,44 @@ class TwoTownsIT {
     }
 
     /** While Delft's relay is off, one event travels as JSON. The relay then skips that one, and carries the other. */
-    private void carryByHandAndThenResume(TownPair towns, TwoTowns story) throws Exception {
+    private void carryByHandAndThenResume(TownPair towns, TwoTowns scenario) throws Exception {
         Map<String, String> settings = towns.delft.host.configuration(TownHost.SETTLEMENT);
         Map<String, String> withoutRelay = new HashMap<>(settings);
         withoutRelay.remove("bridges");
         towns.delft.host.configure(TownHost.SETTLEMENT, withoutRelay);
         towns.delft.settlement().ready().get();
-        story.reserve(euros(1));
+        scenario.reserve(euros(1));
         Hash transaction = towns.delft
                 .own()
-                .account(story.anna)
-                .call(new CityPass.Reserve(idOf(story.ticket), euros(2)))
+                .account(scenario.anna)
+                .call(new CityPass.Reserve(idOf(scenario.ticket), euros(2)))
                 .get()
                 .receiptOrThrow()
                 .transactionId();
 
-        submitOverHttp(towns, story, transaction, euros(2));
-        TwoTowns.await(towns.gouda.own(), new CityPass.TicketOf(idOf(story.ticket)), euros(25));
+        submitOverHttp(towns, scenario, transaction, euros(2));
+        TwoTowns.await(towns.gouda.own(), new CityPass.TicketOf(idOf(scenario.ticket)), euros(25));
         towns.delft.host.configure(TownHost.SETTLEMENT, settings);
 
-        TwoTowns.await(towns.gouda.own(), new CityPass.TicketOf(idOf(story.ticket)), euros(26));
+        TwoTowns.await(towns.gouda.own(), new CityPass.TicketOf(idOf(scenario.ticket)), euros(26));
     }
 
-    private void submitOverHttp(TownPair towns, TwoTowns story, Hash transaction, Amount amount) throws Exception {
+    private void submitOverHttp(TownPair towns, TwoTowns scenario, Hash transaction, Amount amount) throws Exception {
         URI source = towns.delft.host.uri().orElseThrow().resolve("/ledgers/delft/v1/");
         URI target = towns.gouda.host.uri().orElseThrow().resolve("/ledgers/settlement/v1/");
         Bytes proof = send(HttpRequest.newBuilder(source.resolve("proofs/receipts/" + transaction + "?since=1")));
         String call = """
                 {"sender": "%s", "call": {"reservation": {"ledger": "delft", "index": 0, "proof": "%s",
                  "event": {"destination": "%s", "ticket": "%1$s", "amount": "%d"}}}}""".formatted(
-                idOf(story.ticket), proof.toHex(), towns.gouda.settlement().chainId(), amount.units());
+                idOf(scenario.ticket), proof.toHex(), towns.gouda.settlement().chainId(), amount.units());
 
         String draft = post(target.resolve("contracts/settlement/calls/Guarantee"), call);
         Bytes signature =
-                story.ticket.sign(Bytes.fromHex(member(draft, "message")).toArray());
+                scenario.ticket.sign(Bytes.fromHex(member(draft, "message")).toArray());
         post(
                 target.resolve("transactions"),
                 "{\"body\": \"%s\", \"signatures\": [\"%s:%s\"]}"
-                        .formatted(member(draft, "body"), story.ticket.publicKey(), signature.toHex()));
+                        .formatted(member(draft, "body"), scenario.ticket.publicKey(), signature.toHex()));
     }
 
     private String post(URI address, String json) throws Exception {

@@ -45,7 +45,7 @@ public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessRece
             List<Covered> covered = renewals.get(i).covered();
             require(
                     covered.size() <= before && covered.stream().allMatch(earlier -> earlier.position() < before),
-                    "a renewal covers only receipts that stand before it");
+                    "a renewal may cover only receipts that precede it");
         }
     }
 
@@ -75,7 +75,7 @@ public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessRece
             Objects.requireNonNull(receipt, "receipt");
             Objects.requireNonNull(root, "root");
             covered = List.copyOf(covered);
-            require(size > 0, "a renewal is of at least one receipt");
+            require(size > 0, "a renewal must cover at least one receipt");
         }
     }
 

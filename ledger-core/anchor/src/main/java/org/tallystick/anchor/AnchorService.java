@@ -109,7 +109,7 @@ public final class AnchorService implements LedgerService {
     @Override
     public synchronized void start(Ledger node) {
         if (closed || started.isPresent()) {
-            throw new IllegalStateException("an anchor service serves one node, once");
+            throw new IllegalStateException("an anchor service can be started only once");
         }
         AnchorLedger ledger = new NodeAnchorLedger(node, node.account(key));
         List<WitnessTask> witnessTasks = witnesses.stream()

@@ -99,9 +99,9 @@ public final class AnchorVerifier {
     }
 
     /**
-     * Compares the history of an older anchor with what the ledger says now.
+     * Compares the history of an older anchor with the ledger's current history.
      *
-     * @param present verified, or from the caller's own node; ask for {@code ProofRequest.history(older.size())}
+     * @param present verified, or from the caller's own node; request {@code ProofRequest.history(older.size())}
      */
     public static Continuity compare(HistoryHead older, Proof present) {
         BlockHeader block = present.subject();

@@ -56,7 +56,7 @@ record ReceiptCheck(WitnessTrust witnesses, AnchorEvidence evidence) {
                 Hash leaf = MerkleTree.leafHash(earlier.get(covered.position()).bytes());
                 if (!MerkleProofs.verifyInclusion(
                         leaf, covered.index(), renewal.size(), covered.path(), renewal.root())) {
-                    throw new MalformedException("a renewal is not of the receipt that it names");
+                    throw new MalformedException("a renewal does not cover the receipt that it references");
                 }
             }
             earlier.add(renewal.receipt());

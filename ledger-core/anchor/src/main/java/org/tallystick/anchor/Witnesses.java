@@ -18,7 +18,7 @@ import org.tallystick.anchor.internal.witness.StampWitness;
  * resources between requests. Credentials in a URL are sent by basic authentication; messages include only host and port.
  */
 public final class Witnesses {
-    /** The usual limit for the cost of one Ethereum transaction: 0.002 ether, enough at 70 gwei a unit of gas. */
+    /** The default cost limit per Ethereum transaction: 0.002 ether, enough at a gas price of 70 gwei. */
     public static final long DEFAULT_MAX_COST_GWEI = 2_000_000;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

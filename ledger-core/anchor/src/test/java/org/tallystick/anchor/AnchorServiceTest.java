@@ -73,7 +73,7 @@ class AnchorServiceTest {
 
     @Test
     @Tag("slow")
-    void aNodeAnchorsItsRealHistoryWhileOneWitnessHangsAndAnotherIsAwayForAWhile() throws Exception {
+    void aNodeAnchorsItsRealHistoryWhileOneWitnessHangsAndAnotherIsDownForAWhile() throws Exception {
         FakeTimeStampAuthority authority = new FakeTimeStampAuthority("Stamps", "seed", Clock.systemUTC(), Duration.ofDays(730));
         authority.setBehaviour(FakeTimeStampAuthority.Behaviour.AWAY);
         Hanging hanging = new Hanging("hanging");
@@ -125,7 +125,7 @@ class AnchorServiceTest {
     }
 
     @Test
-    void settingsOutOfBoundsAreRefused() {
+    void settingsOutOfBoundsAreRejected() {
         AnchorService.Builder full = builder();
         for (int i = 0; i < Anchors.MAX_RECEIPTS; i++) {
             full.witness(new Hanging("witness " + i));

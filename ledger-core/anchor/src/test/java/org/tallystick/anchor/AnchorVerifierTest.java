@@ -101,7 +101,7 @@ class AnchorVerifierTest {
     }
 
     @Test
-    void aLapsedStampStillTellsItsTimeAndWhatToDo() throws MalformedException {
+    void anExpiredStampStillTellsItsTimeAndWhatToDo() throws MalformedException {
         assertThat(verifier.verify(proof, evidence(PLAIN), day(201)).lines())
                 .last()
                 .asString()
@@ -109,7 +109,7 @@ class AnchorVerifierTest {
     }
 
     @Test
-    void eachKeyThatIsAskedForMustHaveSigned() throws MalformedException {
+    void eachKeyThatIsRequestedMustHaveSigned() throws MalformedException {
         AnchorEvidence evidence = evidence(PLAIN);
         String origin = evidence.history().origin();
         VerifierKey own = VerifierKey.of(origin, AnchorCases.key(4).publicKey());
@@ -176,6 +176,6 @@ class AnchorVerifierTest {
 
         assertThatThrownBy(
                         () -> new AnchorEvidence(plain.checkpoint(), plain.path(), plain.receipts(), List.of(circular)))
-                .hasMessageContaining("stand before it");
+                .hasMessageContaining("precede it");
     }
 }

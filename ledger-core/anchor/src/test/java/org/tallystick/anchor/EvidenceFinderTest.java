@@ -307,9 +307,9 @@ class EvidenceFinderTest {
     }
 
     /** A proxy that stubs one method, and delegates the others. */
-    private static <T> T stubbing(Class<T> type, T real, String name, Object answer) {
+    private static <T> T stubbing(Class<T> type, T real, String name, Object queryResult) {
         InvocationHandler handler =
-                (proxy, method, arguments) -> method.getName().equals(name) ? answer : method.invoke(real, arguments);
+                (proxy, method, arguments) -> method.getName().equals(name) ? queryResult : method.invoke(real, arguments);
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 

@@ -100,7 +100,7 @@ class FakeTimeStampAuthorityTest {
             authority.setBehaviour(Behaviour.AWAY);
             assertThatIOException()
                     .isThrownBy(() -> witness.advance(DIGEST, Bytes.EMPTY))
-                    .withMessageEndingWith("gave no answer: HTTP status 503");
+                    .withMessageEndingWith("did not respond: HTTP status 503");
         }
     }
 }

@@ -130,7 +130,7 @@ class GoTransparencyIT {
     }
 
     @Test
-    void goRefusesASpoiledCheckpointAndAnotherKey() throws Exception {
+    void goRejectsATamperedCheckpointAndAnotherKey() throws Exception {
         String otherText = new HistoryHead(ledger.chainId(), newer.size() + 1, newer.root()).text();
         SignedNote spoiled =
                 new SignedNote(otherText, SignedNote.parse(newer.note()).signatures());
@@ -171,7 +171,7 @@ class GoTransparencyIT {
     }
 
     @Test
-    void weAcceptGosCheckpointOfTheSameBlocksAndRefuseASpoiledOne() throws Exception {
+    void weAcceptGosCheckpointOfTheSameBlocksAndRejectATamperedOne() throws Exception {
         String[] response = ask("sign", key.name(), blockHashes(newer.size())).split(" ", 2);
         List<VerifierKey> keys = List.of(VerifierKey.parse(response[0]));
         SignedNote note = SignedNote.parse(decode(response[1]));
@@ -183,7 +183,7 @@ class GoTransparencyIT {
     }
 
     @Test
-    void weAcceptGosProofBetweenTheAnchorsAndRefuseASpoiledOne() throws IOException {
+    void weAcceptGosProofBetweenTheAnchorsAndRejectATamperedOne() throws IOException {
         List<Hash> path = Stream.of(
                         ask("prove", older.size(), blockHashes(newer.size())).split(" "))
                 .map(hash -> Hash.of(decode(hash), 0))

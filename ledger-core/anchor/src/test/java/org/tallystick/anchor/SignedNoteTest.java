@@ -53,7 +53,7 @@ class SignedNoteTest {
     }
 
     @Test
-    void whatIsNoNoteIsRefused() throws MalformedException {
+    void whatIsNoNoteIsRejected() throws MalformedException {
         String line = "— key AAAAAAA=\n";
         SignedNote.parse(Bytes.utf8("text\n\n" + line.repeat(SignedNote.MAX_SIGNATURES)));
 

@@ -26,7 +26,7 @@ class WitnessTrustTest {
     }
 
     @Test
-    void withoutTrustNothingIsConfirmedButDamageIsStillSeen() {
+    void withoutTrustNothingIsConfirmedButCorruptionIsStillSeen() {
         WitnessTrust none = WitnessTrust.NONE;
         Bytes stamp = first.stamp(Hash.ZERO);
 

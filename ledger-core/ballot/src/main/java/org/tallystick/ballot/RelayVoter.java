@@ -170,7 +170,7 @@ public final class RelayVoter {
             if (verdicts.stream().distinct().count() == 1 && isCredibleRejection(verdicts.get(0), election, ballot)) {
                 throw new BallotRejectedException(verdicts.get(0));
             }
-            throw new IOException("no relay proves that the ledger has the ballot; they answer " + verdicts);
+            throw new IOException("no relay proves that the ledger has the ballot; responses: " + verdicts);
         } else if (!vote.get().tracker().equals(tracker)) {
             throw new BallotRejectedException(Verdict.ALREADY_USED);
         }

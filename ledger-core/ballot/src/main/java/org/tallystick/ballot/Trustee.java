@@ -65,7 +65,7 @@ public final class Trustee implements LedgerService {
     @Override
     public synchronized void start(Ledger node) {
         if (closed || running.isPresent()) {
-            throw new IllegalStateException("a trustee serves one node, once");
+            throw new IllegalStateException("a trustee can be started only once");
         }
         TrusteeScheduler scheduler = new TrusteeScheduler(new NodeTrusteeLedger(node, account.apply(node)), seeds);
         ServiceThreads thread = new ServiceThreads(node.operations()::newRuntime, "trustee", List.of(scheduler), interval);

@@ -72,9 +72,9 @@ class PollExportTest {
         return PollExport.of(node, id);
     }
 
-    private static <T> T stub(Class<T> type, Function<Object[], Object> answer) {
+    private static <T> T stub(Class<T> type, Function<Object[], Object> queryResult) {
         return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (stub, method, arguments) -> answer.apply(arguments)));
+                type.getClassLoader(), new Class<?>[] {type}, (stub, method, arguments) -> queryResult.apply(arguments)));
     }
 
     private PollExport provenAt(int turnout) {

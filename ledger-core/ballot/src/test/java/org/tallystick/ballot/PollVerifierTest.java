@@ -209,11 +209,11 @@ class PollVerifierTest {
     void aFileThatIsNoWholeArchiveIsRejected() throws IOException {
         byte[] archive = record.setup().archive();
 
-        assertRejected(new byte[0], PollFault.ARCHIVE, "no Belenios archive");
+        assertRejected(new byte[0], PollFault.ARCHIVE, "not a Belenios archive");
         assertRejected(Arrays.copyOf(archive, 1_024), PollFault.ARCHIVE, "no event");
         assertRejected(Arrays.copyOf(archive, 1_100), PollFault.ARCHIVE, "byte 1024");
-        assertRejected(Arrays.copyOf(archive, 1_600), PollFault.ARCHIVE, "cut off");
-        assertRejected(Arrays.copyOf(archive, archive.length + 1_024), PollFault.ARCHIVE, "no header");
+        assertRejected(Arrays.copyOf(archive, 1_600), PollFault.ARCHIVE, "truncated");
+        assertRejected(Arrays.copyOf(archive, archive.length + 1_024), PollFault.ARCHIVE, "not the start of a Belenios archive header");
         archive[1_540]++;
         assertRejected(archive, PollFault.ARCHIVE, "not named after its hash");
     }

@@ -112,7 +112,7 @@ class RelayVoterTest {
         return new RelayVoter(List.of(relays));
     }
 
-    private static void assertRefused(Verdict verdict, ThrowingCallable cast) {
+    private static void assertRejected(Verdict verdict, ThrowingCallable cast) {
         assertThatExceptionOfType(BallotRejectedException.class).isThrownBy(cast).withMessage(verdict.meaning());
     }
 
@@ -138,17 +138,17 @@ class RelayVoterTest {
         RelayVoter flattered = voter(new FakeRelay(present, 3, any -> Verdict.RECORDED));
 
         assertThat(flattered.cast(open, ballot)).isEqualTo(vote);
-        assertRefused(Verdict.ALREADY_USED, () -> flattered.vote(poll.id, CODES.get(2), YES));
+        assertRejected(Verdict.ALREADY_USED, () -> flattered.vote(poll.id, CODES.get(2), YES));
     }
 
     @ParameterizedTest
     @EnumSource(Verdict.class)
-    void aValidBallotOfAListedCodeIsRefusedOnlyForWhatNoProofCanShow(Verdict said) {
+    void aValidBallotOfAListedCodeIsRejectedOnlyForWhatNoProofCanShow(Verdict said) {
         ThrowingCallable vote = () -> voter(saying(said)).vote(poll.id, UNUSED, YES);
 
         if (List.of(Verdict.NOT_OPEN_YET, Verdict.CLOSED, Verdict.TOO_MANY_TRIES)
                 .contains(said)) {
-            assertRefused(said, vote);
+            assertRejected(said, vote);
         } else {
             assertThatIOException().isThrownBy(vote).withMessageContaining("no relay proves");
         }
@@ -167,18 +167,18 @@ class RelayVoterTest {
 
         assertThatIOException().isThrownBy(() -> voter(beforeTheList()).find(poll.id, UNUSED));
         assertThatIOException().isThrownBy(() -> voter(beforeTheList()).cast(open, ballot));
-        assertRefused(Verdict.NOT_OPEN_YET, () -> voter(beforeTheList()).vote(poll.id, UNUSED, YES));
+        assertRejected(Verdict.NOT_OPEN_YET, () -> voter(beforeTheList()).vote(poll.id, UNUSED, YES));
         assertThat(voter(honest()).find(poll.id, UNLISTED)).isEmpty();
-        assertRefused(Verdict.NOT_LISTED, () -> voter(saying(Verdict.RECORDED)).vote(poll.id, UNLISTED, YES));
+        assertRejected(Verdict.NOT_LISTED, () -> voter(saying(Verdict.RECORDED)).vote(poll.id, UNLISTED, YES));
     }
 
     @Test
-    void aFalseBallotIsRefused() throws ContractRevert {
+    void anInvalidBallotIsRejected() throws ContractRevert {
         Bytes twoChoices = poll.maker().encrypt("11111-111111-11111-111111", List.of(List.of(0, 1, 1)));
 
-        assertRefused(
+        assertRejected(
                 Verdict.FALSE_PROOF, () -> voter(saying(Verdict.FALSE_PROOF)).cast(open, twoChoices));
-        assertRefused(Verdict.MALFORMED, () -> voter(honest()).cast(open, Bytes.EMPTY));
+        assertRejected(Verdict.MALFORMED, () -> voter(honest()).cast(open, Bytes.EMPTY));
     }
 
     @Test

@@ -128,7 +128,7 @@ class ShiftedCountsTest {
     }
 
     @Test
-    void theContractRefusesItsDecryption() {
+    void theContractRejectsItsDecryption() {
         ContractRevert revert = assertThatExceptionOfType(ContractRevert.class)
                 .isThrownBy(() -> poll.send(CHEAT, new Decrypt(poll.id, CHEAT, messages.get(0))))
                 .actual();

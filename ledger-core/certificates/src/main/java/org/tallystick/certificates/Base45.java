@@ -35,7 +35,7 @@ final class Base45 {
             } else if (group.length() == 2 && value <= 0xff) {
                 out.u8(value);
             } else {
-                throw new MalformedException("the group at character " + i + " is no Base45");
+                throw new MalformedException("the group at character " + i + " is not valid Base45");
             }
         }
         return out.toBytes();

@@ -143,7 +143,7 @@ public final class CertificateIssuer {
 
     private static Bytes compressed(Bytes publicKey) {
         return Es256.compressed(publicKey)
-                .orElseThrow(() -> new IllegalArgumentException("the holder's key is no point of P-256"));
+                .orElseThrow(() -> new IllegalArgumentException("the holder's key is not a P-256 point"));
     }
 
     private Bytes salt() {

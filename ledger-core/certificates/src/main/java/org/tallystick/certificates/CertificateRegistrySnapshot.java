@@ -78,7 +78,7 @@ public final class CertificateRegistrySnapshot {
         VerificationResult result = client.verify(file);
         if (result instanceof VerificationResult.Rejected rejected) {
             throw new MalformedException(
-                    "the knowledge is not proven (" + rejected.reason() + "): " + rejected.message());
+                    "the registry snapshot is not proven (" + rejected.reason() + "): " + rejected.message());
         }
         VerificationResult.Verified proof = (VerificationResult.Verified) result;
         try {
@@ -268,7 +268,7 @@ public final class CertificateRegistrySnapshot {
         }
         Jws.require(jws.payload(), "sub", WalletCode.statusUrl(listed.terms().address(), key));
         if (jws.payload().members().containsKey("exp") && !jws.time("exp").isAfter(notBeforeBlock(now))) {
-            throw new MalformedException("the status list has ended at " + jws.time("exp"));
+            throw new MalformedException("the status list expired at " + jws.time("exp"));
         }
         return TokenStatusList.fromJson(Jws.member(jws.payload(), "status_list"))
                         .statusAt(index)

@@ -84,7 +84,7 @@ final class Es256 {
                 new CanonicalWriter(1 + 2 * NUMBER_BYTES).u8(4).raw(x).raw(y).toBytes();
         return compressed(point)
                 .filter(valid -> x.size() == NUMBER_BYTES)
-                .orElseThrow(() -> jwk.error("x and y are no point of P-256"));
+                .orElseThrow(() -> jwk.error("x and y are not a P-256 point"));
     }
 
     /** The compressed form of a point in either form. */

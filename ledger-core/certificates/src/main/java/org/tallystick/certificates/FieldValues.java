@@ -52,14 +52,14 @@ final class FieldValues {
      * @throws IllegalArgumentException when a value is missing, is not asked for, or does not fit
      */
     static List<String> complete(Definition definition, Map<String, String> given, LocalDate today) {
-        List<Field> asked = definition.fields().stream()
+        List<Field> inputFields = definition.fields().stream()
                 .filter(field -> field.age().isEmpty())
                 .toList();
-        List<String> names = asked.stream().map(Field::name).toList();
+        List<String> names = inputFields.stream().map(Field::name).toList();
         if (!given.keySet().equals(Set.copyOf(names))) {
             throw new IllegalArgumentException("this kind needs values for exactly these fields: " + names);
         }
-        asked.forEach(field -> check(field, given.get(field.name())));
+        inputFields.forEach(field -> check(field, given.get(field.name())));
         return definition.fields().stream()
                 .map(field -> field.age().map(age -> deriveAgeClaim(age, given, today)).orElse(given.get(field.name())))
                 .toList();

@@ -86,7 +86,7 @@ record Jws(JsonNode header, JsonNode payload, Bytes signed, Bytes signature) {
             }
             return bytes;
         } catch (IllegalArgumentException e) {
-            throw new MalformedException("a part is no Base64url", e);
+            throw new MalformedException("a part is not valid Base64url", e);
         }
     }
 }

@@ -121,7 +121,7 @@ final class KeyDocuments {
 
     private static SubjectPublicKeyInfo info(Bytes publicKey) {
         byte[] uncompressed = Es256.point(publicKey)
-                .orElseThrow(() -> new IllegalArgumentException("the public key is no point of P-256"))
+                .orElseThrow(() -> new IllegalArgumentException("the public key is not a P-256 point"))
                 .getEncoded(false);
         return new SubjectPublicKeyInfo(
                 new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, X9ObjectIdentifiers.prime256v1),

@@ -90,7 +90,7 @@ record TokenStatusList(int bits, Bytes bytes) {
             }
             return Bytes.copyOf(list, 0, size);
         } catch (DataFormatException e) {
-            throw new MalformedException("the status list is no zlib stream", e);
+            throw new MalformedException("the status list is not a zlib stream", e);
         } finally {
             inflater.end();
         }

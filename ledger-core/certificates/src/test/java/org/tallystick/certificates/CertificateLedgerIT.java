@@ -65,7 +65,7 @@ class CertificateLedgerIT {
     @Test
     void everyCaseGetsItsVerdictFromAProofAndTheGenesis() throws Exception {
         CheckCases cases = new CheckCases(GenesisCodec.chainId(genesis));
-        Bytes older = decideAndProve(Delft.START, CheckCases.founding());
+        Bytes older = decideAndProve(Delft.START, CheckCases.setupCalls());
         Bytes file = decideAndProve(Delft.day(40), cases.later());
         CertificateRegistrySnapshot knowledge =
                 CertificateRegistrySnapshot.verify(LightClient.of(genesis, new BftEngine()::finalityVerifier), file);
@@ -90,14 +90,14 @@ class CertificateLedgerIT {
     /** Validators are replaced by a new epoch. Any change of the configuration begins one, and this needs no second node. */
     @Test
     void aLongerBranchOfAnEpochThatHasEndedIsNoUpdateAndACheckpointEndsIt() throws Exception {
-        decideAndProve(Delft.START, CheckCases.founding());
+        decideAndProve(Delft.START, CheckCases.setupCalls());
         decideAndProve(Delft.day(1), new SetDelay(1));
         Bytes honest = decideAndProve(Delft.day(2), new Refresh());
         LightClient client = LightClient.of(genesis, new BftEngine()::finalityVerifier);
         CertificateRegistrySnapshot known = CertificateRegistrySnapshot.verify(client, honest);
 
         InMemoryStorage branch = new InMemoryStorage();
-        Bytes longer = decideAndProve(branch, Delft.day(3), CheckCases.founding());
+        Bytes longer = decideAndProve(branch, Delft.day(3), CheckCases.setupCalls());
         for (int day = 4; CertificateRegistrySnapshot.verify(client, longer).height() <= known.height(); day++) {
             longer = decideAndProve(branch, Delft.day(day), new Define(Delft.extract("issuer " + day)));
         }
@@ -118,7 +118,7 @@ class CertificateLedgerIT {
 
     @Test
     void aCheckpointOfAnEarlierEpochWithdrawsNoUpdateThatLacksThatEpoch() throws Exception {
-        Bytes first = decideAndProve(Delft.START, CheckCases.founding());
+        Bytes first = decideAndProve(Delft.START, CheckCases.setupCalls());
         decideAndProve(Delft.day(1), new SetDelay(1));
         Bytes second = decideAndProve(Delft.day(2), new Refresh());
         Proof third = Proof.read(decideAndProve(Delft.day(3), new Refresh()));

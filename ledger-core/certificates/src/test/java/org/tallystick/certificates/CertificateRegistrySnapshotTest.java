@@ -26,7 +26,7 @@ class CertificateRegistrySnapshotTest {
         ContractTestHarness harness = new ContractTestHarness(new Certificates());
         CheckCases cases = new CheckCases(ContractTestHarness.CHAIN);
         harness.advanceTo(Delft.START);
-        harness.decide(CheckCases.founding());
+        harness.decide(CheckCases.setupCalls());
         harness.advanceTo(Delft.day(40));
         harness.decide(cases.later());
         CertificateRegistrySnapshot known =

@@ -46,12 +46,12 @@ import org.tallystick.model.Hash;
 final class CheckCases {
     static final Instant NOW = day(41);
 
-    private static final int LAPSED = 1;
+    private static final int EXPIRED_KEY = 1;
     private static final int RETIRED = 2;
     private static final int STOLEN = 3;
     private static final int CURRENT = 4;
     private static final List<KeyTerms> KEYS = List.of(
-            Delft.terms(LAPSED, 10, 30),
+            Delft.terms(EXPIRED_KEY, 10, 30),
             Delft.terms(RETIRED, 365, 545),
             Delft.terms(STOLEN, 365, 545),
             Delft.terms(CURRENT, 60, 200));
@@ -75,7 +75,7 @@ final class CheckCases {
     }
 
     /** What the governors decide at the start. */
-    static Call<?>[] founding() {
+    static Call<?>[] setupCalls() {
         List<Call<?>> calls = new ArrayList<>();
         for (String role : List.of(Certificates.CERTIFIER, Certificates.REVOKER)) {
             calls.add(new AccessContract.Grant(
@@ -154,7 +154,7 @@ final class CheckCases {
                 Status.OUTSIDE_TERMS);
         reject(
                 form + ", of an expired key",
-                form.of(issue(LAPSED, Delft.request(VALUES, ISSUED, day(30)))),
+                form.of(issue(EXPIRED_KEY, Delft.request(VALUES, ISSUED, day(30)))),
                 Status.EXPIRED);
         add(form + ", after its key has expired", form.of(good), day(200), Status.EXPIRED, null);
         reject(

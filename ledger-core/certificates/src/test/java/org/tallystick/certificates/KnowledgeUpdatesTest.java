@@ -125,7 +125,7 @@ class KnowledgeUpdatesTest {
     }
 
     @Test
-    void replacedValidatorsMakeNoUpdateHoweverFarTheyGoOn() throws MalformedException {
+    void replacedValidatorsMakeNoUpdateHoweverFarTheyContinue() throws MalformedException {
         CertificateRegistrySnapshot known = knowing(FIRST.file(5)).updatedBy(fromGenesis, second.file(15));
         Epoch forged = FIRST.endAt(10, "forger");
 

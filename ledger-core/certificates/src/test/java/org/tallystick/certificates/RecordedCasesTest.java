@@ -64,7 +64,7 @@ class RecordedCasesTest {
 
             assertThatExceptionOfType(MalformedException.class)
                     .isThrownBy(() -> CertificateRegistrySnapshot.verify(client, part))
-                    .withMessageContaining("does not have all");
+                    .withMessageContaining("lacks state values");
         }
     }
 

@@ -72,17 +72,17 @@ class SdJwtPeerIT {
     }
 
     @Test
-    void itRefusesOursWhenRevokedOrOfAStolenKey() throws Exception {
+    void itRejectsOursWhenRevokedOrOfAStolenKey() throws Exception {
         String revoked = issuer.statusListToken(Delft.lists(key, certificate.index()), NOW);
         String stolen = Delft.issuer(Delft.key(2)).statusListToken(Delft.lists(Delft.stolen(key)), NOW);
 
         assertThat(verify(certificate.sdJwt(), nothingRevoked, null).members()).containsKey("result");
-        assertThat(refusal(certificate.sdJwt(), revoked, null)).contains("Status is not valid");
-        assertThat(refusal(certificate.sdJwt(), stolen, null)).contains("Status is not valid");
+        assertThat(rejection(certificate.sdJwt(), revoked, null)).contains("Status is not valid");
+        assertThat(rejection(certificate.sdJwt(), stolen, null)).contains("Status is not valid");
     }
 
     @Test
-    void itRefusesOursWhenSpoiled() throws Exception {
+    void itRejectsOursWhenTampered() throws Exception {
         String nonce = Delft.CHALLENGE.nonce();
         SdJwt sdJwt = SdJwt.read(certificate.sdJwt());
         String forged = sdJwt.jws().signed().toUtf8() + "."
@@ -91,12 +91,12 @@ class SdJwtPeerIT {
         String ended = issuer.issue(2, Delft.request(Delft.VALUES, Delft.START, Delft.ISSUED))
                 .sdJwt();
 
-        assertThat(refusal(forged, nothingRevoked, null)).containsIgnoringCase("signature");
-        assertThat(refusal(changed, nothingRevoked, null)).containsIgnoringCase("disclosure");
-        assertThat(refusal(ended, nothingRevoked, null)).containsIgnoringCase("expired");
-        assertThat(refusal(answered(certificate.sdJwt(), Delft.PHONE), nothingRevoked, "another nonce"))
+        assertThat(rejection(forged, nothingRevoked, null)).containsIgnoringCase("signature");
+        assertThat(rejection(changed, nothingRevoked, null)).containsIgnoringCase("disclosure");
+        assertThat(rejection(ended, nothingRevoked, null)).containsIgnoringCase("expired");
+        assertThat(rejection(answered(certificate.sdJwt(), Delft.PHONE), nothingRevoked, "another nonce"))
                 .containsIgnoringCase("nonce");
-        assertThat(refusal(answered(certificate.sdJwt(), Delft.secret("other")), nothingRevoked, nonce))
+        assertThat(rejection(answered(certificate.sdJwt(), Delft.secret("other")), nothingRevoked, nonce))
                 .containsIgnoringCase("signature");
     }
 
@@ -182,7 +182,7 @@ class SdJwtPeerIT {
                 .text();
     }
 
-    private String refusal(String text, String statusList, String nonce) throws Exception {
+    private String rejection(String text, String statusList, String nonce) throws Exception {
         return Jws.member(verify(text, statusList, nonce), "error").text();
     }
 

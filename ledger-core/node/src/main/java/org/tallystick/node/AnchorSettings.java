@@ -108,13 +108,13 @@ record AnchorSettings(NodeSettings settings) {
         });
     }
 
-    /** A key file holds 32 secret bytes under the passphrase. Those of this file are used for nothing but ML-DSA. */
+    /** Derives the ML-DSA seed from the 32 secret bytes of a passphrase-protected key file, which is used for nothing else. */
     private byte[] mlDsaSeed(Signer ed25519) {
         Signer key = key(Setting.ANCHOR_ML_DSA_KEY);
         if (key instanceof PrivateKey inFile && !key.publicKey().equals(ed25519.publicKey())) {
             return inFile.seed(SecretAccess.granted());
         }
-        throw settings.wrong(Setting.ANCHOR_ML_DSA_KEY, "it must name a key file of its own, and no device");
+        throw settings.wrong(Setting.ANCHOR_ML_DSA_KEY, "it must name a dedicated key file, not an HSM or Vault key");
     }
 
     /** Verifiers pin these keys, so a missing key must not be silently regenerated. */
@@ -124,8 +124,7 @@ record AnchorSettings(NodeSettings settings) {
             throw settings.wrong(
                     setting,
                     "there is no " + settings.path(setting)
-                            + "; put it back, or if this node never had that key, make it"
-                            + " with tallystick keys --new FILE");
+                            + "; restore it, or if this node never had that key, generate it with tallystick keys --new FILE");
         }
         return settings.read(
                 setting, place -> settings.keys().openOrCreate(setting.key(), place, NodeSettings.ACCOUNT_KEY));

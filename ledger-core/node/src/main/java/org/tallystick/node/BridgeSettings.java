@@ -24,8 +24,8 @@ record BridgeSettings(NodeSettings settings) {
         settings.each(Setting.BRIDGES, text -> {
             Matcher route = ROUTE.matcher(text);
             if (!route.matches()) {
-                throw new IllegalArgumentException(text + " is no route. Write the other tenant and its contract, then"
-                        + " the contract and the call here, as in delft/citypass:settlement/Guarantee");
+                throw new IllegalArgumentException(text + " is not a valid route. Expected TENANT/CONTRACT:CONTRACT/CALL (source, then target), as in"
+ + " delft/citypass:settlement/Guarantee");
             }
             EventRelay relay = bySource.computeIfAbsent(
                     route.group(1), name -> EventRelay.from(name, () -> tenants.apply(name), settings::client));
@@ -37,7 +37,7 @@ record BridgeSettings(NodeSettings settings) {
     /** Rejects the setting on a single-ledger node, which has no source ledger to read. */
     void requireNone() {
         if (!settings.text(Setting.BRIDGES).isEmpty()) {
-            throw settings.wrong(Setting.BRIDGES, "only a tenant of a host has other ledgers beside it");
+            throw settings.wrong(Setting.BRIDGES, "bridges are available only to a tenant of a host");
         }
     }
 }

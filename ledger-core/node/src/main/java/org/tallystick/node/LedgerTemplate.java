@@ -99,11 +99,11 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
         if (members.isEmpty() || members.size() > MAX_MEMBERS || names.size() < members.size()) {
             throw new IllegalArgumentException("a template must have 1 to 10000 members with unique names");
         } else if (model.governance().isEmpty() || model.economy().isPresent()) {
-            throw new IllegalArgumentException("the model of a template has governors, and no token for fees");
+            throw new IllegalArgumentException("the model of a template must have governors and no fee token");
         } else if (!roles.isEmpty() && !model.lists(AccessContract.ID)) {
             throw new IllegalArgumentException("roles need the contract access in the model");
         } else if (!roles.stream().flatMap(role -> role.member().stream()).allMatch(names::contains)) {
-            throw new IllegalArgumentException("a role is for an organisation that is no member of the template");
+            throw new IllegalArgumentException("a role names an organisation that is not a member of the template");
         }
     }
 
@@ -170,7 +170,7 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
         List<Member> chosen =
                 members.stream().filter(member -> unknown.remove(member.name())).toList();
         if (!unknown.isEmpty()) {
-            throw new IllegalArgumentException("the template has no members " + unknown + "; mind the case");
+            throw new IllegalArgumentException("the template has no members " + unknown + "; names are case-sensitive");
         } else if (chosen.isEmpty()) {
             throw new IllegalArgumentException("a ledger needs at least one founder");
         }
@@ -186,7 +186,7 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
                         .map(role::grantTo))
                 .toList();
         if (grants.size() > Proposal.MAX_CALLS) {
-            throw new IllegalArgumentException("the first decision grants at most " + Proposal.MAX_CALLS
+            throw new IllegalArgumentException("the initial proposal grants at most " + Proposal.MAX_CALLS
                     + " roles, and these founders would get " + grants.size());
         }
         return grants;

@@ -128,7 +128,7 @@ record NetworkSettings(NodeSettings settings) {
         if (!LOOPBACK_HOST.matcher(local.getHostString()).matches()) {
             for (Setting needed : List.of(Setting.GATEWAY_KEY_STORE, Setting.GATEWAY_ADDRESSES)) {
                 if (settings.text(needed).isEmpty()) {
-                    throw settings.wrong(needed, "a gateway that other machines reach needs it");
+                    throw settings.wrong(needed, "it is required for a gateway that other machines can reach");
                 }
             }
         }

@@ -152,7 +152,7 @@ public final class NodeHost implements AutoCloseable {
     private final SharedResources resources;
     private final HostExecutors threads = new HostExecutors();
     private final Tenants tenants;
-    private final TenantMigrationSender moves;
+    private final TenantMigrationSender migrationSender;
     private final TenantReconciler reconciler;
     private final TenantAdmission admission;
 
@@ -173,11 +173,11 @@ public final class NodeHost implements AutoCloseable {
         own(threads);
         tenants = new Tenants(settings, registry, resources);
         tenants.files().prepare(registry);
-        moves = new TenantMigrationSender(tenants, new HostLink(tls, registry.self().id()));
-        reconciler = new TenantReconciler(tenants, moves, new PodSettings(settings), threads);
-        admission = new TenantAdmission(settings, tenants, moves, resources, reconciler::pods);
+        migrationSender = new TenantMigrationSender(tenants, new HostLink(tls, registry.self().id()));
+        reconciler = new TenantReconciler(tenants, migrationSender, new PodSettings(settings), threads);
+        admission = new TenantAdmission(settings, tenants, migrationSender, resources, reconciler::pods);
         own((AutoCloseable) reconciler::closeTenants);
-        own(moves.link());
+        own(migrationSender.link());
     }
 
     private <T extends AutoCloseable> T own(T part) {
@@ -192,7 +192,7 @@ public final class NodeHost implements AutoCloseable {
                         .metrics(this::metrics)
                         .placement(this::httpAddressOf)));
         if (!settings.text(Setting.HOST_LISTEN).isEmpty()) {
-            moves.link()
+            migrationSender.link()
                     .listen(
                             settings.read(Setting.HOST_LISTEN, NetworkSettings::address),
                             threads,
@@ -201,7 +201,7 @@ public final class NodeHost implements AutoCloseable {
         reconciler.start();
     }
 
-    /** Where the pod to which a name belongs serves HTTP; all pods use the same port. */
+    /** Returns the HTTP address of the pod that a tenant name is assigned to. All pods use the same port. */
     private Optional<InetSocketAddress> httpAddressOf(String name) {
         return reconciler.pods()
                 .filter(pods -> !pods.isHomeOf(name))
@@ -227,7 +227,7 @@ public final class NodeHost implements AutoCloseable {
      * @return the chain id, for the founders to compare
      * @see #add
      */
-    public Hash found(String name, LedgerTemplate template, Collection<String> founders, Map<String, String> own) {
+    public Hash createTenant(String name, LedgerTemplate template, Collection<String> founders, Map<String, String> own) {
         return admission.found(name, template, founders, own);
     }
 
@@ -373,10 +373,10 @@ public final class NodeHost implements AutoCloseable {
                 HostRef receiver = new HostRef(tenant.holder().id(), address);
                 TenantRecord redirected = tenant.in(Stage.LEAVING, tenant.generation(), receiver);
                 registry.put(redirected);
-                tenants.runAndRecordOutcome(slot, locked -> moves.handOver(locked, redirected));
+                tenants.runAndRecordOutcome(slot, locked -> migrationSender.handOver(locked, redirected));
             } else {
                 TenantRecord here = recordHere(name);
-                tenants.runAndRecordOutcome(slot, locked -> moves.move(locked, here, address));
+                tenants.runAndRecordOutcome(slot, locked -> migrationSender.move(locked, here, address));
             }
         });
     }
@@ -451,7 +451,7 @@ public final class NodeHost implements AutoCloseable {
 
     /** HOST:PORT to which other hosts {@link #move} tenants; empty without {@code host.listen}. */
     public Optional<String> moveAddress() {
-        return moves.link().listenAddress();
+        return migrationSender.link().listenAddress();
     }
 
     /** Returns the base URI; a tenant's block explorer is at {@code ledgers/NAME/}. Empty without {@code gateway.listen}. */

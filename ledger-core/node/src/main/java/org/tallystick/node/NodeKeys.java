@@ -92,7 +92,7 @@ final class NodeKeys {
 
     private Path fileOf(String place) {
         if (place.isEmpty()) {
-            throw new IllegalArgumentException("it must name a key file, or a key in a device");
+            throw new IllegalArgumentException("it must name a key file, or a key in an HSM or Vault");
         }
         return settings.file(place);
     }
@@ -118,7 +118,7 @@ final class NodeKeys {
 
     private synchronized Signer device(String setting, String address) {
         if (closed) {
-            throw new LedgerException("the settings are closed, and with them the key of " + setting);
+            throw new LedgerException("the settings are closed; cannot use the key of " + setting);
         } else if (devicesBySetting.containsKey(setting)) {
             return devicesBySetting.get(setting);
         }
@@ -174,7 +174,7 @@ final class NodeKeys {
         return settings.secret(Setting.PASSPHRASE_FILE);
     }
 
-    /** A service that puts the problems of the devices into a node's health. The devices outlive it, as the node does. */
+    /** Returns a service that reports HSM and Vault failures as health warnings. The devices and the node outlive the service. */
     LedgerService warnings() {
         return new LedgerService() {
             @Override

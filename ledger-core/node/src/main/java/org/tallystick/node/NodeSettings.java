@@ -266,7 +266,7 @@ public final class NodeSettings implements AutoCloseable {
     /** The node's keys, which must exist. */
     public Identity identity() {
         if (!Files.exists(path(Setting.KEYS))) {
-            throw wrong(Setting.KEYS, "there is no " + path(Setting.KEYS) + "; tallystick init makes it");
+            throw wrong(Setting.KEYS, "there is no " + path(Setting.KEYS) + "; create it with tallystick init");
         }
         return organisation().keys.identity();
     }
@@ -400,10 +400,10 @@ public final class NodeSettings implements AutoCloseable {
         read(Setting.KEEP_BLOCKS, NodeSettings::retention); // validate before creating the network
         if (flag(Setting.DEVELOPMENT) && !hasLedger()) {
             createKeys();
-            Genesis.Builder begun = genesisBuilderWithApplication(DEVELOPMENT_NETWORK, contracts);
+            Genesis.Builder genesisBuilder = genesisBuilderWithApplication(DEVELOPMENT_NETWORK, contracts);
             GenesisFile.save(
                     path(Setting.GENESIS),
-                    singleNodeGenesis(begun, validator(DEVELOPER), account().publicKey()));
+                    singleNodeGenesis(genesisBuilder, validator(DEVELOPER), account().publicKey()));
         }
         return builder(contracts, transport, disk, vault -> FileKeyVault.at(vault, secret(Setting.PASSPHRASE_FILE)))
                 .service(new SoleValidatorMonitor(path(Setting.DIRECTORY)));

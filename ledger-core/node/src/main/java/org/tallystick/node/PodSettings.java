@@ -23,7 +23,7 @@ record PodSettings(NodeSettings settings) {
         } else if (!pattern.contains(PodSet.NUMBER)) {
             throw settings.wrong(Setting.HOST_POD_ADDRESS, "expected HOST:PORT with {} for the number of a pod");
         } else if (settings.text(Setting.HOST_LISTEN).isEmpty()) {
-            throw settings.wrong(Setting.HOST_LISTEN, "a pod needs it, or it can take no tenant");
+            throw settings.wrong(Setting.HOST_LISTEN, "a pod needs it to receive tenants");
         }
         PodSet pods = settings.read(
                 Setting.HOST_PODS_FILE, unused -> new PodSet(Integer.parseInt(name.group(1)), size(), pattern));

@@ -73,7 +73,7 @@ record TenantAdmission(
                         + " has this host's keys in the template; name your own organisation too, and check its card"));
     }
 
-    /** The author of a template could otherwise keep this organisation's vote, or its part in a recovery, for itself. */
+    /** Checks this organisation's governor keys. Otherwise a template's author could take over its vote or its recovery key. */
     private void requireOwnGovernor(Member own, NodeSettings tenant) {
         Path card = host.file(MemberCard.FILE);
         try {
@@ -117,8 +117,9 @@ record TenantAdmission(
             String account = governor.account().toString();
             if (hasReplacedKeyOf(governor.account(), host) && !account.equals(settings.get(Setting.ACCOUNT_ID.key()))) {
                 throw new LedgerException("the genesis gives the vote of " + governor.name()
-                        + " to the key that this host has replaced; if that ledger is new, have it founded with the account"
-                        + " that tallystick keys prints; if you have changed the key on it too, add --set account-id="
+                        + " to the key that this host has replaced; if that ledger is new, have it created with the"
+ + " account that tallystick keys prints; if you have changed the key on it too, add --set"
+ + " account-id="
                         + account);
             }
         }
@@ -137,8 +138,8 @@ record TenantAdmission(
         Set<String> declaredLosses = check(name, settings);
         tenants.change(name, slot -> {
             TenantRecord wanted = new TenantRecord(
-                    chain, name, Stage.HERE, 0, tenants.register().self(), false);
-            boolean isRepeated = tenants.register()
+                    chain, name, Stage.HERE, 0, tenants.registry().self(), false);
+            boolean isRepeated = tenants.registry()
                     .named(name)
                     .filter(known -> known.chain().equals(chain) && known.stage() == Stage.HERE)
                     .isPresent();
@@ -166,10 +167,10 @@ record TenantAdmission(
             Set<String> declaredLosses,
             Contents further)
             throws IOException {
-        Optional<String> obstacle = tenants.register().rejectionReason(wanted);
+        Optional<String> obstacle = tenants.registry().rejectionReason(wanted);
         if (obstacle.isPresent()) {
             throw new LedgerException(obstacle.get());
-        } else if (tenants.register().named(wanted.name()).isPresent()) {
+        } else if (tenants.registry().named(wanted.name()).isPresent()) {
             throw new LedgerException(wanted.name() + " is moving to another host");
         }
         long generation;

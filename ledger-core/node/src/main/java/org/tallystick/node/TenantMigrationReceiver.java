@@ -44,7 +44,7 @@ final class TenantMigrationReceiver implements HostLink.Handler {
     }
 
     private TenantRegistry register() {
-        return tenants.register();
+        return tenants.registry();
     }
 
     @Override
@@ -66,7 +66,7 @@ final class TenantMigrationReceiver implements HostLink.Handler {
     private Response evaluateOffer(Request offer) {
         // While pods disagree on their number, they would send a tenant back and forth.
         if (pods.get().filter(set -> !set.isHomeOf(offer.tenant().name())).isPresent()) {
-            return Response.of(Verdict.LATER, register().self() + " does not count this tenant among its own");
+            return Response.of(Verdict.LATER, register().self() + " is not the assigned pod of this tenant");
         }
         Optional<String> obstacle = rejectionReason(offer, inFlightBytes.get());
         return obstacle.isPresent()
@@ -97,7 +97,7 @@ final class TenantMigrationReceiver implements HostLink.Handler {
         TenantRecord sent = request.tenant();
         if (sent.generation() == 0 || request.bytes() < 0 || request.bytes() > MAX_BYTES) {
             // Generation 0 would look like a completed migration, and the sender would delete its only copy.
-            return Response.of(Verdict.LATER, "a hand-over has a generation from 1, and the size of its files");
+            return Response.of(Verdict.LATER, "a migration request needs a generation of at least 1 and the size of its files");
         }
         TenantSlot slot = tenants.slot(sent.name());
         if (!slot.lock.tryLock()) {
@@ -122,7 +122,7 @@ final class TenantMigrationReceiver implements HostLink.Handler {
             removeEarlierCopy(slot);
             receive(request, connection);
             tenants.admit(sent.in(Stage.HERE, sent.generation(), register().self()));
-            LOG.info("The tenant {} has arrived from the host {}.", sent.name(), connection.peerId());
+            LOG.info("Received tenant {} from host {}.", sent.name(), connection.peerId());
             open(slot);
             return Response.of(Verdict.ACCEPTED, "");
         } finally {
@@ -144,7 +144,7 @@ final class TenantMigrationReceiver implements HostLink.Handler {
         try {
             connection.receive(request, tenants.files().newStagingDirectory(request.tenant()));
         } catch (IOException | RuntimeException e) {
-            LOG.warn("the tenant {} has not arrived: {}", request.tenant().name(), e.toString());
+            LOG.warn("failed to receive tenant {}: {}", request.tenant().name(), e.toString());
             tenants.files().discardStagingDirectory(request.tenant());
             throw e;
         }

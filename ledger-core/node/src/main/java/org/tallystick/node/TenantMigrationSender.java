@@ -31,7 +31,7 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
     private static final Logger LOG = LoggerFactory.getLogger(TenantMigrationSender.class);
 
     private TenantRegistry register() {
-        return tenants.register();
+        return tenants.registry();
     }
 
     /**
@@ -68,11 +68,11 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
         return other;
     }
 
-    private static Response requireAccepted(Response answer) {
-        if (answer.verdict() != Verdict.ACCEPTED) {
-            throw new LedgerException(answer.reason());
+    private static Response requireAccepted(Response response) {
+        if (response.verdict() != Verdict.ACCEPTED) {
+            throw new LedgerException(response.reason());
         }
-        return answer;
+        return response;
     }
 
     /** Migrates a local tenant. It keeps running unless the other host accepts the offer. */
@@ -84,8 +84,8 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
         long bytes = TenantArchive.of(tenants.files().of(slot.name)).bytes();
         TenantRecord leaving;
         try (HostConnection other = connect(address)) {
-            Response answer = requireAccepted(other.request(new Request(Kind.OFFER, tenant, bytes, Set.of())));
-            long generation = Math.max(tenant.generation(), answer.generation()) + 1;
+            Response response = requireAccepted(other.request(new Request(Kind.OFFER, tenant, bytes, Set.of())));
+            long generation = Math.max(tenant.generation(), response.generation()) + 1;
             leaving = tenant.in(Stage.LEAVING, generation, new HostRef(other.peerId(), address));
         }
         register().put(leaving);
@@ -103,25 +103,25 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
             reclaim(slot, leaving);
             return;
         }
-        Response answer;
+        Response response;
         try {
-            answer = send(leaving);
+            response = send(leaving);
         } catch (IOException e) {
             throw new IOException(
                     reasonOf(e) + "; it stays closed until " + leaving.holder() + " responds. Only if that host is permanently lost, add the tenant's setting declare-loss=" + lossCode,
                     e);
         }
-        if (answer.verdict() == Verdict.REFUSED) {
+        if (response.verdict() == Verdict.REFUSED) {
             reclaim(slot, leaving);
         }
-        requireAccepted(answer);
+        requireAccepted(response);
         register().put(leaving.in(Stage.MOVED));
         LOG.info("The tenant {} has moved to {}.", slot.name, leaving.holder());
         tenants.reconcile(slot);
     }
 
     private static String reasonOf(IOException fault) {
-        return Objects.requireNonNullElse(fault.getMessage(), "the connection has ended");
+        return Objects.requireNonNullElse(fault.getMessage(), "the connection was closed");
     }
 
     private Set<String> declaredLosses(String name) {

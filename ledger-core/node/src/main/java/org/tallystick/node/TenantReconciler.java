@@ -35,7 +35,7 @@ final class TenantReconciler {
     static final int PARALLEL_OPENINGS = Math.max(8, 2 * Runtime.getRuntime().availableProcessors());
 
     private final Tenants tenants;
-    private final TenantMigrationSender moves;
+    private final TenantMigrationSender migrationSender;
     private final PodSettings podSettings;
     private final HostExecutors threads;
     private final ElasticThreadPool openExecutor;
@@ -45,9 +45,9 @@ final class TenantReconciler {
     private volatile boolean hasStarted;
     private long rounds; // confined to the reconciliation thread
 
-    TenantReconciler(Tenants tenants, TenantMigrationSender moves, PodSettings podSettings, HostExecutors threads) {
+    TenantReconciler(Tenants tenants, TenantMigrationSender migrationSender, PodSettings podSettings, HostExecutors threads) {
         this.tenants = tenants;
-        this.moves = moves;
+        this.migrationSender = migrationSender;
         this.podSettings = podSettings;
         this.pods = podSettings.read();
         this.threads = threads;
@@ -71,14 +71,14 @@ final class TenantReconciler {
 
     /** Opens all tenants in parallel and waits up to the startup timeout, then continues in the background. */
     void start() {
-        List<TenantRecord> all = List.copyOf(tenants.register().tenants());
+        List<TenantRecord> all = List.copyOf(tenants.registry().tenants());
         CountDownLatch done = new CountDownLatch(all.size());
         all.forEach(tenant -> enqueue(tenants.slot(tenant.name()), openExecutor, tenants::reconcile, done::countDown));
         try {
-            long began = System.nanoTime();
+            long startNanos = System.nanoTime();
             while (!done.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 openExecutor.resize(System.nanoTime());
-                if (System.nanoTime() - began >= STARTUP_TIMEOUT.toNanos()) {
+                if (System.nanoTime() - startNanos >= STARTUP_TIMEOUT.toNanos()) {
                     LOG.warn("{} tenants are still opening", done.getCount());
                     break;
                 }
@@ -95,8 +95,8 @@ final class TenantReconciler {
     void round(long now) {
         warnings = refreshPodsAndWarnings();
         openExecutor.resize(now);
-        moves.link().closeTimedOut(now);
-        List<TenantRecord> all = List.copyOf(tenants.register().tenants());
+        migrationSender.link().closeTimedOut(now);
+        List<TenantRecord> all = List.copyOf(tenants.registry().tenants());
         int roundsPerCycle = 1 + all.size() / HEALTH_CHECKS_PER_ROUND;
         rounds++;
         for (TenantRecord tenant : all) {
@@ -127,12 +127,12 @@ final class TenantReconciler {
 
     /** Reloads the pod count and returns operator warnings. An unreadable file leaves the count unchanged. */
     private List<String> refreshPodsAndWarnings() {
-        tenants.register().reread();
-        List<String> found = new ArrayList<>(tenants.register().problems());
+        tenants.registry().reread();
+        List<String> found = new ArrayList<>(tenants.registry().problems());
         try {
             pods = podSettings.read();
-            for (Path stray : tenants.files().orphanedDirectories(tenants.register())) {
-                found.add(SafeText.line(stray + " is no tenant of this host. Remove it, or add it with its genesis."));
+            for (Path stray : tenants.files().orphanedDirectories(tenants.registry())) {
+                found.add(SafeText.line(stray + " is not a tenant of this host. Remove it, or add it with its genesis."));
             }
         } catch (IOException | SettingException e) {
             found.add(SafeText.line(e.getMessage()));
@@ -146,13 +146,13 @@ final class TenantReconciler {
     }
 
     private void migrate(TenantSlot slot) throws IOException {
-        Optional<TenantRecord> tenant = tenants.register().named(slot.name);
+        Optional<TenantRecord> tenant = tenants.registry().named(slot.name);
         if (tenant.isPresent() && tenant.get().stage() == Stage.LEAVING) {
-            moves.handOver(slot, tenant.get());
+            migrationSender.handOver(slot, tenant.get());
         } else if (tenant.isPresent() && isMisplaced(tenant.get())) {
             PodSet set = pods.orElseThrow();
             try {
-                moves.move(slot, tenant.get(), set.addressOf(set.homeOf(slot.name)));
+                migrationSender.move(slot, tenant.get(), set.addressOf(set.homeOf(slot.name)));
             } finally {
                 tenants.reconcile(slot); // keep it running here until it can migrate
             }

@@ -13,7 +13,7 @@ import org.tallystick.node.internal.tenant.TenantFiles;
 
 /** Overlays a tenant's settings on those of its host. Relative paths are resolved against the tenant's directory. */
 record TenantSettings(NodeSettings host, String name) {
-    /** These make sense for one ledger only, or mean something else for the host. */
+    /** Settings that tenants do not inherit: they are specific to one ledger, or have a different meaning for the host. */
     private static final List<Setting> NOT_INHERITED = List.of(
             Setting.DEVELOPMENT,
             Setting.GENESIS,
@@ -24,7 +24,7 @@ record TenantSettings(NodeSettings host, String name) {
             Setting.GATEWAY_ADDRESSES);
 
     /** These files stay in the host's directory. */
-    private static final List<Setting> FILES_OF_HOST =
+    private static final List<Setting> HOST_FILES =
             List.of(Setting.KEYS, Setting.PASSPHRASE_FILE, Setting.ANCHOR_ROOTS);
 
     Path directory() {
@@ -53,7 +53,7 @@ record TenantSettings(NodeSettings host, String name) {
         Map<Setting, String> given = new EnumMap<>(Setting.class);
         given.putAll(host.given());
         NOT_INHERITED.forEach(given::remove);
-        FILES_OF_HOST.forEach(setting -> given.put(setting, host.path(setting).toString()));
+        HOST_FILES.forEach(setting -> given.put(setting, host.path(setting).toString()));
         own.own().forEach((setting, value) -> {
             if (setting.isHostLevel()) {
                 throw new SettingException("remove " + setting.key() + " from the settings of " + name

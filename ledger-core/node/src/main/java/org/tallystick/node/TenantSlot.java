@@ -85,7 +85,7 @@ final class TenantSlot {
 
     /** Records a restart after a failure, so that a crash loop cannot keep the host busy. */
     void recordRestart(String why) {
-        LOG.warn("the tenant {} is reopened: {}", name, why);
+        LOG.warn("reopening tenant {}: {}", name, why);
         retryAt = System.nanoTime() + MAX_BACKOFF.toNanos();
     }
 
@@ -103,7 +103,7 @@ final class TenantSlot {
         String text = SafeText.line(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
         if (!problem.equals(Optional.of(text))) {
             LOG.warn("the tenant {} has a problem: {}", name, text);
-            LOG.debug("its cause", SafeText.thrown(failure));
+            LOG.debug("tenant failure details", SafeText.thrown(failure));
         }
         problem = Optional.of(text);
         retryAt = System.nanoTime() + backoff.toNanos();

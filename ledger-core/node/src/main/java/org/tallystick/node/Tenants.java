@@ -19,21 +19,21 @@ import org.tallystick.node.internal.tenant.TenantRegistry;
  */
 final class Tenants {
     private final NodeSettings host;
-    private final TenantRegistry register;
+    private final TenantRegistry registry;
     private final TenantFiles files;
     private final SharedResources resources;
     private final Map<String, TenantSlot> slots = new ConcurrentHashMap<>();
     private volatile boolean closing;
 
-    Tenants(NodeSettings host, TenantRegistry register, SharedResources resources) {
+    Tenants(NodeSettings host, TenantRegistry registry, SharedResources resources) {
         this.host = host;
-        this.register = register;
+        this.registry = registry;
         this.files = new TenantFiles(host.path(Setting.DIRECTORY));
         this.resources = resources;
     }
 
-    TenantRegistry register() {
-        return register;
+    TenantRegistry registry() {
+        return registry;
     }
 
     TenantFiles files() {
@@ -83,13 +83,13 @@ final class Tenants {
     /** Writes the first record of a tenant whose draft is complete. The caller holds the lock. */
     void admit(TenantRecord tenant) throws IOException {
         try {
-            register.admit(tenant);
-        } catch (LedgerException refused) {
+            registry.admit(tenant);
+        } catch (LedgerException rejection) {
             files.discardStagingDirectory(tenant);
-            throw refused;
+            throw rejection;
         } catch (IOException e) {
             // The record may exist all the same. If that cannot be known, this throws, and the draft stays.
-            if (register.of(tenant.chain()).filter(tenant::equals).isEmpty()) {
+            if (registry.of(tenant.chain()).filter(tenant::equals).isEmpty()) {
                 files.discardStagingDirectory(tenant);
             }
             throw e;
@@ -120,7 +120,7 @@ final class Tenants {
 
     /** Applies the recorded desired state, without contacting other hosts. The caller holds the lock. */
     void reconcile(TenantSlot slot) throws IOException {
-        Optional<TenantRecord> found = register.named(slot.name);
+        Optional<TenantRecord> found = registry.named(slot.name);
         if (found.isEmpty()) {
             return;
         }
@@ -139,13 +139,13 @@ final class Tenants {
         if (tenant.stage() == Stage.MOVED) {
             files.requireRemovable(tenant);
             files.remove(tenant);
-            register.put(tenant.in(Stage.AWAY));
+            registry.put(tenant.in(Stage.AWAY));
             files.clearRemovalMarker(tenant);
         } else if (tenant.stage() == Stage.DESTROYING) {
             files.requireRemovable(tenant);
             files.remove(tenant);
             resources.dropSchema(tenant.name(), tenant.chain());
-            register.put(tenant.in(Stage.DESTROYED));
+            registry.put(tenant.in(Stage.DESTROYED));
             files.clearRemovalMarker(tenant);
         } else {
             files.complete(tenant);
@@ -162,7 +162,7 @@ final class Tenants {
             // The record fences a chain id, so no other ledger may run under it.
             if (!GenesisCodec.chainId(settings.genesis()).equals(tenant.chain())) {
                 throw new LedgerException(settings.path(Setting.GENESIS) + " is not the genesis of " + tenant.chain()
-                        + "; put that back");
+                        + "; restore the original file");
             }
             slot.opened(resources.open(slot.name, settings, name -> open(name).map(TenantSlot.Open::ledger)), settings);
         } catch (RuntimeException | Error e) {

@@ -76,7 +76,7 @@ class AnchorSettingsTest {
 
         assertThatThrownBy(() ->
                         settings(Map.of(Setting.DIRECTORY, home.toString())).addServiceTo(Ledger.builder()))
-                .hasMessageContainingAll("change anchor.key:", "put it back");
+                .hasMessageContainingAll("change anchor.key:", "restore it");
         assertThat(home.resolve("anchor.p12")).doesNotExist();
     }
 

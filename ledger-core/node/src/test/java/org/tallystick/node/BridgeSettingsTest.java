@@ -31,6 +31,6 @@ class BridgeSettingsTest {
 
     @Test
     void aSingleNodeDoesNotIgnoreIt() {
-        assertThatThrownBy(of("delft")::requireNone).hasMessageContaining("only a tenant");
+        assertThatThrownBy(of("delft")::requireNone).hasMessageContaining("only to a tenant");
     }
 }

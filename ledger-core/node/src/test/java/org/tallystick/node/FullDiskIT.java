@@ -38,7 +38,7 @@ class FullDiskIT {
     }
 
     @Test
-    void aHostOnAFullDiskLosesNothingCanDestroyATenantAndGoesOnByItself() throws Exception {
+    void aHostOnAFullDiskLosesNothingCanDestroyATenantAndContinuesAutomatically() throws Exception {
         assumeTrue(canMount(), "needs unshare, and the right to mount in a namespace");
 
         Process scenario = startWithSmallDisk(

@@ -44,7 +44,7 @@ final class FullDiskScenario {
     }
 
     private void run() throws IOException {
-        us.host.found("busy", template, List.of("us"), Map.of("projection", "true"));
+        us.host.createTenant("busy", template, List.of("us"), Map.of("projection", "true"));
         for (String name : List.of("paused", "leaving", "large")) {
             us.createAlone(name, template);
         }
@@ -54,7 +54,7 @@ final class FullDiskScenario {
 
         us.names().forEach(us.host::suspend); // a running tenant could free space at any moment
         fillDisk();
-        additionsAreRefusedWhole();
+        additionsAreRejectedWhole();
         fillDisk();
         commandsBlameTheDiskForKeysThatCannotBeWritten();
 
@@ -66,13 +66,13 @@ final class FullDiskScenario {
         aRunningTenantStallsAndIsRead(busy);
 
         Files.delete(filling());
-        acknowledged = theBusyTenantGoesOnFrom(acknowledged);
+        acknowledged = theBusyTenantContinuesFrom(acknowledged);
 
         theHostStartsAgain();
         fillDisk();
         us.host.destroy("large");
 
-        theBusyTenantGoesOnFrom(acknowledged);
+        theBusyTenantContinuesFrom(acknowledged);
         us.host.resume("paused");
         us.write("paused");
         us.createAlone("new", template);
@@ -96,7 +96,7 @@ final class FullDiskScenario {
         }
     }
 
-    private void additionsAreRefusedWhole() throws IOException {
+    private void additionsAreRejectedWhole() throws IOException {
         Genesis genesis = template.genesis("new", List.of("us"));
         assertThatThrownBy(() -> us.createAlone("new", template)).hasMessageContaining(NO_SPACE);
         assertThatThrownBy(() -> us.host.add("new", genesis, Map.of())).hasMessageContaining(NO_SPACE);
@@ -148,7 +148,7 @@ final class FullDiskScenario {
     }
 
     /** Returns the height that it has reached, with its lists. */
-    private long theBusyTenantGoesOnFrom(long acknowledged) {
+    private long theBusyTenantContinuesFrom(long acknowledged) {
         Ledger busy = us.running("busy");
         assertThat(busy.head().height()).isGreaterThanOrEqualTo(acknowledged);
         // A call from before the stall may still become final, and take this one's sequence number.

@@ -47,7 +47,7 @@ import org.tallystick.testkit.store.InMemoryStorage;
  * Every later version must open what an earlier one wrote. Each file in {@code kept} has the genesis, store, backup and a proof
  * of one version. They never change; {@link #main} adds one for a release.
  */
-class KeptLedgersTest {
+class RecordedLedgersTest {
     private static final Identity IDENTITY = Identity.of(key(1), Optional.of(key(2)));
     private static final PrivateKey OWNER = key(3);
     private static final TokenContract.Issue ISSUE =
@@ -100,7 +100,7 @@ class KeptLedgersTest {
     @ParameterizedTest
     @MethodSource("kept")
     @Timeout(120)
-    void itOpensGoesOnAndIsExecutedToTheSameState(File kept, @TempDir Path directory) throws Exception {
+    void itOpensContinuesAndIsExecutedToTheSameState(File kept, @TempDir Path directory) throws Exception {
         try (var zip = FileSystems.newFileSystem(kept.toPath());
                 Stream<Path> all = Files.walk(zip.getPath("/"))) {
             for (Path entry : all.skip(1).toList()) {

@@ -80,7 +80,7 @@ class LedgerTemplateTest {
     }
 
     @Test
-    void itsFileIsReadBackAndAMistakeIsNamed(@TempDir Path directory) throws IOException {
+    void itsFileIsReadBackAndAnErrorIsReported(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("towns.json");
         template.save(file);
         assertThat(LedgerTemplate.load(file)).isEqualTo(template);

@@ -60,7 +60,7 @@ class LoadedApplicationTest {
     }
 
     @Test
-    void aMistakeIsNamed() {
+    void anErrorIsReported() {
         assertThatThrownBy(() -> values(Map.of("BOOK_PAGES", "1")))
                 .hasMessage(
                         "there is no setting application.book-pages; remove it, or write application.book.page-count");
@@ -82,7 +82,7 @@ class LoadedApplicationTest {
         try (NodeSettings settings = new NodeSettings("", given)) {
             assertThatThrownBy(() -> settings.addServices(Ledger.builder(), Optional.empty()))
                     .isInstanceOf(SettingException.class)
-                    .hasMessageContainingAll("application.service-key", "service.p12", "put it back", "keys --new");
+                    .hasMessageContainingAll("application.service-key", "service.p12", "restore it", "keys --new");
         }
         assertThat(directory.resolve("service.p12")).doesNotExist();
     }

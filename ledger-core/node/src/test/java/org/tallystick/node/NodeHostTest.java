@@ -78,7 +78,7 @@ class NodeHostTest {
 
     @Test
     void aTenantsSettingsLieOverTheHostsAndWrongOnesChangeNothing() {
-        us.host.found("cuijk", template, List.of("us"), Map.of("quota-mb", "500"));
+        us.host.createTenant("cuijk", template, List.of("us"), Map.of("quota-mb", "500"));
         NodeSettings own = us.host.settings("cuijk").orElseThrow();
         assertThat(own.text(Setting.QUOTA_MB)).isEqualTo("500");
         assertThat(own.text(Setting.KEEP_BLOCKS)).isEqualTo("300");
@@ -100,7 +100,7 @@ class NodeHostTest {
 
     @Test
     void settingsWithWhichATenantDoesNotOpenAreTakenBack() {
-        us.host.found("venlo", template, List.of("us"), Map.of("quota-mb", "500"));
+        us.host.createTenant("venlo", template, List.of("us"), Map.of("quota-mb", "500"));
 
         for (Map<String, String> wrong : List.of(Map.of("keep-blocks", "5"), Map.of("fee-limit", "plenty"))) {
             assertThatThrownBy(() -> us.host.configure("venlo", wrong)).hasMessageContaining("change venlo's setting");
@@ -110,7 +110,7 @@ class NodeHostTest {
     }
 
     @Test
-    void oneLedgerIsOneTenantAndFoundingMayBeRepeated() {
+    void oneLedgerIsOneTenantAndCreationIsIdempotent() {
         Hash id = us.createAlone("delft", template);
         Ledger ledger = us.running("delft");
 
@@ -126,7 +126,7 @@ class NodeHostTest {
     }
 
     @Test
-    void aTemplateThatGivesThisOrganisationsVoteToAnotherAccountIsRefused() {
+    void aTemplateThatGivesThisOrganisationsVoteToAnotherAccountIsRejected() {
         LedgerTemplate.Member own = us.member("us");
         Governor usurper =
                 new Governor("us", new AccountId(Hash.ZERO), own.governor().recoveryKey());
@@ -149,7 +149,7 @@ class NodeHostTest {
                 .start()) {
             assertThatThrownBy(() -> changed.createAlone("oss", stale)).hasMessageContaining("has replaced");
 
-            changed.host.found("oss", template, List.of("us"), Map.of("account-id", ""));
+            changed.host.createTenant("oss", template, List.of("us"), Map.of("account-id", ""));
             assertThat(changed.host.settings("oss").orElseThrow().governor()).contains(us.account());
         }
     }
@@ -178,7 +178,7 @@ class NodeHostTest {
     }
 
     @Test
-    void aTemplateThatSharesThisOrganisationsAccountIsRefused() {
+    void aTemplateThatSharesThisOrganisationsAccountIsRejected() {
         LedgerTemplate.Member own = us.member("us");
         AccountRecord authorsKey =
                 new AccountRecord(List.of(MockSigner.numbered(66).publicKey()), 1, List.of());
@@ -214,7 +214,7 @@ class NodeHostTest {
 
     /** An I/O error at the last sync leaves the backup prepared. Blocks after that would vanish at the next opening. */
     @Test
-    void aTenantDoesNotGoOnBesideTheBackupOfARestoreThatHasFailed() throws IOException {
+    void aTenantDoesNotContinueBesideTheBackupOfARestoreThatHasFailed() throws IOException {
         us.createAlone("epe", template);
         Ledger before = us.running("epe");
         Path backup = directory.resolve("epe.backup");
@@ -310,8 +310,8 @@ class NodeHostTest {
         us.start();
 
         assertThat(us.host.tenants()).isEmpty();
-        assertThat(us.host.warnings()).singleElement().asString().contains("lisse is no tenant");
-        us.host.found("lisse", template, List.of("us"), Map.of("quota-mb", "500"));
+        assertThat(us.host.warnings()).singleElement().asString().contains("lisse is not a tenant");
+        us.host.createTenant("lisse", template, List.of("us"), Map.of("quota-mb", "500"));
         assertThat(us.running("lisse").head().height()).isEqualTo(height);
         assertThat(us.host.configuration("lisse")).containsEntry("quota-mb", "500");
     }

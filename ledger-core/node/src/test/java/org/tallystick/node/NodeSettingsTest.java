@@ -180,10 +180,10 @@ class NodeSettingsTest {
 
         assertThat(with(Map.of()).gateway()).isEmpty();
         assertThat(with(Setting.GATEWAY_LISTEN, "[::1]:8080").gateway()).isPresent();
-        assertNames(Setting.GATEWAY_KEY_STORE, "needs it", with(Setting.GATEWAY_LISTEN, everywhere)::gateway);
+        assertNames(Setting.GATEWAY_KEY_STORE, "it is required", with(Setting.GATEWAY_LISTEN, everywhere)::gateway);
         assertNames(
                 Setting.GATEWAY_ADDRESSES,
-                "needs it",
+                "it is required",
                 with(Map.of(Setting.GATEWAY_LISTEN, everywhere, Setting.GATEWAY_KEY_STORE, "tls.p12"))::gateway);
     }
 

@@ -48,11 +48,11 @@ class SoleValidatorMonitorTest {
     }
 
     /** Answers by the name of the method and its arguments. */
-    private static <T> T fake(Class<T> type, BiFunction<String, Object[], Object> answers) {
+    private static <T> T fake(Class<T> type, BiFunction<String, Object[], Object> responses) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
-                (proxy, method, arguments) -> answers.apply(method.getName(), arguments)));
+                (proxy, method, arguments) -> responses.apply(method.getName(), arguments)));
     }
 
     private Subscription subscribe(BlockListener listener) {

@@ -88,7 +88,7 @@ class TenantAdmissionTest {
     }
 
     @Test
-    void aTemplateThatGivesThisHostsSeatAnotherVotingKeyIsRefused() {
+    void aTemplateThatGivesThisHostsSeatAnotherVotingKeyIsRejected() {
         Member own = us.member("us");
         Validator usurper = new Validator(
                 "us",
@@ -112,10 +112,10 @@ class TenantAdmissionTest {
     }
 
     @Test
-    void aPodThatDoesNotAnswerMayHaveTheLedger() {
+    void anUnresponsivePodMayHaveTheLedger() {
         pods = Optional.of(new PodSet(0, 2, "127.0.0.1:{}"));
 
-        assertThatThrownBy(() -> add("delft", Map.of())).hasMessageContaining("no host of this organisation answers");
+        assertThatThrownBy(() -> add("delft", Map.of())).hasMessageContaining("no host of this organisation responds");
     }
 
     @Test

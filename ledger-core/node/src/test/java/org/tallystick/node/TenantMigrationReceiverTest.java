@@ -112,10 +112,10 @@ class TenantMigrationReceiverTest {
 
     @Test
     void filesThatAreNotAsAnnouncedLeaveNothingAndTheSenderLearnsWhy() throws IOException {
-        Response answer = deliver(handOver(tenant("cuijk", 1), files.bytes() + 1));
+        Response response = deliver(handOver(tenant("cuijk", 1), files.bytes() + 1));
 
-        assertThat(answer.verdict()).isEqualTo(Verdict.LATER);
-        assertThat(answer.reason()).contains("smaller than announced");
+        assertThat(response.verdict()).isEqualTo(Verdict.LATER);
+        assertThat(response.reason()).contains("smaller than announced");
         assertNothingOf("cuijk");
     }
 
@@ -143,7 +143,7 @@ class TenantMigrationReceiverTest {
     }
 
     @Test
-    void aRecordThatCannotBeWrittenIsNoRefusalAndLeavesNoFiles() throws IOException {
+    void aRecordThatCannotBeWrittenIsNoRejectionAndLeavesNoFiles() throws IOException {
         TenantRecord hoorn = tenant("hoorn", 1);
         Path obstacle = us.settings.file("register").resolve(hoorn.chain().toHex() + ".json.draft");
         Files.createDirectories(obstacle.resolve("in the way"));

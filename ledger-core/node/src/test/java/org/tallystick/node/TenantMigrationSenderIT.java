@@ -103,7 +103,7 @@ class TenantMigrationSenderIT {
     private static void createNetwork(String name, TestHost... founders) {
         List<String> names = List.of("us", "them").subList(0, founders.length);
         for (TestHost founder : founders) {
-            founder.host.found(name, template, names, Map.of());
+            founder.host.createTenant(name, template, names, Map.of());
         }
         awaitWithTimeout()
                 .until(() -> one.running(name)
@@ -123,7 +123,7 @@ class TenantMigrationSenderIT {
         one.host.move("pair", addressOf(two));
         assertThat(one.directoryOf("pair")).doesNotExist();
         assertThat(two.write("pair")).isGreaterThan(before);
-        assertThatThrownBy(() -> one.host.found("pair", template, List.of("us", "them"), Map.of()))
+        assertThatThrownBy(() -> one.host.createTenant("pair", template, List.of("us", "them"), Map.of()))
                 .hasMessageContaining("has moved to");
 
         two.host.move("pair", addressOf(one));
@@ -244,7 +244,7 @@ class TenantMigrationSenderIT {
     }
 
     @Test
-    void aTenantThatIsRefusedRunsOnWhereItWas() throws IOException {
+    void aTenantThatIsRejectedRunsOnWhereItWas() throws IOException {
         createNetwork("taken", one, them);
         Ledger undisturbed = one.running("taken");
         two.host.add("taken", template.genesis("another", List.of("us")), Map.of());

@@ -96,15 +96,15 @@ class TenantMigrationSenderTest {
     }
 
     /** Starts the receiver and returns its address. It sends the responses in order, then disconnects. */
-    private String receiver(String id, Response... answers) throws IOException {
+    private String receiver(String id, Response... responses) throws IOException {
         receiver = new HostLink(tls, id);
         receiver.listen(NetworkSettings.address("127.0.0.1:0"), threads, (request, connection) -> {
             int turn = asked.size();
             asked.add(request.kind() + " " + tenant().stage());
-            if (turn >= answers.length) {
+            if (turn >= responses.length) {
                 throw new IOException("it hangs up");
-            } else if (answers[turn].verdict() != Verdict.SEND) {
-                return answers[turn];
+            } else if (responses[turn].verdict() != Verdict.SEND) {
+                return responses[turn];
             }
             connection.receive(request, Files.createDirectory(directory.resolve("received")));
             return ACCEPTED;
@@ -213,7 +213,7 @@ class TenantMigrationSenderTest {
     }
 
     @Test
-    void aReceiverThatRefusesKeepsNothingOfAnArrivalThatAKillBrokeOff() throws IOException {
+    void aReceiverThatRejectsKeepsNothingOfAnArrivalThatAKillBrokeOff() throws IOException {
         receiver("other");
         TenantRecord namesake =
                 new TenantRecord(Hash.ofWords(1, 0, 0, 0), NAME, Stage.LEAVING, 1, register.self(), true);
@@ -225,10 +225,10 @@ class TenantMigrationSenderTest {
         Tenants restarted = new Tenants(settings, register, /* resources= */ null);
         restarted.files().prepare(register);
 
-        Response answer = new TenantMigrationReceiver(restarted, Optional::empty)
+        Response response = new TenantMigrationReceiver(restarted, Optional::empty)
                 .handle(new Request(Kind.HAND_OVER, namesake, 0, Set.of()), /* connection= */ null);
 
-        assertThat(answer.verdict()).isEqualTo(Verdict.REFUSED);
+        assertThat(response.verdict()).isEqualTo(Verdict.REFUSED);
         assertThat(draft).doesNotExist();
     }
 
@@ -266,7 +266,7 @@ class TenantMigrationSenderTest {
     }
 
     @Test
-    void onlyARefusalGivesALeavingTenantBack() throws IOException {
+    void onlyARejectionGivesALeavingTenantBack() throws IOException {
         String address =
                 receiver("other", ACCEPTED, Response.of(Verdict.LATER, "busy"), Response.of(Verdict.REFUSED, "taken"));
 
@@ -303,7 +303,7 @@ class TenantMigrationSenderTest {
     }
 
     @Test
-    void aClaimStopsAtTheFirstPodThatRefusesAndElseGivesTheHighestGeneration() throws IOException {
+    void aClaimStopsAtTheFirstPodThatRejectsAndElseGivesTheHighestGeneration() throws IOException {
         String address = receiver("pod 0", Response.of(Verdict.REFUSED, "taken"), new Response(Verdict.ACCEPTED, 5, ""));
         Optional<PodSet> pods = Optional.of(new PodSet(1, 2, address));
         TenantRecord breda = new TenantRecord(Hash.ofWords(1, 0, 0, 0), "breda", Stage.HERE, 0, register.self(), true);

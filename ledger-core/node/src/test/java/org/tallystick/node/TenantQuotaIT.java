@@ -78,7 +78,7 @@ class TenantQuotaIT {
     }
 
     @Test
-    void attachmentsAreRefusedWhileBlocksStillHaveCapacitySoAnErasureFreesSpace() {
+    void attachmentsAreRejectedWhileBlocksStillHaveCapacitySoAnErasureFreesSpace() {
         us.createAlone("post", template);
         Ledger ledger = us.running("post");
         awaitWithTimeout()

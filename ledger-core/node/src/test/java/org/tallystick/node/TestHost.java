@@ -102,7 +102,7 @@ final class TestHost implements AutoCloseable {
     }
 
     Hash createAlone(String name, LedgerTemplate template) {
-        return host.found(name, template, List.of("us"), Map.of());
+        return host.createTenant(name, template, List.of("us"), Map.of());
     }
 
     Path directoryOf(String name) {

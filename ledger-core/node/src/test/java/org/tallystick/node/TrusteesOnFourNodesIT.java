@@ -59,12 +59,12 @@ class TrusteesOnFourNodesIT {
 
     @Test
     void oneRestartsDuringTheCeremonyAndMissesTheVoteWhileAnotherLosesItsSeed() throws Exception {
-        try (LocalCluster founded = LocalCluster.in(directory)
+        try (LocalCluster created = LocalCluster.in(directory)
                 .validators(4)
                 .builtInContracts(AccessContract.ID)
                 .contract(new Poll())
                 .found()) {
-            cluster = founded;
+            cluster = created;
             IntStream.range(0, 4).forEach(this::start);
             cluster.awaitRunning(0, 1, 2, 3);
             Terms terms = proposeAndConsent();

@@ -167,7 +167,7 @@ final class ContractReleases implements SmartLifecycle {
                 }
                 wait = INTERVAL;
             } catch (RuntimeException e) {
-                LOG.warn("the release of this application's contracts waits: {}", SafeText.line(reasonOf(e)));
+                LOG.warn("the release of this application's contracts is delayed: {}", SafeText.line(reasonOf(e)));
                 wait = INTERVAL_AFTER_FAILURE;
             }
         } while (pause(stopping, wait));

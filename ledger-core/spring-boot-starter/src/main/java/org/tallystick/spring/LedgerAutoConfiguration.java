@@ -140,8 +140,8 @@ public final class LedgerAutoConfiguration {
     @ConditionalOnClass(name = {"jakarta.transaction.UserTransaction", "org.springframework.jdbc.core.JdbcTemplate"})
     SmartInitializingSingleton ledgerListsOutsideJta(Ledger ledger, BeanFactory beans) {
         return () -> ledger.service(SqlProjection.class)
-                .ifPresent(lists -> TransactionManagers.requirePlainPool(
-                        lists.dataSource(), beans, "declare a SqlProjection bean with a plain pool"));
+                .ifPresent(sqlProjection -> TransactionManagers.requirePlainPool(
+                        sqlProjection.dataSource(), beans, "declare a SqlProjection bean with a plain pool"));
     }
 
     @Bean

@@ -10,9 +10,9 @@ interface ListenerPositions {
     /**
      * The position of one listener.
      *
-     * @param handled after its last event, or where it began; what it has written depends on the blocks up to here
-     * @param time of that event's block
-     * @param scanned after a later block up to which there is no event for it, so that older blocks may be pruned
+     * @param handled the position after its last event, or its start position; its output depends on the blocks up to here
+     * @param time the timestamp of that event's block
+     * @param scanned a later position up to which there is no event for the listener, so that older blocks may be pruned
      */
     record Cursor(Position handled, Instant time, Optional<Position> scanned) {
         static Cursor startOf(long height) {

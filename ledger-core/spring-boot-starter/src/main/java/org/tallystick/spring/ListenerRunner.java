@@ -100,7 +100,7 @@ final class ListenerRunner implements Runnable {
                 }
             } catch (Exception | Error e) { // a callback of a transaction can throw what it does not declare
                 context.warnings().report(name, describe(e));
-                LOG.warn("the listener {} failed, and is tried again in {} s", name, backoffSeconds, SafeText.thrown(e));
+                LOG.warn("the listener {} failed; retrying in {} s", name, backoffSeconds, SafeText.thrown(e));
                 pause(TimeUnit.SECONDS.toMillis(backoffSeconds));
                 backoffSeconds = Math.min(MAX_BACKOFF_SECONDS, 2 * backoffSeconds);
             }
@@ -207,7 +207,7 @@ final class ListenerRunner implements Runnable {
         if (reset.isEmpty() || ledger.chain().firstRetained() > 1) {
             String remedy = reset.isEmpty()
                     ? ", or give it a reset method"
-                    : ", which this node with pruned blocks leaves to you";
+                    : "; this node has pruned blocks and cannot reset it automatically";
             throw new ListenerException(
                     "the ledger has lost block " + cursor.handled().height()
                             + ", whose event it has handled; delete what it has written and its row in listener_positions"

@@ -29,12 +29,12 @@ final class ListenerWarnings implements LedgerService {
 
     /** Runs a step that depends on application code or its database, and times it to detect hangs. */
     <T> T watch(String listener, Supplier<T> step) {
-        long begun = nanoTime.getAsLong();
-        stepStartNanos.put(listener, begun);
+        long startNanos = nanoTime.getAsLong();
+        stepStartNanos.put(listener, startNanos);
         try {
             return step.get();
         } finally {
-            stepStartNanos.remove(listener, begun);
+            stepStartNanos.remove(listener, startNanos);
         }
     }
 
@@ -50,9 +50,9 @@ final class ListenerWarnings implements LedgerService {
     Map<String, String> byListener() {
         Map<String, String> all = new TreeMap<>(problems);
         long now = nanoTime.getAsLong();
-        stepStartNanos.forEach((listener, begun) -> {
-            if (now - begun > SLOW_STEP_THRESHOLD.toNanos()) {
-                all.put(listener, "its method, its database or a lock there has held it for over a minute");
+        stepStartNanos.forEach((listener, startNanos) -> {
+            if (now - startNanos > SLOW_STEP_THRESHOLD.toNanos()) {
+                all.put(listener, "blocked in its method, its database or a database lock for over a minute");
             }
         });
         return all;

@@ -55,7 +55,7 @@ final class ReleaseProposer {
         }
         GovernanceStatus status = ledger.governance().status().join().orElseThrow();
         if (status.governance().find(governor.id()).isEmpty()) {
-            throw new IllegalStateException("the account " + governor.id() + " is no governor");
+            throw new IllegalStateException("the account " + governor.id() + " is not a governor");
         }
         List<OpenProposal> alive = status.open().stream()
                 .filter(open -> open.proposal().isValidAt(ledger.config().epoch(), ledger.now()))

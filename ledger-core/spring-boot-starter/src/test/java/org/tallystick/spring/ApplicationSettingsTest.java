@@ -29,7 +29,7 @@ class ApplicationSettingsTest {
     }
 
     @Test
-    void anUnknownPropertyOfItIsRefused() {
+    void anUnknownPropertyOfItIsRejected() {
         belfryWith("tallystick.application.tune=hymn")
                 .run(context -> assertThat(context)
                         .getFailure()

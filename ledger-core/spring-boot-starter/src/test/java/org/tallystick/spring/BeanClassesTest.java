@@ -9,15 +9,15 @@ import org.springframework.beans.factory.FactoryBean;
 class BeanClassesTest {
     private final BeanClasses classes = new BeanClasses();
 
-    private static final class Chore implements Runnable {
+    private static final class SampleTask implements Runnable {
         @Override
         public void run() {}
     }
 
-    private static final class ChoreFactory implements FactoryBean<Object> {
+    private static final class SampleTaskFactory implements FactoryBean<Object> {
         @Override
         public Object getObject() {
-            return behindItsInterface(new Chore());
+            return behindItsInterface(new SampleTask());
         }
 
         @Override
@@ -26,38 +26,38 @@ class BeanClassesTest {
         }
     }
 
-    private static Object behindItsInterface(Chore chore) {
-        return new ProxyFactory(chore).getProxy();
+    private static Object behindItsInterface(SampleTask task) {
+        return new ProxyFactory(task).getProxy();
     }
 
     @Test
     void aBeanIsKnownByTheClassThatItHadBeforeItWasWrapped() {
-        Chore chore = new Chore();
+        SampleTask task = new SampleTask();
         assertThat(classes.unwrappedClassOf("chore")).isEmpty();
 
-        assertThat(classes.postProcessBeforeInitialization(chore, "chore")).isSameAs(chore);
-        classes.postProcessAfterInitialization(behindItsInterface(chore), "chore");
+        assertThat(classes.postProcessBeforeInitialization(task, "chore")).isSameAs(task);
+        classes.postProcessAfterInitialization(behindItsInterface(task), "chore");
 
-        assertThat(classes.unwrappedClassOf("chore")).contains(Chore.class);
+        assertThat(classes.unwrappedClassOf("chore")).contains(SampleTask.class);
         assertThat(classes.productClassOf("chore")).isEmpty();
     }
 
     @Test
     void theProductOfAFactoryIsKnownOnceItIsMadeAndThroughItsProxy() {
-        ChoreFactory factory = new ChoreFactory();
+        SampleTaskFactory factory = new SampleTaskFactory();
         classes.postProcessAfterInitialization(factory, "chore");
         assertThat(classes.productClassOf("chore")).isEmpty();
 
         classes.postProcessAfterInitialization(factory.getObject(), "chore");
 
-        assertThat(classes.productClassOf("chore")).contains(Chore.class);
+        assertThat(classes.productClassOf("chore")).contains(SampleTask.class);
     }
 
     @Test
     void anObjectThatIsInitialisedWithoutANamePassesThrough() {
-        Chore chore = new Chore();
+        SampleTask task = new SampleTask();
 
-        assertThat(classes.postProcessBeforeInitialization(chore, null)).isSameAs(chore);
-        assertThat(classes.postProcessAfterInitialization(chore, null)).isSameAs(chore);
+        assertThat(classes.postProcessBeforeInitialization(task, null)).isSameAs(task);
+        assertThat(classes.postProcessAfterInitialization(task, null)).isSameAs(task);
     }
 }

@@ -193,7 +193,7 @@ class ContractReleasesTest {
     }
 
     @Test
-    void itApprovesNothingButItsOwnCodeAtOnceAndReplacesNoOtherProposal() {
+    void itApprovesNothingButItsOwnCodeImmediatelyAndReplacesNoOtherProposal() {
         try (Ledger ledger = openLedger()) {
             ContractCode code = LedgerGovernance.codeOf(new Bell());
             LedgerGovernance governance = ledger.governance();

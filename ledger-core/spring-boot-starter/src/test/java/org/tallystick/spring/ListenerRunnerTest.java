@@ -148,7 +148,7 @@ class ListenerRunnerTest {
     }
 
     @Test
-    void aListenerGoesOnAfterItsStoredPosition() {
+    void aListenerContinuesAfterItsStoredPosition() {
         Hash block = ledger.chain().blockHash(heightOfFirstRing).join().orElseThrow();
         cursors.put(NAME, new Cursor(Position.after(heightOfFirstRing, block), Instant.EPOCH, Optional.empty()));
 
@@ -167,7 +167,7 @@ class ListenerRunnerTest {
     }
 
     @Test
-    void aListenerThatHangsIsNamedAfterAMinuteUntilItGoesOn() {
+    void aListenerThatHangsIsReportedAfterAMinuteUntilItContinues() {
         start("hang");
         awaitLines("rung 1");
         assertThat(warnings.warnings()).isEmpty();

@@ -91,7 +91,7 @@ class RestoredLedgerTest {
     }
 
     @Test
-    void aListenerThatBeganBeyondTheRestoredBlocksSkipsNothing() {
+    void aListenerThatStartedBeyondTheRestoredBlocksSkipsNothing() {
         host().run(context -> {
             ring(context, 1);
             awaitNotes(database, 1L);

@@ -208,7 +208,7 @@ class SpringOnPostgresIT {
     }
 
     @Test
-    void aListenerThatCatchesADuplicateKeyGoesOnWithAllThatItHasWritten() throws SQLException {
+    void aListenerThatCatchesADuplicateKeyContinuesWithAllThatItHasWritten() throws SQLException {
         Town.sql(database, "create table notes (number bigint primary key)");
         host().withBean(Tolerant.class).run(context -> {
             ring(context, 1, 2, 3);
@@ -231,7 +231,7 @@ class SpringOnPostgresIT {
     }
 
     @Test
-    void aCallbackThatCatchesADuplicateKeyBeforeTheCommitGoesOnToo() throws SQLException {
+    void aCallbackThatCatchesADuplicateKeyBeforeTheCommitContinuesToo() throws SQLException {
         Town.sql(database, "create table notes (number bigint primary key)");
         host().withBean(Deferring.class).run(context -> {
             ring(context, 1, 2, 3);
@@ -255,7 +255,7 @@ class SpringOnPostgresIT {
     }
 
     @Test
-    void aCallbackWhoseFailureSpringSwallowsGoesOnToo() throws SQLException {
+    void aCallbackWhoseFailureSpringSwallowsContinuesToo() throws SQLException {
         Town.sql(database, "create table notes (number bigint primary key)");
         host().withBean(Tidying.class).run(context -> {
             ring(context, 1, 2, 3);

@@ -181,7 +181,7 @@ class StarterTest {
     @CsvSource(delimiter = '|', textBlock = """
         listen=30303      | Change tallystick.listen: expected HOST:PORT, not "30303".
         peers[0]=there    | Change tallystick.peers: expected HOST:PORT, not "there".
-        keepBlocks=5      | Change tallystick.keep-blocks: at least 256 blocks are kept, not 5.
+        keepBlocks=5      | Change tallystick.keep-blocks: at least 256 blocks must be retained, not 5.
         gateway.lisen=x:1 | There is no setting tallystick.gateway.lisen; remove it, or write tallystick.gateway.listen.
         development=false | join a ledger, or set tallystick.development=true for one of your own.
         """)
@@ -210,8 +210,8 @@ class StarterTest {
             await().until(() -> Files.exists(directory.resolve("vault")));
         });
         Files.move(directory.resolve("attachments"), directory.resolve("unmounted"));
-        host().run(refused -> {
-            FailureAnalysis analysis = new LedgerFailureAnalyzer().analyze(refused.getStartupFailure());
+        host().run(rejected -> {
+            FailureAnalysis analysis = new LedgerFailureAnalyzer().analyze(rejected.getStartupFailure());
             assertThat(analysis.getAction()).contains("tallystick.declare-loss");
             String code = analysis.getDescription().replaceFirst(".*declare-loss=(\\w+).*", "$1");
             host().withPropertyValues("tallystick.declare-loss=" + code)

@@ -167,14 +167,14 @@ final class EventForwarder {
         int done = 0;
         while (done < events.size()) {
             Client client = target.client();
-            Map<Delivery, CompletableFuture<DeliveryOutcome>> underWay = new LinkedHashMap<>();
+            Map<Delivery, CompletableFuture<DeliveryOutcome>> inFlightCalls = new LinkedHashMap<>();
             for (Delivery event : events.subList(done, Math.min(done + window, events.size()))) {
-                underWay.put(event, send(source, client, routes.get(event.route()), event));
+                inFlightCalls.put(event, send(source, client, routes.get(event.route()), event));
             }
             done += window;
             window = 1;
             List<String> blocked = new ArrayList<>();
-            underWay.forEach((event, outcome) -> recordOutcome(event, RelaySource.await(outcome), blocked));
+            inFlightCalls.forEach((event, outcome) -> recordOutcome(event, RelaySource.await(outcome), blocked));
             if (!blocked.isEmpty()) {
                 throw new LedgerException(blocked.get(0));
             }

@@ -79,7 +79,7 @@ public final class EventRelay implements LedgerService {
 
     private synchronized EventRelay add(Function<Ledger, RelayRoute.Names> route) {
         if (loop != null) {
-            throw new IllegalStateException("a relay gets its routes before it starts");
+            throw new IllegalStateException("routes must be added before the relay starts");
         }
         routes.add(route);
         return this;
@@ -88,7 +88,7 @@ public final class EventRelay implements LedgerService {
     @Override
     public synchronized void start(Ledger target) {
         if (loop != null || isClosed) {
-            throw new IllegalStateException("a relay serves one node, once");
+            throw new IllegalStateException("a relay can be started only once");
         }
         RelayRound round = new RelayRound(sourceName, target, account.apply(target), List.copyOf(routes), status);
         loop = new RelayLoop(source, target, round, status);

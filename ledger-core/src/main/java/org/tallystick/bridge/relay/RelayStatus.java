@@ -63,9 +63,8 @@ final class RelayStatus {
         warnings.remove(Concern.GIVEN_UP);
         warn(
                 Concern.GIVEN_UP,
-                "has given up events, " + dropped + " in all. The last is " + event + ": " + why
-                        + ". Submit their proofs"
-                        + " by hand, or run a relay with another account, which tries all events again.");
+                "has dropped events, " + dropped + " in all. The last is " + event + ": " + why
+                        + ". Submit their proofs manually, or run a relay with another account, which retries all events.");
     }
 
     synchronized void setBacklog(long blocks, int parkedEvents) {

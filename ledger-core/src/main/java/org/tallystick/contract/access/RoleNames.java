@@ -9,7 +9,7 @@ final class RoleNames {
 
     static void requireRoleName(String role) {
         if (role.isEmpty()) {
-            throw new IllegalArgumentException("a role has a name");
+            throw new IllegalArgumentException("a role name must not be empty");
         }
     }
 
@@ -26,7 +26,7 @@ final class RoleNames {
 
     static void requireScope(String scope) {
         if (scope.startsWith("/") || scope.endsWith("/") || scope.contains("//")) {
-            throw new IllegalArgumentException("a scope is names with one '/' between them, not \"" + scope + "\"");
+            throw new IllegalArgumentException("a scope must be names separated by a single '/', not \"" + scope + "\"");
         }
     }
 }

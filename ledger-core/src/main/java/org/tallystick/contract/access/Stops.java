@@ -51,7 +51,7 @@ record Stops(List<Halt> halts, Instant since, long millisBefore) {
         Halt halt = request.halt();
         SortedMap<String, Instant> ends = new TreeMap<>();
         for (StopRequest other : all) {
-            if (seconds(other, request) || seconds(request, other)) {
+            if (supports(other, request) || supports(request, other)) {
                 String call = halt.call().isEmpty() ? other.halt().call() : halt.call();
                 Instant end = earlier(halt.until(), other.halt().until());
                 ends.merge(call, end, BinaryOperator.maxBy(Comparator.naturalOrder()));
@@ -97,7 +97,7 @@ record Stops(List<Halt> halts, Instant since, long millisBefore) {
         for (StopRequest request : requests) {
             Halt halt = request.halt();
             requests.stream()
-                    .filter(other -> seconds(other, request))
+                    .filter(other -> supports(other, request))
                     .map(other -> earlier(other.halt().until(), halt.until()))
                     .max(Comparator.naturalOrder())
                     .ifPresent(until -> seconded.add(new Halt(halt.call(), halt.reason(), until)));
@@ -106,7 +106,7 @@ record Stops(List<Halt> halts, Instant since, long millisBefore) {
     }
 
     /** Whether another request supports this one. Only a request of the governors supports itself. */
-    private static boolean seconds(StopRequest other, StopRequest request) {
+    private static boolean supports(StopRequest other, StopRequest request) {
         boolean independent = !other.organisation().equals(request.organisation())
                 && !other.account().equals(request.account());
         return covers(other.halt(), request.halt().call())

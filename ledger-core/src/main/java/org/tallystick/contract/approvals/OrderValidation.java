@@ -16,10 +16,10 @@ final class OrderValidation {
 
     static void requireRole(String role, String scope) {
         if (role.isEmpty()) {
-            throw new IllegalArgumentException("a role has a name");
+            throw new IllegalArgumentException("a role name must not be empty");
         }
         if (scope.startsWith("/") || scope.endsWith("/") || scope.contains("//")) {
-            throw new IllegalArgumentException("a scope is names with one '/' between them, not \"" + scope + "\"");
+            throw new IllegalArgumentException("a scope must be names separated by a single '/', not \"" + scope + "\"");
         }
     }
 

@@ -117,27 +117,27 @@ record StepRules(OrderRepository book, DeviceRules devices, StateMap<StepOfOrder
     }
 
     private static List<Bytes> callAll(SystemContext context, AccountId office, Step step) throws ContractRevert {
-        List<Bytes> answers = new ArrayList<>();
+        List<Bytes> callResults = new ArrayList<>();
         int resultBytes = 0;
         for (Part part : step.calls()) {
-            int place = answers.size();
+            int place = callResults.size();
             try {
                 if (place > 0
                         && isOfMembers(step.calls().get(place - 1))
                         && context.membership(office).organisation().isEmpty()) {
                     throw new ContractRevert(new BatchContract.SenderRemoved()).from(BatchContract.ID);
                 }
-                Bytes answer = context.callAs(office, new ContractId(part.contract()), part.call());
-                resultBytes += answer.size();
+                Bytes callResult = context.callAs(office, new ContractId(part.contract()), part.call());
+                resultBytes += callResult.size();
                 if (resultBytes > MAX_RESULT_BYTES || context.eventCount() >= Receipt.MAX_EVENTS) {
                     throw new ContractRevert(new StepTooLarge()); // the step's own event also needs space
                 }
-                answers.add(answer);
+                callResults.add(callResult);
             } catch (ContractRevert revert) {
                 throw revert.inCall(place);
             }
         }
-        return answers;
+        return callResults;
     }
 
     private static boolean isOfMembers(Part call) {

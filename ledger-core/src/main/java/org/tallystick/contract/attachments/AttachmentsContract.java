@@ -420,8 +420,8 @@ public final class AttachmentsContract extends AttachmentRecords {
             Instant now = context.timestamp();
             Instant earliest =
                     custodians().stored(context, old.terms().dataClass()).earliestErasure(now);
-            boolean mayEraseAtOnce = earliest.equals(now);
-            require(mayEraseAtOnce || !call.until().isBefore(earliest), new TooSoon(earliest));
+            boolean mayEraseImmediately = earliest.equals(now);
+            require(mayEraseImmediately || !call.until().isBefore(earliest), new TooSoon(earliest));
             orders().announce(context, old.terms().dataClass(), new TermShortened(call.commitment(), call.until()));
         }
         entries().put(context, old.keptUntil(call.until()));

@@ -110,7 +110,7 @@ public final class BatchContract extends RecordContract {
         public List<Bytes> results(Bytes result) throws MalformedException {
             List<Bytes> results = CODEC.decodeResult(this, result);
             if (results.size() != calls.size()) {
-                throw new MalformedException(results.size() + " answers to " + calls.size() + " calls");
+                throw new MalformedException(results.size() + " results for " + calls.size() + " calls");
             }
             return results;
         }
@@ -179,7 +179,7 @@ public final class BatchContract extends RecordContract {
         public Results(List<? extends Call<?>> calls, Function<Class<?>, ContractCodec> codecs, List<Bytes> encoded)
                 throws MalformedException {
             if (encoded.size() != calls.size()) {
-                throw new MalformedException(encoded.size() + " answers to " + calls.size() + " calls");
+                throw new MalformedException(encoded.size() + " results for " + calls.size() + " calls");
             }
             this.calls = List.copyOf(calls);
             for (int i = 0; i < calls.size(); i++) {
@@ -272,12 +272,12 @@ public final class BatchContract extends RecordContract {
                 require(
                         index == 0 || !hasMembers || admitted.equals(context.membership(context.sender())),
                         new SenderRemoved());
-                Bytes answer = system.callAs(context.sender(), new ContractId(part.contract()), part.call());
-                resultBytes += LENGTH_BYTES + answer.size();
+                Bytes callResult = system.callAs(context.sender(), new ContractId(part.contract()), part.call());
+                resultBytes += LENGTH_BYTES + callResult.size();
                 require(
                         resultBytes <= Outcome.MAX_RESULT && system.eventCount() <= Receipt.MAX_EVENTS,
                         new ReceiptFull());
-                results.add(answer);
+                results.add(callResult);
             } catch (ContractRevert e) {
                 throw e.inCall(index);
             }

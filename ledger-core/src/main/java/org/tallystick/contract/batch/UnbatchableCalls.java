@@ -37,7 +37,7 @@ final class UnbatchableCalls {
     }
 
     private static IllegalArgumentException notBatchable(String call) {
-        return new IllegalArgumentException(call + " cannot stand in a batch; send it in a transaction of its own");
+        return new IllegalArgumentException(call + " cannot be batched; send it in a separate transaction");
     }
 
     private static List<String> namesIn(String contract) {

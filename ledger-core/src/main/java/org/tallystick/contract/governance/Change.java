@@ -46,7 +46,7 @@ public sealed interface Change extends Call<Void> {
             Objects.requireNonNull(key, "key");
             if (by.key().equals(key)) {
                 throw new IllegalArgumentException(
-                        "a validator is replaced by one with another voting key: two machines must never hold one key");
+                        "the replacement validator needs a different voting key: two machines must never hold one key");
             }
         }
     }

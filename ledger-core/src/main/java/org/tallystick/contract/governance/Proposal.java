@@ -44,7 +44,7 @@ public record Proposal(
         calls = List.copyOf(calls);
         evidence = List.copyOf(evidence);
         if (epoch < 0 || atHeight < 0) {
-            throw new IllegalArgumentException("epoch and height of a proposal are not negative");
+            throw new IllegalArgumentException("the epoch and height of a proposal must not be negative");
         }
         if (calls.isEmpty() || calls.size() > MAX_CALLS || evidence.size() > MAX_EVIDENCE) {
             throw new IllegalArgumentException("a proposal has 1 to 32 calls and cites at most 16 proofs");

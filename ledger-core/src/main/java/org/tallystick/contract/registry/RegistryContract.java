@@ -359,9 +359,9 @@ public final class RegistryContract extends RecordContract {
                 ? ((SystemContext) context).config().parameters().protocol()
                 : all.versionOf(release.name());
         require(release.version() > activeVersion, new NotNewer(activeVersion));
-        Optional<Release> underWay = all.next(release.name());
-        if (underWay.isPresent()) {
-            throw new ContractRevert(new ReleaseUnderWay(underWay.get().version()));
+        Optional<Release> pendingRelease = all.next(release.name());
+        if (pendingRelease.isPresent()) {
+            throw new ContractRevert(new ReleaseUnderWay(pendingRelease.get().version()));
         }
         boolean addsContract = activeVersion == 0;
         boolean hasCapacity = all.inForce().size() + all.coming().size() < Genesis.MAX_CONTRACTS;

@@ -17,7 +17,7 @@ import org.tallystick.model.Hash;
  *     for lack of the new version can still serve queries.
  */
 public record Versions(List<InForce> inForce, List<Release> coming, List<InForce> replaced) {
-    /** Of a ledger without a registry, which keeps the contracts of its genesis. */
+    /** The value for a ledger without a registry, which only has its genesis contracts. */
     public static final Versions NONE = new Versions(List.of(), List.of(), List.of());
 
     /**

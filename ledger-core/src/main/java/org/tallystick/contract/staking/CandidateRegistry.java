@@ -47,9 +47,9 @@ record CandidateRegistry(StakingTables tables, StateMap.Index<AccountId, Rank> b
         Bytes message = Register.message(context.chainId(), context.sender(), validator);
         requireProofOfPossession(validator.key(), message, call.keySignature(), context);
         requireProofOfPossession(validator.node().key(), message, call.nodeSignature(), context);
-        Optional<AccountId> holder = tables.names().get(context, nameKey(validator));
-        if (holder.isPresent()) {
-            takeNameFrom(holder.get(), context);
+        Optional<AccountId> owner = tables.names().get(context, nameKey(validator));
+        if (owner.isPresent()) {
+            takeNameFrom(owner.get(), context);
         }
         requireNameUnusedByValidators(validator, context);
         insert(context.sender(), validator, call.commissionPercent(), context);
@@ -76,14 +76,14 @@ record CandidateRegistry(StakingTables tables, StateMap.Index<AccountId, Rank> b
     }
 
     /** Only stake reserves a name; without it, the next registration takes the name. */
-    private void takeNameFrom(AccountId holder, CallContext context) throws ContractRevert {
-        Candidate candidate = require(context, holder);
+    private void takeNameFrom(AccountId owner, CallContext context) throws ContractRevert {
+        Candidate candidate = require(context, owner);
         boolean isConvicted = candidate.standing() == Standing.CONVICTED;
-        if (isSeated(context, candidate) || (!isConvicted && hasMinStake(context, holder))) {
-            throw new ContractRevert(new NameTaken(holder));
+        if (isSeated(context, candidate) || (!isConvicted && hasMinStake(context, owner))) {
+            throw new ContractRevert(new NameTaken(owner));
         }
         if (!isConvicted) {
-            update(context, holder, candidate.with(Standing.RETIRED, 0));
+            update(context, owner, candidate.with(Standing.RETIRED, 0));
         }
     }
 

@@ -116,8 +116,8 @@ record ElectionRules(StakingTables tables, CandidateRegistry registry, EraHistor
     private boolean schedule(List<Seat> seats, Round round, SystemContext context) {
         long epoch = context.config().epoch();
         ValidatorSet next = EraHistory.validators(epoch + 1, seats);
-        boolean isChangeUnderWay = context.decidedConfig().epoch() != epoch;
-        if (isChangeUnderWay
+        boolean isChangePending = context.decidedConfig().epoch() != epoch;
+        if (isChangePending
                 || context.timestamp().isBefore(nextElection(context))
                 || !hasQuorum(next, round.signers())) {
             return false;

@@ -76,8 +76,8 @@ record RoundRules(StakingTables tables, CandidateRegistry registry, EraHistory e
     /** The attestation of a voting key for the open round, if one is expected and still missing. */
     Optional<Attest> attestation(StateReader state, ValidatorSet active, PublicKey key) {
         Round round = latest(state);
-        boolean isAsked = active.indexOf(key).isPresent() || round.called().contains(key);
-        return isOpen(round, active) && isAsked && !round.signers().contains(key)
+        boolean isRequested = active.indexOf(key).isPresent() || round.called().contains(key);
+        return isOpen(round, active) && isRequested && !round.signers().contains(key)
                 ? Optional.of(new Attest(key, round.number(), round.block()))
                 : Optional.empty();
     }

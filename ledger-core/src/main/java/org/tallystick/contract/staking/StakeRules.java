@@ -67,12 +67,12 @@ record StakeRules(StakingTables tables, CandidateRegistry registry, EraHistory e
         tables.pools().put(context, operator, pool.minus(leaving));
         payRewards(position, rewards.settle(context, position, held.minus(call.shares())), context);
         registry.rank(context, operator);
-        beginUnbonding(position, candidate.validator().key(), leaving, context);
+        startUnbonding(position, candidate.validator().key(), leaving, context);
         context.emit(new Unbonded(context.sender(), operator, leaving.tokens()));
     }
 
     /** Moves stake into the candidate's unbonding pool for this era, which is slashable for offences up to the era's end. */
-    private void beginUnbonding(Position position, PublicKey key, Pool leaving, SystemContext context) {
+    private void startUnbonding(Position position, PublicKey key, Pool leaving, SystemContext context) {
         eras.settle(context);
         Optional<Long> seating = eras.latestEraOf(context, key);
         long latest = eras.latest(context).key();

@@ -258,7 +258,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** The sender has fewer shares at the candidate. */
     public record TooFewShares(Amount shares) implements Reason {}
 
-    /** The sender has no stake at the candidate whose unbonding is over. */
+    /** The sender has no fully unbonded stake with the candidate. */
     public record NothingReleased() implements Reason {}
 
     /** The round cannot be opened, signed or closed now, or not by this sender. */

@@ -98,7 +98,7 @@ final class AttachmentAccessLog {
     private final Map<Person, Integer> lastLinesByPerson = new HashMap<>(); // the same
     private long quotaDay;
     private volatile long since; // in Unix milliseconds
-    private boolean begun;
+    private boolean initialized;
     private boolean intact;
     private long closed; // the last day whose root has been taken
 
@@ -118,9 +118,9 @@ final class AttachmentAccessLog {
         found.keySet().stream()
                 .filter(name -> DAY_FILE.matcher(name).matches())
                 .forEach(name -> lines.put(dayOf(name), found.get(name) / StoredLine.SIZE));
-        begun = found.getOrDefault(INDEX, 0L) == INDEX_SIZE;
-        intact = begun;
-        if (begun) {
+        initialized = found.getOrDefault(INDEX, 0L) == INDEX_SIZE;
+        intact = initialized;
+        if (initialized) {
             ByteBuffer index = ByteBuffer.wrap(store.read(INDEX, 0, INDEX_SIZE));
             since = index.getLong();
             while (index.hasRemaining()) {
@@ -212,7 +212,7 @@ final class AttachmentAccessLog {
         long free = maxLinesPerDay - linesOf(day);
         if (used >= free) {
             throw new IOException(SafeText.line(quotaKey.organisation())
-                    + " has used up its share of this node's access log for today");
+                    + " has used up its quota of this node's access log for today");
         }
         if (used >= GUARANTEED_LINES_PER_DAY) {
             quotas.requireCapacity(quotaKey.organisation(), 0, StoredLine.SIZE);
@@ -225,7 +225,7 @@ final class AttachmentAccessLog {
     /** Any account that deposits is a subject, and could otherwise keep all other persons from reading their own data. */
     private void takeReserveLine(Person person) throws IOException {
         if (lastLinesByPerson.getOrDefault(person, 0) >= RESERVE_LINES_PER_PERSON) {
-            throw new IOException("this reader has used up its share of this node's access log for today");
+            throw new IOException("this reader has used up its quota of this node's access log for today");
         }
         lastLinesByPerson.merge(person, 1, Integer::sum);
     }
@@ -255,7 +255,7 @@ final class AttachmentAccessLog {
         forEachFrom(new LogPosition(day, 0), (position, stored) -> visitor.accept(stored.line()));
     }
 
-    /** Up to the end of that day. */
+    /** Visits the log lines from a position to the end of that day. */
     private void forEachFrom(LogPosition first, BiConsumer<LogPosition, StoredLine> visitor) throws IOException {
         long count = linesOf(first.day());
         long next = first.line();
@@ -272,7 +272,7 @@ final class AttachmentAccessLog {
                 .mapToObj(line -> response.slice(line * Reading.SIZE, Reading.SIZE));
     }
 
-    /** None for a line that a crash has torn. */
+    /** Parses a line. Returns nothing for a torn write. */
     static Stream<Reading> parse(Bytes line) {
         CanonicalReader in = CanonicalReader.of(line);
         try {
@@ -329,8 +329,8 @@ final class AttachmentAccessLog {
     }
 
     /** Records the time from which this log is complete, before the node serves anything. */
-    synchronized void begin() throws IOException {
-        if (!begun) {
+    synchronized void initialize() throws IOException {
+        if (!initialized) {
             writeIndex(since);
         }
     }
@@ -352,7 +352,7 @@ final class AttachmentAccessLog {
         });
         since = completeSince;
         intact = true;
-        begun = true;
+        initialized = true;
     }
 
     /** The first day with readings after one, if it has been over for a minute. */

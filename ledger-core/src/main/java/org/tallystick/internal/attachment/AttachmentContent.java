@@ -220,7 +220,7 @@ public record AttachmentContent(Hash terms, List<ManifestLine> lines) {
                 terms);
     }
 
-    /** Without the salts. */
+    /** Omits the salts. */
     @Override
     public String toString() {
         return commitment().toHex();

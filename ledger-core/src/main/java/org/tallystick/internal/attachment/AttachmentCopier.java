@@ -30,11 +30,11 @@ final class AttachmentCopier {
      */
     record CopyRequest(Hash commitment, String payer, Instant validUntil) {}
 
-    private final CustodianContext parts;
+    private final CustodianContext context;
     private final Map<Hash, Integer> inFlight = new ConcurrentHashMap<>(); // number of concurrent transfers
 
-    AttachmentCopier(CustodianContext parts) {
-        this.parts = parts;
+    AttachmentCopier(CustodianContext context) {
+        this.context = context;
     }
 
     boolean isInFlight(Hash commitment) {
@@ -62,12 +62,12 @@ final class AttachmentCopier {
 
     private CompletableFuture<Void> copyIfAbsent(PublicKey custodian, CopyRequest request, TransferLimiter.Throttle throttle)
             throws IOException {
-        parts.registry().requireUnerased(request.commitment());
-        if (parts.files().hasIntact(request.commitment())) {
+        context.registry().requireUnerased(request.commitment());
+        if (context.files().hasIntact(request.commitment())) {
             return IoFutures.done();
         }
-        RemoteChunks remote = RemoteChunks.forCopy(parts, custodian, request.commitment(), CustodianClient.SlowPeerPolicy.INCLUDE_SLOW);
-        ChunkSpool spool = parts.files().newSpool(request.payer());
+        RemoteChunks remote = RemoteChunks.forCopy(context, custodian, request.commitment(), CustodianClient.SlowPeerPolicy.INCLUDE_SLOW);
+        ChunkSpool spool = context.files().newSpool(request.payer());
         return new Transfer(request, remote, spool, throttle).run().whenComplete((stored, failure) -> spool.close());
     }
 
@@ -101,7 +101,7 @@ final class AttachmentCopier {
 
         private CompletableFuture<Void> downloadChunk(int index) throws IOException {
             if (index > 0) {
-                parts.registry().requireUnerased(request.commitment());
+                context.registry().requireUnerased(request.commitment());
             }
             return remote.fetch(index).thenCompose(step(chunk -> {
                 spool.add(chunk);
@@ -111,14 +111,14 @@ final class AttachmentCopier {
 
         /** Writing checks each field against the manifest. */
         private CompletableFuture<Void> store(AttachmentContent content) throws IOException {
-            if (parts.files().hasIntact(request.commitment())) { // another copy was faster
+            if (context.files().hasIntact(request.commitment())) { // another copy was faster
                 return IoFutures.done();
             }
-            parts.files()
+            context.files()
                     .put(
                             request.payer(),
                             request.validUntil(),
-                            parts.runtime()::requireOpen,
+                            context.runtime()::requireOpen,
                             out -> content.copy(spool.cached(), out));
             return IoFutures.done();
         }

@@ -29,14 +29,14 @@ import org.tallystick.model.PublicKey;
 /** Opens an attachment for a reader, from the local copy if it is intact, or else from the first custodian that serves it. */
 final class AttachmentReader {
 
-    private final CustodianContext parts;
+    private final CustodianContext context;
     private final ReadPermission permission;
     private final Hash commitment;
     private final List<Signer> keys;
     private final List<String> failures = new ArrayList<>();
 
-    private AttachmentReader(CustodianContext parts, ReadPermission permission, List<Signer> keys) {
-        this.parts = parts;
+    private AttachmentReader(CustodianContext context, ReadPermission permission, List<Signer> keys) {
+        this.context = context;
         this.permission = permission;
         this.commitment = permission.entry().commitment();
         this.keys = keys;
@@ -44,11 +44,11 @@ final class AttachmentReader {
 
     /** See {@link LedgerAttachments#read}. */
     static CompletableFuture<OpenAttachment> open(
-            CustodianContext parts, Hash commitment, AccountId reader, String purpose, List<Signer> keys) {
+            CustodianContext context, Hash commitment, AccountId reader, String purpose, List<Signer> keys) {
         Supplier<AttachmentReader> entitled =
-                () -> new AttachmentReader(parts, new ReadPermission(parts, commitment, reader, purpose), keys);
-        if (parts.files().hasIntact(commitment)) {
-            return parts.lease()
+                () -> new AttachmentReader(context, new ReadPermission(context, commitment, reader, purpose), keys);
+        if (context.files().hasIntact(commitment)) {
+            return context.lease()
                     .whenCurrent()
                     .thenCompose(current -> entitled.get().openOwnCopy());
         }
@@ -58,13 +58,13 @@ final class AttachmentReader {
     private CompletableFuture<OpenAttachment> openOwnCopy() {
         Registration entry = permission.entry();
         try {
-            parts.store()
+            context.store()
                     .logAccess(
                             entry,
                             permission.reader(),
                             permission.purpose(),
                             entry.terms().dataClass().organisation());
-            ChunkSource file = parts.files().source(commitment);
+            ChunkSource file = context.files().source(commitment);
             AttachmentContent content = AttachmentContent.open(file, commitment);
             return completedFuture(new GuardedAttachment(entry, content, file, file, () -> permission.require(true)));
         } catch (IOException e) {
@@ -74,23 +74,23 @@ final class AttachmentReader {
     }
 
     private CompletableFuture<OpenAttachment> openRemote() {
-        PublicKey self = parts.registry().self();
-        ClassRules rules = parts.registry().rules(permission.entry());
+        PublicKey self = context.registry().self();
+        ClassRules rules = context.registry().rules(permission.entry());
         if (keys.isEmpty() && !rules.isHeldBy(self)) { // only a dishonest custodian would respond
             throw new LedgerBusyException("a node that is not a custodian needs the reader's keys");
         }
-        Instant until = parts.link().now().plus(ReadTicket.LIFETIME);
+        Instant until = context.link().now().plus(ReadTicket.LIFETIME);
         ReadTicket ticket = new ReadTicket(permission.reader(), permission.purpose(), until, List.of())
-                .signedBy(keys, new ReadTicket.Scope(parts.link().chainId(), new NodeId(self), commitment));
+                .signedBy(keys, new ReadTicket.Scope(context.link().chainId(), new NodeId(self), commitment));
         return openAtAny(othersSlowLast(rules).iterator(), ticket);
     }
 
     private List<Custodian> othersSlowLast(ClassRules rules) {
         List<Custodian> others = new ArrayList<>(rules.holders());
-        others.removeIf(parts.registry()::isSelf);
+        others.removeIf(context.registry()::isSelf);
         // so that a retry can avoid the same faulty custodian
-        Collections.rotate(others, parts.runtime().random().nextInt());
-        Set<PublicKey> slow = parts.peers().slowCustodians();
+        Collections.rotate(others, context.runtime().random().nextInt());
+        Set<PublicKey> slow = context.peers().slowCustodians();
         others.sort(Comparator.comparing(custodian -> slow.contains(custodian.node())));
         return others;
     }
@@ -102,7 +102,7 @@ final class AttachmentReader {
         Custodian custodian = custodians.next();
         return openAt(custodian, ticket).exceptionallyCompose(IoFutures.catching(IOException.class, failure -> {
             failures.add(custodian.organisation() + ": " + failure.getMessage());
-            parts.registry()
+            context.registry()
                     // the cause may be that read access has expired
                     .requireReader(commitment, permission.reader(), permission.purpose());
             return openAtAny(custodians, ticket);
@@ -113,7 +113,7 @@ final class AttachmentReader {
         // A gateway reads without keys, on a thread that other readers wait for.
         CustodianClient.SlowPeerPolicy slowPeerPolicy =
                 keys.isEmpty() ? CustodianClient.SlowPeerPolicy.SKIP_SLOW : CustodianClient.SlowPeerPolicy.INCLUDE_SLOW;
-        RemoteChunks remote = RemoteChunks.forReader(parts, custodian.node(), commitment, ticket, slowPeerPolicy);
+        RemoteChunks remote = RemoteChunks.forReader(context, custodian.node(), commitment, ticket, slowPeerPolicy);
         return remote.manifest()
                 .thenCompose(content -> IoFutures.inSequence(content.chunksOfSmallFields(), remote::prefetch)
                         .thenApply(compute(kept -> new GuardedAttachment(

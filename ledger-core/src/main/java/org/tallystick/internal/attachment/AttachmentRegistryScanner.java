@@ -86,7 +86,7 @@ final class AttachmentRegistryScanner {
             return;
         }
         if (pass.isEmpty()) {
-            beginPassIfDue(duties.revisions());
+            startPassIfDue(duties.revisions());
         }
         entriesRead = read(entriesRead, duties.totals().entries(), false);
         pass.ifPresent(this::continuePass);
@@ -96,7 +96,7 @@ final class AttachmentRegistryScanner {
         return duties.confirmed().isPresent();
     }
 
-    private void beginPassIfDue(long revisions) {
+    private void startPassIfDue(long revisions) {
         if (entriesRead == 0) { // the first reading is still to come, and will see these revisions
             revisionsSeen = revisions;
             return;
@@ -111,10 +111,10 @@ final class AttachmentRegistryScanner {
     }
 
     private void continuePass(Pass current) {
-        long began = runtime.nanoTime();
+        long startNanos = runtime.nanoTime();
         current.nextEntry = read(current.nextEntry, entriesRead, current.isAudit);
         passReadAt = runtime.nanoTime();
-        passNanos += passReadAt - began;
+        passNanos += passReadAt - startNanos;
         if (current.nextEntry >= entriesRead) {
             pass = Optional.empty();
         }

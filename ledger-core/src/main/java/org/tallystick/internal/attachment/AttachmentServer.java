@@ -25,7 +25,7 @@ final class AttachmentServer {
     /** An access log query performs hundreds of random disk reads. */
     private static final Duration ACCESS_LOG_QUERY_DELAY = Duration.ofMillis(100);
 
-    private final CustodianContext parts;
+    private final CustodianContext context;
     private final AttachmentRegistryClient registry;
     private final SealedChannel channel;
     private final SignatureVerifier verifier;
@@ -34,19 +34,19 @@ final class AttachmentServer {
     private final PeerQueues queues;
 
     AttachmentServer(
-            CustodianContext parts,
+            CustodianContext context,
             SealedChannel channel,
             SignatureVerifier verifier,
             CustodyCollector collector,
             OfferAcceptor acceptor) {
-        this.parts = parts;
-        this.registry = parts.registry();
+        this.context = context;
+        this.registry = context.registry();
         this.channel = channel;
         this.verifier = verifier;
         this.collector = collector;
         this.acceptor = acceptor;
         this.queues = new PeerQueues(
-                parts.link()::isKnownNode, parts.limiter(), parts.runtime().newPool("peers"));
+                context.link()::isKnownNode, context.limiter(), context.runtime().newPool("peers"));
     }
 
     /** Handles a peer's message, on the transport thread. */
@@ -63,10 +63,10 @@ final class AttachmentServer {
     }
 
     private CompletableFuture<Void> serve(SealedChannel.IncomingRequest incoming, TransferLimiter.Throttle throttle) {
-        return parts.lease()
+        return context.lease()
                 .whenCurrent()
                 .thenCompose(step(current -> handle(incoming.from(), decode(incoming.body()), throttle)))
-                .thenAccept(answer -> channel.respond(incoming, answer))
+                .thenAccept(response -> channel.respond(incoming, response))
                 .exceptionallyCompose(failure -> {
                     channel.deny(incoming, String.valueOf(IoFutures.causeOf(failure).getMessage()));
                     return throttle.item();
@@ -107,7 +107,7 @@ final class AttachmentServer {
             throw new IOException("it has been erased, or your node is not its custodian");
         }
         return PeerRequestCodec.encodeChunk(
-                parts.files().source(request.commitment()).read(request.index()));
+                context.files().source(request.commitment()).read(request.index()));
     }
 
     /** A custodian has access anyway, so it is trusted to vouch for the reader. */
@@ -117,8 +117,8 @@ final class AttachmentServer {
         if (!isCustodian(from, entry) && !isSignedByReader(ticket, from, request.commitment())) {
             throw new IOException("a node that is not a custodian needs the reader's keys");
         }
-        ChunkSource file = parts.files().source(request.commitment());
-        parts.store()
+        ChunkSource file = context.files().source(request.commitment());
+        context.store()
                 .logAccess(
                         entry,
                         ticket.reader(),
@@ -128,7 +128,7 @@ final class AttachmentServer {
     }
 
     private boolean isSignedByReader(ReadTicket ticket, NodeId from, Hash commitment) {
-        AttachmentLink link = parts.link();
+        AttachmentLink link = context.link();
         if (link.now().isAfter(ticket.until())) {
             return false;
         }
@@ -144,8 +144,8 @@ final class AttachmentServer {
                 throw new IOException("your node is not its custodian");
             }
         }
-        return parts.runtime()
+        return context.runtime()
                 .delay(ACCESS_LOG_QUERY_DELAY)
-                .thenApply(compute(paused -> parts.store().log().about(Set.copyOf(request.commitments()))));
+                .thenApply(compute(paused -> context.store().log().about(Set.copyOf(request.commitments()))));
     }
 }

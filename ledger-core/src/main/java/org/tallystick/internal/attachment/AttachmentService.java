@@ -37,7 +37,7 @@ import org.tallystick.spi.storage.StorageException;
 public final class AttachmentService implements LedgerAttachments {
 
     private final SealedChannel channel;
-    private final CustodianContext parts;
+    private final CustodianContext context;
     private final Executor callbacks;
     private final ChangeSignal finalBlocks;
     private final UnreferencedDeposits unreferenced;
@@ -54,7 +54,7 @@ public final class AttachmentService implements LedgerAttachments {
             SignatureVerifier verifier) {
         CustodianRuntime runtime = new CustodianRuntime(nodeRuntime);
         this.channel = new SealedChannel(link::send, runtime, link.chainId());
-        this.parts = new CustodianContext(
+        this.context = new CustodianContext(
                 link,
                 runtime,
                 new AttachmentRegistryClient(link, setup.nodeKey(), runtime),
@@ -67,15 +67,15 @@ public final class AttachmentService implements LedgerAttachments {
         this.unreferenced = new UnreferencedDeposits(store.files());
         this.deposits = new DepositQueues(runtime.newPool("deposits"));
 
-        AttachmentCopier copier = new AttachmentCopier(parts);
+        AttachmentCopier copier = new AttachmentCopier(context);
         ConsentWaiter consent =
-                new ConsentWaiter(parts.registry(), setup.options().holdsFor(), finalBlocks);
+                new ConsentWaiter(context.registry(), setup.options().holdsFor(), finalBlocks);
         CustodyCollector collector =
-                new CustodyCollector(link.chainId(), parts.peers()::offer, setup.nodeKey(), verifier);
-        OfferAcceptor acceptor = new OfferAcceptor(parts, setup.nodeKey(), consent, copier, unreferenced);
-        this.depositor = new Depositor(parts, consent, collector, unreferenced);
-        this.server = new AttachmentServer(parts, channel, verifier, collector, acceptor);
-        this.maintenance = new CustodianTaskScheduler(parts, setup.options(), copier, unreferenced);
+                new CustodyCollector(link.chainId(), context.peers()::offer, setup.nodeKey(), verifier);
+        OfferAcceptor acceptor = new OfferAcceptor(context, setup.nodeKey(), consent, copier, unreferenced);
+        this.depositor = new Depositor(context, consent, collector, unreferenced);
+        this.server = new AttachmentServer(context, channel, verifier, collector, acceptor);
+        this.maintenance = new CustodianTaskScheduler(context, setup.options(), copier, unreferenced);
     }
 
     /**
@@ -143,7 +143,7 @@ public final class AttachmentService implements LedgerAttachments {
     private <T> CompletableFuture<T> enqueue(String responsible, AccountId sender, IoFutures.AsyncOperation<T> deposit) {
         IoFutures.AsyncOperation<T> translated = () -> IoFutures.start(deposit)
                 .exceptionallyCompose(IoFutures.catching(IOException.class, failure -> failedFuture(unavailable(failure))));
-        CompletableFuture<T> deposited = parts.runtime().request(() -> deposits.add(responsible, sender, translated));
+        CompletableFuture<T> deposited = context.runtime().request(() -> deposits.add(responsible, sender, translated));
         if (deposited.isDone()) {
             return deposited;
         }
@@ -175,7 +175,7 @@ public final class AttachmentService implements LedgerAttachments {
     /** Non-blocking variant of {@link #read}, for example for the simulator. */
     public CompletableFuture<OpenAttachment> readAsync(
             Hash commitment, AccountId reader, String purpose, List<Signer> keys) {
-        return IoFutures.start(() -> AttachmentReader.open(parts, commitment, reader, purpose, keys));
+        return IoFutures.start(() -> AttachmentReader.open(context, commitment, reader, purpose, keys));
     }
 
     @Override
@@ -186,14 +186,14 @@ public final class AttachmentService implements LedgerAttachments {
     /** Non-blocking variant of {@link #about}. */
     CompletableFuture<List<Holding>> aboutAsync(AccountId subject, Optional<Hash> after) {
         return IoFutures.start(
-                () -> new SubjectAccess(parts).holdings(parts.registry().entriesAbout(subject, after)));
+                () -> new SubjectAccess(context).holdings(context.registry().entriesAbout(subject, after)));
     }
 
     @Override
     public List<Reading> readings(LocalDate day) {
         return await(() -> {
             List<Reading> readings = new ArrayList<>();
-            parts.store()
+            context.store()
                     .log()
                     .forEach(day.toEpochDay(), line -> AttachmentAccessLog.parse(line).forEach(readings::add));
             return completedFuture(readings);
@@ -204,8 +204,8 @@ public final class AttachmentService implements LedgerAttachments {
     public List<Custodian> audit(Hash commitment) {
         return await(() -> {
             Registration entry =
-                    parts.registry().entry(commitment).orElseThrow(() -> new IOException("no final call has named it"));
-            List<Custodian> custodians = parts.registry().rules(entry).present();
+                    context.registry().entry(commitment).orElseThrow(() -> new IOException("no final call references it"));
+            List<Custodian> custodians = context.registry().rules(entry).present();
             return completedFuture(custodians.stream()
                     .filter(custodian -> !delivers(custodian, commitment))
                     .toList());
@@ -215,9 +215,9 @@ public final class AttachmentService implements LedgerAttachments {
     /** Reads a custodian's entire copy on the caller's thread. */
     private boolean delivers(Custodian custodian, Hash commitment) {
         try {
-            ChunkSource copy = parts.registry().isSelf(custodian)
-                    ? parts.files().source(commitment)
-                    : RemoteChunks.forCopy(parts, custodian.node(), commitment, CustodianClient.SlowPeerPolicy.INCLUDE_SLOW)
+            ChunkSource copy = context.registry().isSelf(custodian)
+                    ? context.files().source(commitment)
+                    : RemoteChunks.forCopy(context, custodian.node(), commitment, CustodianClient.SlowPeerPolicy.INCLUDE_SLOW)
                             .blocking();
             AttachmentContent.verify(copy, commitment);
             return true;
@@ -228,7 +228,7 @@ public final class AttachmentService implements LedgerAttachments {
 
     private <T> T await(IoFutures.AsyncOperation<T> request) {
         try {
-            return parts.runtime().await(request);
+            return context.runtime().await(request);
         } catch (IOException e) {
             throw unavailable(e);
         }
@@ -241,7 +241,7 @@ public final class AttachmentService implements LedgerAttachments {
 
     @Override
     public List<String> warnings() {
-        return Stream.of(maintenance.problems(), parts.files().warnings(), maintenance.warnings())
+        return Stream.of(maintenance.problems(), context.files().warnings(), maintenance.warnings())
                 .flatMap(Collection::stream)
                 .distinct()
                 .toList();
@@ -250,10 +250,10 @@ public final class AttachmentService implements LedgerAttachments {
     @Override
     public AttachmentUsage usage() {
         return new AttachmentUsage(
-                parts.files().all().size(),
-                parts.files().bytes(),
+                context.files().all().size(),
+                context.files().bytes(),
                 unreferenced.all().size(),
-                unreferenced.oldestAge(parts.link().now()),
+                unreferenced.oldestAge(context.link().now()),
                 maintenance.missingHere(),
                 maintenance.missingElsewhere(),
                 maintenance.openOrders(),
@@ -262,6 +262,6 @@ public final class AttachmentService implements LedgerAttachments {
 
     @Override
     public void close() {
-        parts.runtime().close();
+        context.runtime().close();
     }
 }

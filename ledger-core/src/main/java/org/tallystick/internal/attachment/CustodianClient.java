@@ -32,7 +32,7 @@ final class CustodianClient {
         private static final long serialVersionUID = 1L;
 
         SlowPeerException() {
-            super("it has answered too slowly, and is not asked for some seconds");
+            super("it responded too slowly, and is skipped for a few seconds");
         }
     }
 

@@ -48,7 +48,7 @@ final class CustodianLease {
         return renewals.await(this::isCurrent, CATCH_UP_TIMEOUT).thenAccept(isCurrent -> {
             if (!isCurrent) {
                 throw new LedgerBusyException(
-                        "it serves attachments once it is in step and has carried out all erasure orders");
+                        "it serves attachments once it is in sync and has executed all erasure orders");
             }
         });
     }

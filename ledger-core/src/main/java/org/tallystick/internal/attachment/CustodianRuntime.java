@@ -123,7 +123,7 @@ final class CustodianRuntime {
         return elsewhere.whenCompleteAsync((value, failure) -> {}, workers);
     }
 
-    /** Begins a request of the application on this thread. It fails with {@link LedgerClosedException} when this closes. */
+    /** Starts an application request on this thread. It fails with {@link LedgerClosedException} when the runtime closes. */
     <T> CompletableFuture<T> request(IoFutures.AsyncOperation<T> work) {
         CompletableFuture<T> response = new CompletableFuture<>();
         synchronized (this) {
@@ -141,7 +141,7 @@ final class CustodianRuntime {
         return response;
     }
 
-    /** Begins a {@link #request} and waits for it. Only for threads of the application, in the blocking methods of the API. */
+    /** Starts a {@link #request} and waits for it. Call only from application threads, in the blocking API methods. */
     <T> T await(IoFutures.AsyncOperation<T> work) throws IOException {
         try {
             return request(work).get();

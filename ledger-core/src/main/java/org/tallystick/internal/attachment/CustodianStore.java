@@ -168,7 +168,7 @@ record CustodianStore(
     private static void requireStoredOrDeclaredLost(DerivedDataLocations derived, StoreLabel label, Set<String> declared)
             throws IOException {
         if (!derived.isStored() && !label.isNone() && !label.lossDeclared()) {
-            new StoreLossException("the file " + DerivedDataLocations.FILE + " is missing or damaged", "derived " + label.mark())
+            new StoreLossException("the file " + DerivedDataLocations.FILE + " is missing or corrupt", "derived " + label.mark())
                     .throwUnlessIn(declared);
         }
     }
@@ -197,7 +197,7 @@ record CustodianStore(
      */
     CompletableFuture<Void> advance(Registry registry, List<String> holdsFor) throws IOException {
         files.requirePresent();
-        log.begin();
+        log.initialize();
         derived.initialize();
         files.relabel(files.label().next(owner, salts));
         return checkIn(registry, holdsFor);

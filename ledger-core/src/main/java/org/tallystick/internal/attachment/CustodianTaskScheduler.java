@@ -15,7 +15,10 @@ final class CustodianTaskScheduler {
 
     private static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
-    /** On an idle ledger. Well below the term of the lease, which a transaction would have to renew. */
+    /**
+     * Heartbeat interval on an idle ledger. Well below the lease duration, after which a transaction would have to renew the
+     * lease.
+     */
     private static final Duration IDLE_HEARTBEAT = Duration.ofSeconds(2);
 
     /** On an idle ledger or a non-custodian node, only one in this many heartbeats triggers the tasks. */
@@ -27,34 +30,34 @@ final class CustodianTaskScheduler {
     private static final Duration FETCH_INTERVAL = Duration.ofMillis(500);
     private static final Duration EXPIRY_INTERVAL = Duration.ofMillis(900);
 
-    private final CustodianContext parts;
+    private final CustodianContext context;
     private final Replicator replicator;
     private final CustodyAuditor auditor;
     private final ErasureConfirmer confirmer;
     private final RetentionEnforcer enforcer;
-    private final CustodianReconciler round;
+    private final CustodianReconciler reconciler;
     private final RecurringTask erasureTask;
     private final RecurringTask confirmationTask;
     private final RecurringTask fetchTask;
     private final List<RecurringTask> tasks;
     private int idleHeartbeats; // on the timer
 
-    CustodianTaskScheduler(CustodianContext parts, CustodianOptions options, AttachmentCopier copier, UnreferencedDeposits unnamed) {
-        this.parts = parts;
-        this.replicator = new Replicator(parts, copier);
-        this.auditor = new CustodyAuditor(parts, options.auditInterval());
-        ErasureExecutor executor = new ErasureExecutor(parts, copier::isInFlight, this::cancelWork);
-        this.confirmer = new ErasureConfirmer(parts, executor, options.onErased());
-        this.enforcer = new RetentionEnforcer(parts);
-        this.round = new CustodianReconciler(
-                parts,
+    CustodianTaskScheduler(CustodianContext context, CustodianOptions options, AttachmentCopier copier, UnreferencedDeposits unnamed) {
+        this.context = context;
+        this.replicator = new Replicator(context, copier);
+        this.auditor = new CustodyAuditor(context, options.auditInterval());
+        ErasureExecutor executor = new ErasureExecutor(context, copier::isInFlight, this::cancelWork);
+        this.confirmer = new ErasureConfirmer(context, executor, options.onErased());
+        this.enforcer = new RetentionEnforcer(context);
+        this.reconciler = new CustodianReconciler(
+                context,
                 options.holdsFor(),
                 executor,
-                new AttachmentRegistryScanner(parts, unnamed, replicator, auditor),
-                new ExpiredDepositSweeper(parts.link(), parts.runtime(), parts.registry(), parts.files(), unnamed),
+                new AttachmentRegistryScanner(context, unnamed, replicator, auditor),
+                new ExpiredDepositSweeper(context.link(), context.runtime(), context.registry(), context.files(), unnamed),
                 enforcer);
 
-        CustodianRuntime runtime = parts.runtime();
+        CustodianRuntime runtime = context.runtime();
         this.erasureTask = new RecurringTask("erase", ERASURE_INTERVAL, runtime, this::erase);
         this.confirmationTask = new RecurringTask("confirm", ERASURE_INTERVAL, runtime, confirmer::round);
         this.fetchTask = new RecurringTask("fetch", FETCH_INTERVAL, runtime, this::fetch);
@@ -68,15 +71,15 @@ final class CustodianTaskScheduler {
     }
 
     private void heartbeat() {
-        boolean isIdle = parts.runtime().isIdle();
+        boolean isIdle = context.runtime().isIdle();
         if (isIdle && isUninvited()) { // it has no lease to keep
-            parts.runtime().scheduleRoutine(HEARTBEAT, this::heartbeat);
+            context.runtime().scheduleRoutine(HEARTBEAT, this::heartbeat);
         } else {
-            parts.runtime().schedule(isIdle ? IDLE_HEARTBEAT : HEARTBEAT, this::heartbeat);
+            context.runtime().schedule(isIdle ? IDLE_HEARTBEAT : HEARTBEAT, this::heartbeat);
         }
-        long registrations = parts.registry().lastDuties().totals().entries();
-        parts.limiter().observe(parts.link().finalTransactions() - registrations); // an idle node can still deposit
-        boolean isCurrent = parts.lease().isCurrent(); // detects outages
+        long registrations = context.registry().lastDuties().totals().entries();
+        context.limiter().observe(context.link().finalTransactions() - registrations); // an idle node can still deposit
+        boolean isCurrent = context.lease().isCurrent(); // detects outages
         boolean mayRest = isUninvited() || (isIdle && isCurrent);
         boolean hasNothingToDo =
                 mayRest && missingHere() == 0 && openOrders() == 0 && problems().isEmpty();
@@ -87,7 +90,7 @@ final class CustodianTaskScheduler {
     }
 
     private boolean isUninvited() {
-        return parts.registry().lastDuties().confirmed().isEmpty();
+        return context.registry().lastDuties().confirmed().isEmpty();
     }
 
     /** The node has new final blocks. Never blocks. */
@@ -96,7 +99,7 @@ final class CustodianTaskScheduler {
     }
 
     private CompletableFuture<Void> erase() throws IOException {
-        return round.run().thenAccept(hasLeftWork -> {
+        return reconciler.run().thenAccept(hasLeftWork -> {
             confirmationTask.wake();
             fetchTask.wake();
             if (hasLeftWork) {
@@ -123,7 +126,7 @@ final class CustodianTaskScheduler {
 
     /** Copies that are missing here or elsewhere, or that the ledger has lost track of. */
     List<String> warnings() {
-        return Stream.of(replicator.warnings(), auditor.findings().warnings(), round.warnings(), enforcer.warnings())
+        return Stream.of(replicator.warnings(), auditor.findings().warnings(), reconciler.warnings(), enforcer.warnings())
                 .flatMap(List::stream)
                 .toList();
     }

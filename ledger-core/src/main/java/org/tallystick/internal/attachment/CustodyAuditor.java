@@ -46,7 +46,7 @@ final class CustodyAuditor {
     /** The chunk that the other custodians must return. */
     private record Sample(Hash commitment, int index, Bytes bytes) {}
 
-    private final CustodianContext parts;
+    private final CustodianContext context;
     private final Duration interval;
     private final PayerBacklog unaudited;
     private final AuditFindings findings = new AuditFindings();
@@ -54,17 +54,17 @@ final class CustodyAuditor {
     private final Map<String, TransferLimiter.Throttle> throttleByPayer = new ConcurrentHashMap<>();
     private long nextAudit; // in nanoseconds; guarded by this
 
-    CustodyAuditor(CustodianContext parts, Duration interval) {
-        this.parts = parts;
+    CustodyAuditor(CustodianContext context, Duration interval) {
+        this.context = context;
         this.interval = interval;
-        this.unaudited = new PayerBacklog(SealedFiles.MAX_FILES, MAX_BACKOFF, parts.runtime()::nanoTime);
-        this.threads = parts.runtime().newPool("audits");
-        this.nextAudit = parts.runtime().nanoTime() + Math.min(interval.toNanos(), INITIAL_DELAY.toNanos());
+        this.unaudited = new PayerBacklog(SealedFiles.MAX_FILES, MAX_BACKOFF, context.runtime()::nanoTime);
+        this.threads = context.runtime().newPool("audits");
+        this.nextAudit = context.runtime().nanoTime() + Math.min(interval.toNanos(), INITIAL_DELAY.toNanos());
     }
 
     /** Returns true once per interval. The caller then passes every locally stored entry to {@link #include}. */
     synchronized boolean tryStartAudit() {
-        long now = parts.runtime().nanoTime();
+        long now = context.runtime().nanoTime();
         if (now - nextAudit < 0) {
             return false;
         }
@@ -92,17 +92,17 @@ final class CustodyAuditor {
 
     /** Starts the work that is due, and returns. */
     void dispatch() {
-        unaudited.dispatch(threads, parts.lease()::isCurrent, this::audit);
+        unaudited.dispatch(threads, context.lease()::isCurrent, this::audit);
         findings.lastCopyOfEachClass().forEach(this::reviewClassOf);
     }
 
     /** Clears a class's warning once it has a second custodian again. */
     private void reviewClassOf(Hash lastCopy) {
         Optional<Registration> entry =
-                parts.registry().entry(lastCopy).filter(found -> found.erasure().isEmpty());
+                context.registry().entry(lastCopy).filter(found -> found.erasure().isEmpty());
         if (entry.isEmpty()) {
             findings.remove(lastCopy);
-        } else if (!isLastCustodian(parts.registry().rules(entry.get()))) {
+        } else if (!isLastCustodian(context.registry().rules(entry.get()))) {
             findings.removeLastCopies(entry.get().terms().dataClass());
         }
     }
@@ -110,32 +110,32 @@ final class CustodyAuditor {
     /** Custodians that withdrew consent or were removed do not count. A single-validator ledger needs only one. */
     private boolean isLastCustodian(ClassRules rules) {
         boolean isAlone =
-                rules.present().size() == 1 && rules.isHeldBy(parts.registry().self());
+                rules.present().size() == 1 && rules.isHeldBy(context.registry().self());
         return isAlone
                 && rules.holders().size() > 1
-                && parts.link().validators().size() > 1;
+                && context.link().validators().size() > 1;
     }
 
     /** Only the first attempt reads the own copy in full. */
     private CompletableFuture<Boolean> audit(PayerBacklog.Job job) throws IOException {
         Hash commitment = job.commitment();
-        Optional<AttachmentRegistryClient.Assignment> assignment = parts.registry().assignment(commitment);
+        Optional<AttachmentRegistryClient.Assignment> assignment = context.registry().assignment(commitment);
         boolean isFirstAttempt = job.failures() == 0;
         if (assignment.isEmpty()
                 || !(isFirstAttempt
-                        ? parts.files().verify(commitment)
-                        : parts.files().hasIntact(commitment))) {
+                        ? context.files().verify(commitment)
+                        : context.files().hasIntact(commitment))) {
             return conclude(job, Map.of());
         }
         if (isLastCustodian(assignment.get().rules())) {
             findings.addLastCopy(assignment.get().entry().terms().dataClass(), commitment);
         }
-        ChunkSource own = parts.files().source(commitment);
+        ChunkSource own = context.files().source(commitment);
         int chunks = Chunk.countFor(own.read(0).total());
-        int index = parts.runtime().random().nextInt(chunks);
+        int index = context.runtime().random().nextInt(chunks);
         Sample sample = new Sample(commitment, index, Bytes.wrap(own.read(index).bytes()));
         TransferLimiter.Throttle pace = throttleByPayer.computeIfAbsent(
-                job.payer(), unused -> parts.limiter().newThrottle());
+                job.payer(), unused -> context.limiter().newThrottle());
         return pace.chunks(isFirstAttempt ? chunks : 0)
                 .thenCompose(paced -> challengeOthers(assignment.get().rules().present(), sample))
                 .thenCompose(verdicts -> conclude(job, verdicts));
@@ -143,16 +143,16 @@ final class CustodyAuditor {
 
     private CompletableFuture<Map<Custodian, Verdict>> challengeOthers(List<Custodian> custodians, Sample sample) {
         List<Custodian> others = custodians.stream()
-                .filter(custodian -> !parts.registry().isSelf(custodian))
+                .filter(custodian -> !context.registry().isSelf(custodian))
                 .toList();
         Map<Custodian, Verdict> verdicts = new LinkedHashMap<>();
         return IoFutures.inSequence(
                         others, custodian -> challenge(custodian, sample).thenAccept(verdict -> verdicts.put(custodian, verdict)))
-                .thenApply(askedAll -> verdicts);
+                .thenApply(queriedAll -> verdicts);
     }
 
     private CompletableFuture<Verdict> challenge(Custodian custodian, Sample sample) {
-        return RemoteChunks.forCopy(parts, custodian.node(), sample.commitment(), CustodianClient.SlowPeerPolicy.SKIP_SLOW)
+        return RemoteChunks.forCopy(context, custodian.node(), sample.commitment(), CustodianClient.SlowPeerPolicy.SKIP_SLOW)
                 .fetch(sample.index())
                 .thenApply(
                         chunk -> Bytes.wrap(chunk.bytes()).equals(sample.bytes()) ? Verdict.SHOWN : Verdict.NOT_SHOWN)
@@ -171,10 +171,10 @@ final class CustodyAuditor {
         // A custodian may have seen an erasure order before this node.
         boolean isConfirmed = !lacking.isEmpty()
                 && job.failures() > 0
-                && parts.registry().assignment(job.commitment()).isPresent();
+                && context.registry().assignment(job.commitment()).isPresent();
         findings.put(job.commitment(), isConfirmed ? lacking : List.of());
         boolean allPassed = verdicts.values().stream().allMatch(Verdict.SHOWN::equals);
-        return parts.runtime()
+        return context.runtime()
                 .delay(lacking.isEmpty() ? Duration.ZERO : FAILURE_DELAY)
                 .thenApply(paused -> allPassed);
     }

@@ -57,7 +57,7 @@ final class CustodyCollector {
         openOffers.put(unsigned.commitment(), rules);
         CompletableFuture<?>[] responses =
                 rules.present().stream().map(signatures::sendOffer).toArray(CompletableFuture<?>[]::new);
-        CompletableFuture.allOf(responses).whenComplete((answered, failure) -> {
+        CompletableFuture.allOf(responses).whenComplete((responded, failure) -> {
             openOffers.remove(unsigned.commitment());
             signatures.end();
         });

@@ -28,18 +28,18 @@ import org.tallystick.model.PublicKey;
 /** Deposits the application's attachments: stores each locally and collects enough custody signatures. Thread-safe. */
 final class Depositor {
 
-    private final CustodianContext parts;
+    private final CustodianContext context;
     private final ConsentWaiter consent;
     private final CustodyCollector collector;
     private final UnreferencedDeposits unreferenced;
     private final TransferLimiter.Throttle throttle;
 
-    Depositor(CustodianContext parts, ConsentWaiter consent, CustodyCollector collector, UnreferencedDeposits unreferenced) {
-        this.parts = parts;
+    Depositor(CustodianContext context, ConsentWaiter consent, CustodyCollector collector, UnreferencedDeposits unreferenced) {
+        this.context = context;
         this.consent = consent;
         this.collector = collector;
         this.unreferenced = unreferenced;
-        this.throttle = parts.limiter().newThrottle();
+        this.throttle = context.limiter().newThrottle();
     }
 
     /** The draft of a value of a Java class. */
@@ -64,9 +64,9 @@ final class Depositor {
         return consent.awaitRules(dataClass, rules -> isCustodian(rules) && hasEnoughCustodians(rules, dataClass))
                 .thenCompose(rules -> {
                     requireCustodians(rules, dataClass);
-                    Hash random = parts.store().salts().next();
+                    Hash random = context.store().salts().next();
                     SaltSource salts = SaltSource.derivedFrom(draft.random(), random);
-                    return parts.lease()
+                    return context.lease()
                             .whenCurrent()
                             .thenApply(
                                     compute(current -> store(termsOf(sender, draft, dataClass), draft.fields(), salts)))
@@ -76,11 +76,11 @@ final class Depositor {
     }
 
     private String ownOrganisation() {
-        return parts.registry().ownOrganisation().orElse("");
+        return context.registry().ownOrganisation().orElse("");
     }
 
     private boolean isCustodian(ClassRules rules) {
-        return rules.isHeldBy(parts.registry().self());
+        return rules.isHeldBy(context.registry().self());
     }
 
     private static boolean hasEnoughCustodians(ClassRules rules, DataClass dataClass) {
@@ -126,19 +126,19 @@ final class Depositor {
                 draft.subject().orElse(sender),
                 sender,
                 draft.replaces(),
-                parts.link().now().plus(AttachmentsContract.DEPOSIT_TTL));
+                context.link().now().plus(AttachmentsContract.DEPOSIT_TTL));
     }
 
     /** Writes the file, and returns its deposit without signatures. */
     private Deposit store(DepositTerms terms, List<Part> fields, SaltSource salts) throws IOException {
         UnreferencedDeposits.Origin origin =
-                new UnreferencedDeposits.Origin(new NodeId(parts.registry().self()), terms.depositor());
+                new UnreferencedDeposits.Origin(new NodeId(context.registry().self()), terms.depositor());
         unreferenced.requireQuota(origin);
-        AttachmentContent content = parts.files()
+        AttachmentContent content = context.files()
                 .put(
                         ownOrganisation(),
                         terms.validUntil(),
-                        parts.runtime()::requireOpen,
+                        context.runtime()::requireOpen,
                         out -> AttachmentContent.write(terms.hash(), fields, salts, out));
         unreferenced.add(content.commitment(), origin);
         return new Deposit(terms, content.root(), List.of());
@@ -146,11 +146,11 @@ final class Depositor {
 
     private CompletableFuture<Deposit> collectCustody(Deposit unsigned, ClassRules rules) {
         Hash commitment = unsigned.commitment();
-        return throttle.file(parts.files().find(commitment).map(SealedFile::size).orElse(0L))
+        return throttle.file(context.files().find(commitment).map(SealedFile::size).orElse(0L))
                 .thenCompose(paced -> collector.collect(unsigned, rules))
                 .thenApply(custody -> new Deposit(unsigned.terms(), unsigned.root(), custody))
                 .exceptionallyCompose(IoFutures.catching(LedgerBusyException.class, tooFew -> {
-                    parts.files().erase(List.of(commitment)); // no call can reference it
+                    context.files().erase(List.of(commitment)); // no call can reference it
                     unreferenced.remove(commitment);
                     throw tooFew;
                 }));

@@ -31,7 +31,7 @@ final class ErasureConfirmer {
     private final ErasureExecutor executor;
     private final List<Consumer<ErasureOrder>> listeners;
     private final CustodianCallRateLimiter rateLimiter;
-    private ChainRollbackDetector history; // the history that the two sequence numbers refer to
+    private ChainRollbackDetector rollbackDetector; // the history that the two sequence numbers refer to
     private volatile long notifiedTurn; // the last order delivered to all listeners
     private long settledTurn; // the last order that is confirmed or does not name this node
 
@@ -43,7 +43,7 @@ final class ErasureConfirmer {
         this.executor = executor;
         this.listeners = listeners;
         this.rateLimiter = new CustodianCallRateLimiter(CONFIRMATION_BURST, CONFIRMATION_INTERVAL, parts.runtime()::nanoTime);
-        this.history = executor.progress().history();
+        this.rollbackDetector = executor.progress().history();
     }
 
     /** The number of orders that the node or its listeners have yet to carry out. Never blocks. */
@@ -54,8 +54,8 @@ final class ErasureConfirmer {
 
     CompletableFuture<Void> round() throws IOException {
         ErasureExecutor.Progress erased = executor.progress();
-        if (!erased.history().equals(history)) {
-            history = erased.history();
+        if (!erased.history().equals(rollbackDetector)) {
+            rollbackDetector = erased.history();
             notifiedTurn = 0;
             settledTurn = 0;
         }
@@ -93,7 +93,7 @@ final class ErasureConfirmer {
 
     private void notifyListenersUpTo(long lastTurn) {
         for (long turn = notifiedTurn + 1;
-                turn <= lastTurn && history.equals(executor.progress().history());
+                turn <= lastTurn && rollbackDetector.equals(executor.progress().history());
                 turn++) {
             ErasureOrder order = registry.order(turn);
             listeners.forEach(listener -> listener.accept(order));
@@ -129,7 +129,7 @@ final class ErasureConfirmer {
             return IoFutures.done();
         }
         ErasureOrder last = registry.order(ready.lastTurn()); // read first, so that the next check covers it
-        if (!history.isIntact()) {
+        if (!rollbackDetector.isIntact()) {
             return IoFutures.done();
         }
         store.files().requirePresent();

@@ -82,11 +82,11 @@ final class ExpiredDepositSweeper {
                         + " and restore a later backup.");
     }
 
-    /** Only while the node is current and has read all entries. */
+    /** Erases expired deposits. Call only while the node is in sync and has read all entries. */
     CompletableFuture<Void> sweep() throws IOException {
         long overdueBefore = link.now().minus(AttachmentsContract.DEPOSIT_TTL).toEpochMilli();
         long blockTime = link.head().timestamp().toEpochMilli();
-        List<Hash> lapsed = new ArrayList<>();
+        List<Hash> expiredDeposits = new ArrayList<>();
         boolean needsLaterBlock = false;
         boolean isReprieved = gracePeriod.isActive();
         for (Hash commitment : unreferenced.all()) {
@@ -97,15 +97,15 @@ final class ExpiredDepositSweeper {
             if (validUntil >= blockTime) {
                 needsLaterBlock = true;
             } else if (registry.entry(commitment).isEmpty()) {
-                lapsed.add(commitment);
+                expiredDeposits.add(commitment);
             } else {
                 unreferenced.remove(commitment);
             }
         }
-        deferredFiles = isReprieved ? lapsed.size() : 0;
+        deferredFiles = isReprieved ? expiredDeposits.size() : 0;
         if (!isReprieved) {
-            files.erase(lapsed);
-            lapsed.forEach(unreferenced::remove);
+            files.erase(expiredDeposits);
+            expiredDeposits.forEach(unreferenced::remove);
         }
         eraseWithdrawn();
         if (needsLaterBlock && timeBlocks.tryAcquire()) {

@@ -24,7 +24,7 @@ final class IoFutures {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** Begins work on this thread, and never throws. */
+    /** Starts an operation on this thread. Never throws. */
     static <R> CompletableFuture<R> start(AsyncOperation<R> work) {
         try {
             return work.begin();

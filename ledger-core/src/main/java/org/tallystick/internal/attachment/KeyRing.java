@@ -227,7 +227,7 @@ public final class KeyRing {
         return new AesGcm(key)
                 .open(0, store.read(name(key), 0, files.get(name(key)).intValue()))
                 .filter(plain -> plain.length >= StoreLabel.SIZE)
-                .orElseThrow(() -> new StoreLossException("the file " + name(key) + " is damaged", mismatch(underRoot)));
+                .orElseThrow(() -> new StoreLossException("the file " + name(key) + " is corrupt", mismatch(underRoot)));
     }
 
     /** Identifies both sides, so that the same wrong vault with a later store yields a different loss code. */

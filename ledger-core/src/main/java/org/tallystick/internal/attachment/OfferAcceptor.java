@@ -20,19 +20,19 @@ final class OfferAcceptor {
     /** Maximum amount by which the offering node's clock may be ahead. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
 
-    private final CustodianContext parts;
+    private final CustodianContext context;
     private final Signer nodeKey;
     private final ConsentWaiter consent;
     private final AttachmentCopier copier;
     private final UnreferencedDeposits unreferenced;
 
     OfferAcceptor(
-            CustodianContext parts,
+            CustodianContext context,
             Signer nodeKey,
             ConsentWaiter consent,
             AttachmentCopier copier,
             UnreferencedDeposits unreferenced) {
-        this.parts = parts;
+        this.context = context;
         this.nodeKey = nodeKey;
         this.consent = consent;
         this.copier = copier;
@@ -47,7 +47,7 @@ final class OfferAcceptor {
                     return copy(from, deposit, throttle);
                 }))
                 .thenApply(copied ->
-                        nodeKey.sign(deposit.message(parts.link().chainId()).toArray()));
+                        nodeKey.sign(deposit.message(context.link().chainId()).toArray()));
     }
 
     private boolean haveBothConsented(ClassRules rules, NodeId peer) {
@@ -57,9 +57,9 @@ final class OfferAcceptor {
 
     private void requireAcceptable(NodeId from, DepositTerms terms, ClassRules rules) throws IOException {
         boolean areCustodians = rules.isHeldBy(from.key()) && rules.isHeldBy(nodeKey.publicKey());
-        Duration timeLeft = Duration.between(parts.link().now(), terms.validUntil());
-        Duration longest = AttachmentsContract.DEPOSIT_TTL.plus(CLOCK_TOLERANCE);
-        if (!areCustodians || timeLeft.isNegative() || timeLeft.compareTo(longest) > 0) {
+        Duration timeLeft = Duration.between(context.link().now(), terms.validUntil());
+        Duration maxValidity = AttachmentsContract.DEPOSIT_TTL.plus(CLOCK_TOLERANCE);
+        if (!areCustodians || timeLeft.isNegative() || timeLeft.compareTo(maxValidity) > 0) {
             throw new IOException("one of the two nodes is not a custodian of this class, or their clocks differ");
         }
     }
@@ -71,12 +71,12 @@ final class OfferAcceptor {
         unreferenced.requireQuota(origin);
         // Charge the offering node; otherwise one custodian could exhaust the quota of the class's organisation.
         String payer =
-                parts.registry().organisationOf(from).orElseThrow(() -> new IOException("your node is no member"));
+                context.registry().organisationOf(from).orElseThrow(() -> new IOException("your node is not a member"));
         AttachmentCopier.CopyRequest wanted =
                 new AttachmentCopier.CopyRequest(commitment, payer, deposit.terms().validUntil());
         return copier.copyOffered(from.key(), wanted, throttle).thenRun(() -> {
             unreferenced.add(commitment, origin);
-            if (parts.registry().entry(commitment).isPresent()) { // the scanner may have passed its entry already
+            if (context.registry().entry(commitment).isPresent()) { // the scanner may have passed its entry already
                 unreferenced.remove(commitment);
             }
         });

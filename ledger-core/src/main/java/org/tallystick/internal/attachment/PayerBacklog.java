@@ -165,7 +165,7 @@ final class PayerBacklog {
         return IoFutures.start(() -> attempt.run(job)).handle((isFinished, failure) -> {
             if (failure != null) {
                 LOG.debug(
-                        "the work for the attachment {} failed, and is tried again",
+                        "the task for attachment {} failed; retrying",
                         job.commitment(),
                         SafeText.thrown(failure));
             }

@@ -18,23 +18,23 @@ final class ReadPermission {
     /** The head and the time, in nanoseconds, before the register last granted the right. */
     private record Granted(Hash head, long at) {}
 
-    private final CustodianContext parts;
+    private final CustodianContext context;
     private final Registration entry;
     private final AccountId reader;
     private final String purpose;
     private volatile Granted granted;
 
     /** Throws {@link RevertedException} unless the account has the right now. */
-    ReadPermission(CustodianContext parts, Hash commitment, AccountId reader, String purpose) {
-        this.parts = parts;
+    ReadPermission(CustodianContext context, Hash commitment, AccountId reader, String purpose) {
+        this.context = context;
         this.reader = reader;
         this.purpose = purpose;
         this.granted = now();
-        this.entry = parts.registry().requireReader(commitment, reader, purpose);
+        this.entry = context.registry().requireReader(commitment, reader, purpose);
     }
 
     private Granted now() {
-        return new Granted(parts.link().head().hash(), parts.runtime().nanoTime());
+        return new Granted(context.link().head().hash(), context.runtime().nanoTime());
     }
 
     /** The entry when the right was first granted. */
@@ -62,11 +62,11 @@ final class ReadPermission {
             return;
         }
         try {
-            parts.runtime().await(() -> readsOwnCopy ? parts.lease().whenCurrent() : IoFutures.done());
+            context.runtime().await(() -> readsOwnCopy ? context.lease().whenCurrent() : IoFutures.done());
         } catch (IOException e) {
             throw AttachmentService.unavailable(e);
         }
-        parts.registry().requireReader(entry.commitment(), reader, purpose);
+        context.registry().requireReader(entry.commitment(), reader, purpose);
         granted = present;
     }
 }

@@ -76,7 +76,7 @@ final class RecurringTask {
         problem = Optional.of(describe(cause));
         if (isNew) {
             LOG.warn(
-                    "the task {} of the attachments failed, and is tried again each second",
+                    "the attachment task {} failed; retrying every second",
                     verb,
                     SafeText.thrown(cause));
         }

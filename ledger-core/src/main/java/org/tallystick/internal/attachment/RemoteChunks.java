@@ -24,34 +24,34 @@ final class RemoteChunks {
     private static final int MAX_RETRIES = 20;
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
-    private final CustodianContext parts;
+    private final CustodianContext context;
     private final Hash commitment;
     private final IntFunction<CompletableFuture<Bytes>> requestChunk;
     private final Map<Integer, Chunk> cache = new ConcurrentHashMap<>();
     private final AtomicInteger retriesLeft = new AtomicInteger(MAX_RETRIES);
     private volatile boolean hasResponded;
 
-    private RemoteChunks(CustodianContext parts, Hash commitment, IntFunction<CompletableFuture<Bytes>> requestChunk) {
-        this.parts = parts;
+    private RemoteChunks(CustodianContext context, Hash commitment, IntFunction<CompletableFuture<Bytes>> requestChunk) {
+        this.context = context;
         this.commitment = commitment;
         this.requestChunk = requestChunk;
     }
 
     /** Requests chunks as a custodian. */
-    static RemoteChunks forCopy(CustodianContext parts, PublicKey custodian, Hash commitment, CustodianClient.SlowPeerPolicy slowPeerPolicy) {
+    static RemoteChunks forCopy(CustodianContext context, PublicKey custodian, Hash commitment, CustodianClient.SlowPeerPolicy slowPeerPolicy) {
         return new RemoteChunks(
-                parts,
+                context,
                 commitment,
-                index -> parts.peers().request(custodian, new PeerRequest.CopyChunk(commitment, index), slowPeerPolicy));
+                index -> context.peers().request(custodian, new PeerRequest.CopyChunk(commitment, index), slowPeerPolicy));
     }
 
     /** Requests chunks on behalf of a reader. */
     static RemoteChunks forReader(
-            CustodianContext parts, PublicKey custodian, Hash commitment, ReadTicket ticket, CustodianClient.SlowPeerPolicy slowPeerPolicy) {
+            CustodianContext context, PublicKey custodian, Hash commitment, ReadTicket ticket, CustodianClient.SlowPeerPolicy slowPeerPolicy) {
         return new RemoteChunks(
-                parts,
+                context,
                 commitment,
-                index -> parts.peers().request(custodian, new PeerRequest.ReadChunk(commitment, index, ticket), slowPeerPolicy));
+                index -> context.peers().request(custodian, new PeerRequest.ReadChunk(commitment, index, ticket), slowPeerPolicy));
     }
 
     /** Fetches a chunk without verifying it. */
@@ -74,8 +74,8 @@ final class RemoteChunks {
         if (isFinal || !hasResponded || retriesLeft.getAndDecrement() <= 0) {
             throw failure;
         }
-        parts.registry().requireUnerased(commitment); // a stalling custodian must not delay this node's confirmation
-        return parts.runtime()
+        context.registry().requireUnerased(commitment); // a stalling custodian must not delay this node's confirmation
+        return context.runtime()
                 .delay(RETRY_DELAY)
                 .thenCompose(paused -> requestChunk.apply(index))
                 .exceptionallyCompose(IoFutures.catching(IOException.class, next -> retry(index, next)));
@@ -105,7 +105,7 @@ final class RemoteChunks {
 
     /** Returns a blocking source of all chunks. For application threads only. */
     ChunkSource blocking() {
-        ChunkSource waiting = index -> parts.runtime().await(() -> fetch(index));
+        ChunkSource waiting = index -> context.runtime().await(() -> fetch(index));
         return waiting.cached();
     }
 }

@@ -35,17 +35,17 @@ final class Replicator {
     /** Per-organisation state: its throttle, and the recently failed custodians, which are tried last. */
     private record Sources(TransferLimiter.Throttle throttle, Set<PublicKey> failed) {}
 
-    private final CustodianContext parts;
+    private final CustodianContext context;
     private final AttachmentCopier copier;
     private final PayerBacklog missing;
     private final Executor threads;
     private final Map<String, Sources> sourcesByPayer = new ConcurrentHashMap<>();
 
-    Replicator(CustodianContext parts, AttachmentCopier copier) {
-        this.parts = parts;
+    Replicator(CustodianContext context, AttachmentCopier copier) {
+        this.context = context;
         this.copier = copier;
-        this.missing = new PayerBacklog(MAX_MISSING, MAX_BACKOFF, parts.runtime()::nanoTime);
-        this.threads = parts.runtime().newPool("copies");
+        this.missing = new PayerBacklog(MAX_MISSING, MAX_BACKOFF, context.runtime()::nanoTime);
+        this.threads = context.runtime().newPool("copies");
     }
 
     void addMissing(Registration entry) {
@@ -67,22 +67,22 @@ final class Replicator {
 
     /** Starts the work that is due, and returns. */
     void dispatch() {
-        for (Hash commitment : parts.files().corrupt()) {
-            parts.registry().assignment(commitment).ifPresent(assignment -> addMissing(assignment.entry()));
+        for (Hash commitment : context.files().corrupt()) {
+            context.registry().assignment(commitment).ifPresent(assignment -> addMissing(assignment.entry()));
         }
-        missing.dispatch(threads, parts.lease()::isCurrent, this::fetch);
+        missing.dispatch(threads, context.lease()::isCurrent, this::fetch);
     }
 
     private CompletableFuture<Boolean> fetch(PayerBacklog.Job job) {
-        if (parts.files().hasIntact(job.commitment()) || parts.files().verify(job.commitment())) {
+        if (context.files().hasIntact(job.commitment()) || context.files().verify(job.commitment())) {
             return completedFuture(true);
         }
-        Optional<AttachmentRegistryClient.Assignment> assignment = parts.registry().assignment(job.commitment());
+        Optional<AttachmentRegistryClient.Assignment> assignment = context.registry().assignment(job.commitment());
         if (assignment.isEmpty()) {
             return completedFuture(true);
         }
         Sources sources = sourcesByPayer.computeIfAbsent(
-                job.payer(), unused -> new Sources(parts.limiter().newThrottle(), ConcurrentHashMap.newKeySet()));
+                job.payer(), unused -> new Sources(context.limiter().newThrottle(), ConcurrentHashMap.newKeySet()));
         AttachmentCopier.CopyRequest wanted = new AttachmentCopier.CopyRequest(
                 job.commitment(), job.payer(), assignment.get().entry().terms().validUntil());
         return copyFromAny(bestFirst(assignment.get().rules(), sources.failed()).iterator(), wanted, sources);
@@ -90,9 +90,9 @@ final class Replicator {
 
     /** Returns all other custodians, including former ones. */
     private List<PublicKey> bestFirst(ClassRules rules, Set<PublicKey> failed) {
-        Set<PublicKey> slow = parts.peers().slowCustodians();
+        Set<PublicKey> slow = context.peers().slowCustodians();
         return rules.holders().stream()
-                .filter(custodian -> !parts.registry().isSelf(custodian))
+                .filter(custodian -> !context.registry().isSelf(custodian))
                 .map(Custodian::node)
                 .sorted(Comparator.<PublicKey, Boolean>comparing(failed::contains)
                         .thenComparing(slow::contains))
@@ -102,7 +102,7 @@ final class Replicator {
     private CompletableFuture<Boolean> copyFromAny(
             Iterator<PublicKey> custodians, AttachmentCopier.CopyRequest wanted, Sources sources) {
         if (!custodians.hasNext()) {
-            return parts.runtime().delay(FAILURE_DELAY).thenApply(paused -> false);
+            return context.runtime().delay(FAILURE_DELAY).thenApply(paused -> false);
         }
         PublicKey custodian = custodians.next();
         return copier.copy(custodian, wanted, sources.throttle())

@@ -11,7 +11,7 @@ final class RestoreGracePeriod {
     private static final Duration LENGTH = Duration.ofHours(1);
 
     private final LongSupplier nanoTime;
-    private boolean isAboutToBegin;
+    private boolean isPending;
     private long endsAt; // in nanoseconds
 
     RestoreGracePeriod(LongSupplier nanoTime) {
@@ -20,14 +20,14 @@ final class RestoreGracePeriod {
     }
 
     synchronized void grant() {
-        isAboutToBegin = true;
+        isPending = true;
     }
 
-    /** Only while the node is current. */
+    /** Whether the grace period is running. Call only while the node is in sync. */
     synchronized boolean isActive() {
         long now = nanoTime.getAsLong();
-        if (isAboutToBegin) {
-            isAboutToBegin = false;
+        if (isPending) {
+            isPending = false;
             endsAt = now + LENGTH.toNanos();
         }
         return now - endsAt < 0;

@@ -33,7 +33,7 @@ final class RetentionEnforcer {
     private final RestoreGracePeriod gracePeriod;
     private volatile List<String> deferred =
             List.of(); // the organisations whose erasures the last round has held back
-    private ChainRollbackDetector history;
+    private ChainRollbackDetector rollbackDetector;
     private long anchoredDay; // the last day whose root that history has
 
     RetentionEnforcer(CustodianContext parts) {
@@ -42,7 +42,7 @@ final class RetentionEnforcer {
         this.registry = parts.registry();
         this.lease = parts.lease();
         this.log = parts.store().log();
-        this.history = new ChainRollbackDetector(link);
+        this.rollbackDetector = new ChainRollbackDetector(link);
         this.gracePeriod = new RestoreGracePeriod(runtime::nanoTime);
     }
 
@@ -68,8 +68,8 @@ final class RetentionEnforcer {
         if (!lease.isCurrent()) {
             return IoFutures.done();
         }
-        if (!history.isIntact()) {
-            history = new ChainRollbackDetector(link);
+        if (!rollbackDetector.isIntact()) {
+            rollbackDetector = new ChainRollbackDetector(link);
             anchoredDay = 0;
             startGracePeriod();
         }

@@ -274,7 +274,7 @@ public final class SealedFiles {
             byte[] sealed = store.read(file.name(), from, (int) Math.min(SealedFile.SEALED_CHUNK, file.size() - from));
             byte[] plain = cipher(file.slot())
                     .open(index, sealed)
-                    .orElseThrow(() -> new IOException("its file here is damaged"));
+                    .orElseThrow(() -> new IOException("its local file is corrupt"));
             return new Chunk(file.plainSize(), plain);
         } catch (IOException e) {
             if (file.equals(held.get(file.commitment()))) {

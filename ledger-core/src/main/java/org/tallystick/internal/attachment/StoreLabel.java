@@ -11,7 +11,7 @@ import org.tallystick.model.PublicKey;
  * A store's owner and generation. It is stored in the key index, so it changes together with the root key.
  *
  * @param owner a hash of the chain and the node's key; zero in a store that has not been made yet
- * @param mark as the node tells it to the ledger
+ * @param mark the mark that the node reports to the ledger
  * @param lossDeclared this store replaces a lost one, and the ledger may not know that yet
  */
 record StoreLabel(Hash owner, StoreMark mark, boolean lossDeclared) {

@@ -32,12 +32,12 @@ final class SubjectAccess {
     /** Each organisation is queried separately, so that its entries cannot crowd out those of another. */
     private record LogRequest(PublicKey custodian, String organisation) {}
 
-    private final CustodianContext parts;
+    private final CustodianContext context;
     private final Map<DataClass, ClassRules> rules = new HashMap<>();
     private final Map<LogRequest, Bytes> responses = new ConcurrentHashMap<>();
 
-    SubjectAccess(CustodianContext parts) {
-        this.parts = parts;
+    SubjectAccess(CustodianContext context) {
+        this.context = context;
     }
 
     /** In the order of the entries. */
@@ -50,22 +50,22 @@ final class SubjectAccess {
                                 .add(entry.commitment()));
             }
         }
-        List<CompletableFuture<Void>> asked = new ArrayList<>();
+        List<CompletableFuture<Void>> pendingRequests = new ArrayList<>();
         for (Map.Entry<LogRequest, List<Hash>> request : wanted.entrySet()) {
-            asked.add(send(request.getKey(), request.getValue()));
+            pendingRequests.add(send(request.getKey(), request.getValue()));
         }
-        return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
-                .thenApply(answered -> entries.stream().map(this::holding).toList());
+        return CompletableFuture.allOf(pendingRequests.toArray(CompletableFuture<?>[]::new))
+                .thenApply(responded -> entries.stream().map(this::holding).toList());
     }
 
     private ClassRules rulesOf(Registration entry) {
-        return rules.computeIfAbsent(entry.terms().dataClass(), parts.registry()::rules);
+        return rules.computeIfAbsent(entry.terms().dataClass(), context.registry()::rules);
     }
 
     /** Empty if the custodian would not respond: it discloses its log only to current custodians. */
     private Optional<LogRequest> requestFor(Registration entry, Custodian custodian) {
-        boolean wouldRespond = parts.registry().isSelf(custodian)
-                || rulesOf(entry).isHeldBy(parts.registry().self());
+        boolean wouldRespond = context.registry().isSelf(custodian)
+                || rulesOf(entry).isHeldBy(context.registry().self());
         LogRequest request =
                 new LogRequest(custodian.node(), entry.terms().dataClass().organisation());
         return wouldRespond ? Optional.of(request) : Optional.empty();
@@ -73,11 +73,11 @@ final class SubjectAccess {
 
     /** Completes even if the custodian does not respond. */
     private CompletableFuture<Void> send(LogRequest request, List<Hash> commitments) throws IOException {
-        if (request.custodian().equals(parts.registry().self())) {
-            responses.put(request, parts.store().log().about(Set.copyOf(commitments)));
+        if (request.custodian().equals(context.registry().self())) {
+            responses.put(request, context.store().log().about(Set.copyOf(commitments)));
             return IoFutures.done();
         }
-        return parts.peers()
+        return context.peers()
                 .request(request.custodian(), new PeerRequest.Readings(commitments), CustodianClient.SlowPeerPolicy.SKIP_SLOW)
                 .thenAccept(response -> responses.put(request, response))
                 .exceptionally(unanswered -> null);

@@ -40,7 +40,7 @@ final class TransferLimiter {
 
         private long paidUntil = runtime.nanoTime() - BURST.toNanos();
 
-        /** A small attachment, or a request that was denied. */
+        /** Throttles a small attachment or a denied request. */
         CompletableFuture<Void> item() {
             return charge(ITEM_COST);
         }
@@ -50,7 +50,7 @@ final class TransferLimiter {
             return IoFutures.inSequence(Collections.nCopies(Math.toIntExact(count), CHUNK_COST), this::charge);
         }
 
-        /** A whole attachment of a size in bytes. */
+        /** Throttles a complete attachment of the given size in bytes. */
         CompletableFuture<Void> file(long size) {
             return chunks(size / Chunk.SIZE).thenCompose(paid -> item());
         }

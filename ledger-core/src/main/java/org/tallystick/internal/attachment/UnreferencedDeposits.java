@@ -18,7 +18,7 @@ import org.tallystick.model.NodeId;
 /**
  * The attachments that this node stores but has not yet seen in the register, and the quotas that bound them. Thread-safe.
  *
- * <p>A sender first deposits an attachment with its holders, and then sends a call that names it by its commitment (a hash).
+ * <p>A sender first deposits an attachment with its custodians, and then sends a call that names it by its commitment (a hash).
  * Once that call is final, the register has an entry, and {@link AttachmentRegistryScanner} removes the deposit from this set. If no
  * such call comes in time, or the sender withdraws the deposit, {@link ExpiredDepositSweeper} erases the file.
  */

@@ -20,7 +20,7 @@ final class VolumeMarker {
     private static final String COUNTER = "file-count";
     private static final int COUNTER_BYTES = 2 * Long.BYTES;
 
-    /** Of the store with an id: the number of files ever stored, the day of the last reading, and that day's number of lines. */
+    /** High-water mark of a store: the number of files ever stored, the day of the last read, and that day's number of log lines. */
     private record Watermark(Hash store, long files, long day, long lines) {
         static final Watermark NOTHING = new Watermark(Hash.ZERO, 0, 0, 0);
 
@@ -100,7 +100,7 @@ final class VolumeMarker {
         persist(new Watermark(watermark.store(), files, watermark.day(), watermark.lines()));
     }
 
-    /** Before the files of all other attachments are removed. */
+    /** Records how many attachments remain. Call before the files of all other attachments are deleted. */
     synchronized void keepsOnly(long attachments) throws IOException {
         count(files, attachments);
     }

@@ -73,7 +73,7 @@ final class VolumeQuotas {
         if (!fits(tag, wanted, Usage::bytes, allBytes) || (files > 0 && !fits(tag, wanted, Usage::files, allFiles))) {
             rejected.add(organisation);
             throw new IOException(
-                    SafeText.line(organisation) + " has used up its share of this node's space for attachments");
+                    SafeText.line(organisation) + " has used up its quota of this node's space for attachments");
         }
     }
 
@@ -103,8 +103,8 @@ final class VolumeQuotas {
     List<String> warnings() {
         return rejected.stream()
                 .map(organisation ->
-                        "This node has rejected an attachment or a reading because " + SafeText.line(organisation)
-                                + " has used up its share of the storage. Enlarge the attachment volume, or ask that"
+                        "This node has rejected an attachment or a read request because " + SafeText.line(organisation)
+                                + " has used up its quota of the storage. Enlarge the attachment volume, or ask that"
  + " organisation to erase some.")
                 .toList();
     }

@@ -163,12 +163,12 @@ public record BlockBuilder(
                 millis * 1_000_000);
         BlockSpaceScheduler shares = new BlockSpaceScheduler(byPayer, limit, maxLead);
         List<EncodedTransaction> picked = new ArrayList<>();
-        long began = nanoTime.getAsLong();
-        long now = began;
-        boolean begun = false;
+        long startedAt = nanoTime.getAsLong();
+        long now = startedAt;
+        boolean started = false;
         long bytes = 0;
         for (EncodedTransaction transaction = shares.next(); transaction != null; transaction = shares.next()) {
-            if (picked.size() == limit.transactions() || (begun && now - began > limit.nanos())) {
+            if (picked.size() == limit.transactions() || (started && now - startedAt > limit.nanos())) {
                 break;
             }
             if (bytes + transaction.size() > limit.bytes()) {
@@ -183,7 +183,7 @@ public record BlockBuilder(
             if (violation == null) {
                 picked.add(transaction);
                 bytes += transaction.size();
-                begun = true;
+                started = true;
                 shares.charge(new Resources(
                         1,
                         transaction.size(),
@@ -197,7 +197,7 @@ public record BlockBuilder(
                         || violation instanceof Violation.OverQuota
                         || violation instanceof Violation.Unpaid) {
                     onExcluded.accept(transaction.id(), violation);
-                    begun = true;
+                    started = true;
                 }
                 shares.charge(new Resources(0, 0, 0, 0, now - before));
             }

@@ -97,8 +97,8 @@ public final class BlockCommitter {
                         passed.id(),
                         new SubmitResult.Indeterminate(
                                 passed.id(),
-                                "its sequence number was used in blocks that this node has skipped; a node that keeps"
-                                        + " them can tell whether by this transaction")));
+                                "its sequence number was used in blocks that this node skipped; query a node that stores"
+ + " them for the outcome of this transaction")));
         mempool.dropExpired(head.header().timestamp()).forEach(this::drop);
         admission.dropDisallowed(); // epochs may have ended meanwhile
         mempool.dropUnauthorized(account -> true, head).forEach(this::drop);

@@ -121,7 +121,7 @@ public record BlockValidator(Hash chainId, ContractResolver contracts, Transacti
     private Optional<String> checkHeader(ProposedBlock block, BlockHeader parent, Parameters parameters) {
         BlockHeader header = block.header();
         if (!header.chainId().equals(chainId)) {
-            return Optional.of("the block is of chain " + header.chainId());
+            return Optional.of("the block belongs to chain " + header.chainId());
         }
         if (!HeaderCodec.hash(header).equals(block.hash())) {
             return Optional.of("the header does not have the hash it was sent with");
@@ -133,7 +133,7 @@ public record BlockValidator(Hash chainId, ContractResolver contracts, Transacti
             return Optional.of("timestamp " + header.timestamp() + " is not above the parent's, " + parent.timestamp());
         }
         if (RecoveryBlock.isRecovery(header)) {
-            return Optional.of("a recovery is not agreed on by validators; it comes with its governors' certificate");
+            return Optional.of("a recovery block cannot be proposed by validators; it requires the governors' certificate");
         }
         if (!header.configHash().equals(parent.nextConfigHash())) {
             return Optional.of("the header does not match the active validators and parameters");
@@ -155,7 +155,7 @@ public record BlockValidator(Hash chainId, ContractResolver contracts, Transacti
             ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions, boolean certified) {
         BlockHeader header = block.header();
         if (!parent.history().root().equals(header.historyRoot())) {
-            return new Verdict.Invalid("the history root is not that of the parent's chain");
+            return new Verdict.Invalid("the history root does not match the parent's chain");
         }
         Execution execution = new Execution(
                 contracts.executing(parent),

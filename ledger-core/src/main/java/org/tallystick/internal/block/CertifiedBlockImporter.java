@@ -124,7 +124,7 @@ public final class CertifiedBlockImporter implements BlockImporter {
                 && !block.header().parent().equals(head.hash())) {
             onFork.accept(new Failure.Diverged(
                     head.height(), "final block", block.header().parent(), head.hash()));
-            complete(part, new Result.Invalid("another block is final here"));
+            complete(part, new Result.Invalid("a different block is final on this node"));
         } else {
             processor.checkPipelined(block, result -> {
                 if (result instanceof CheckResult.Valid) {

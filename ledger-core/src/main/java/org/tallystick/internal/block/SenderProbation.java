@@ -29,11 +29,11 @@ public final class SenderProbation {
     }
 
     boolean isActive(AccountId sender, long nanoTime) {
-        Long began = since.isEmpty() ? null : since.get(sender);
-        if (began != null && nanoTime - began >= DURATION.toNanos()) {
+        Long startedAt = since.isEmpty() ? null : since.get(sender);
+        if (startedAt != null && nanoTime - startedAt >= DURATION.toNanos()) {
             since.remove(sender);
             return false;
         }
-        return began != null;
+        return startedAt != null;
     }
 }

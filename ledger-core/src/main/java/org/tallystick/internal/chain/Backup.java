@@ -151,7 +151,7 @@ public final class Backup {
         byte[] chain = in.readNBytes(Hash.SIZE);
         if (chain.length == Hash.SIZE && !Hash.of(chain).equals(chainId)) {
             throw new StorageException(
-                    Kind.WRONG_CHAIN, "the backup is of chain " + Hash.of(chain) + ", not " + chainId);
+                    Kind.WRONG_CHAIN, "the backup belongs to chain " + Hash.of(chain) + ", not " + chainId);
         }
         int found = in.readInt();
         if (found != schema) {

@@ -176,7 +176,7 @@ public record ChainReader(StoreReader store) {
         }
     }
 
-    /** The record of a configuration, which nodes that began with a snapshot lack. */
+    /** Reads a configuration record, which is absent on nodes that started from a snapshot. */
     Optional<LedgerConfig> configRecord(long epoch) {
         Supplier<String> what = () -> "configuration of epoch " + epoch;
         return read(store, ColumnFamily.META, Columns.config(epoch), what, ConfigCodec::decode);

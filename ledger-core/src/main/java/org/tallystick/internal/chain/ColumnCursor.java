@@ -42,10 +42,10 @@ final class ColumnCursor {
     private void readPage() {
         int[] seen = new int[1];
         long[] bytes = new long[1];
-        byte[][] goOn = new byte[1][];
+        byte[][] resumeKey = new byte[1][];
         store.scan(column, from, null, (key, value) -> {
             if (seen[0]++ == PAGE || bytes[0] >= BYTES_PER_PAGE) {
-                goOn[0] = key;
+                resumeKey[0] = key;
                 return false;
             }
             bytes[0] += key.length + value.length;
@@ -56,7 +56,7 @@ final class ColumnCursor {
             }
             return true;
         });
-        from = goOn[0];
+        from = resumeKey[0];
     }
 
     /** Returns the number of keys skipped because of their length. */

@@ -46,7 +46,7 @@ final class EpochTransitionStore {
         return key;
     }
 
-    /** The height of the first block of an epoch; empty when the epoch has not begun here. */
+    /** Returns the height of an epoch's first block; empty if this node has not reached the epoch. */
     static OptionalLong firstHeight(StoreReader store, long epoch) {
         return epoch == 0
                 ? OptionalLong.of(0)

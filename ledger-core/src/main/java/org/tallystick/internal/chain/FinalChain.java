@@ -157,7 +157,7 @@ public final class FinalChain {
         EpochInfo epochInfo = EpochConfigResolver.at(genesis, height, state);
         if (!ConfigCodec.hash(epochInfo.config()).equals(header.nextConfigHash())) {
             throw new MalformedException(
-                    "the state's validators and parameters are not those that block " + height + " announces");
+                    "the state's validators and parameters differ from those that block " + height + " announces");
         }
         Versions versions = genesis.lists(RegistryContract.ID)
                 ? RegistryState.versions(state.of(RegistryContract.ID))

@@ -26,12 +26,12 @@ final class GenesisAccounts {
             AccountRecord record = account.record();
             if (record.keys().stream().map(AccountCodec::idOf).noneMatch(account.id()::equals)) {
                 throw new LedgerException("the genesis lists the account " + account.id()
-                        + ", whose id follows from none of its keys; use AccountCodec.idOf of one of them");
+                        + ", whose id is not derived from any of its keys; use AccountCodec.idOf with one of them");
             }
             boolean isShared = record.keys().size() > 1 || !record.delegates().isEmpty();
             if (isShared && ofNodes.contains(account.id())) {
-                throw new LedgerException("the genesis gives further keys or delegates to the account " + account.id()
-                        + ", with which a node signs; leave it out");
+                throw new LedgerException("the genesis assigns additional keys or delegates to the account " + account.id()
+                        + ", which a node signs with; remove that entry");
             }
         }
     }

@@ -124,7 +124,7 @@ public final class ProofGenerator {
         Optional<List<EncodedTransaction>> transactions = reader.transactions(height);
         List<Receipt> receipts = reader.receipts(height);
         if (transactions.isEmpty() || receipts.size() <= index) {
-            return new ProofResult.Pruned("block " + height + " with transaction " + id + " is no longer kept here");
+            return new ProofResult.Pruned("block " + height + " with transaction " + id + " has been pruned on this node");
         }
         List<Hash> leaves =
                 transactions.get().stream().map(EncodedTransaction::leaf).toList();
@@ -147,7 +147,7 @@ public final class ProofGenerator {
         long height = place.get().height();
         List<Receipt> receipts = reader.receipts(height);
         return receipts.size() <= place.get().index()
-                ? new ProofResult.Pruned("block " + height + " with transaction " + id + " is no longer kept here")
+                ? new ProofResult.Pruned("block " + height + " with transaction " + id + " has been pruned on this node")
                 : proveClaims(request, height, List.of(receiptClaim(receipts, place.get().index())));
     }
 
@@ -187,7 +187,7 @@ public final class ProofGenerator {
         try {
             return values(request, readSet(wanted));
         } catch (ExecutionLimitError e) { // no proof: the verifier would run the same query without execution limits
-            return new ProofResult.Unknown("the query ends with " + ContractSet.describe(e));
+            return new ProofResult.Unknown("the query failed with " + ContractSet.describe(e));
         }
     }
 
@@ -218,7 +218,7 @@ public final class ProofGenerator {
         Optional<Hash> older = history.root(size); // a header may be an unconfirmed step of a snapshot's proof
         Optional<List<Hash>> path = history.consistency(size, head);
         if (older.isEmpty() || path.isEmpty()) {
-            return new ProofResult.Pruned("the history up to block " + size + " is not kept here");
+            return new ProofResult.Pruned("the history up to block " + size + " is not stored on this node");
         }
         return proveClaims(request, head, List.of(new Claim.Continues(size, older.get(), path.get())));
     }
@@ -241,7 +241,7 @@ public final class ProofGenerator {
         OptionalLong trustedFrom = EpochTransitionStore.firstHeight(view.snapshot(), request.sinceEpoch());
         if (trustedFrom.isEmpty()) {
             return new ProofResult.NotFinalYet(
-                    "epoch " + request.sinceEpoch() + " has not begun here, the present one is "
+                    "epoch " + request.sinceEpoch() + " has not started on this node; the current epoch is "
                             + view.head().epochInfo().config().epoch()
                             + "; specify the epoch of the verifier's checkpoint, or query a node that has caught up");
         } else if (trustedFrom.getAsLong() > view.head().height()) {
@@ -251,24 +251,24 @@ public final class ProofGenerator {
         long attested = attestedFrom(height == 0 ? view.head().height() : Math.max(height, trustedFrom.getAsLong()));
         if (attested == NONE && RecoveryCertificate.isRecoveryBlock(view.head().header())) {
             return new ProofResult.NotFinalYet(
-                    "the last final block is one of a recovery; the validators attest it with the next");
+                    "the last final block is a recovery block; the validators attest it with the next block");
         }
         Optional<BlockHeader> header = attested == NONE ? Optional.empty() : reader.header(attested);
         if (subject.isEmpty() || header.isEmpty()) {
-            return new ProofResult.Pruned("block " + height + " is no longer kept here");
+            return new ProofResult.Pruned("block " + height + " has been pruned on this node");
         }
         Optional<Ancestor> ancestor = Optional.empty();
         if (attested != height) {
             Optional<List<Hash>> path = history.inclusion(height, attested);
             if (path.isEmpty()) {
-                return new ProofResult.Pruned("the history up to block " + height + " is not kept here");
+                return new ProofResult.Pruned("the history up to block " + height + " is not stored on this node");
             }
             ancestor = Optional.of(new Ancestor(subject.get(), path.get()));
         }
         Optional<List<EpochTransition>> steps = EpochTransitionStore.between(view.snapshot(), request.sinceEpoch(), header.get());
         if (steps.isEmpty()) {
             return new ProofResult.Pruned(
-                    "the validator changes since epoch " + request.sinceEpoch() + " are not kept here");
+                    "the validator changes since epoch " + request.sinceEpoch() + " are not stored on this node");
         }
         return new ProofResult.Created(
                 new Proof(steps.get(), header.get(), reader.certificate(attested), ancestor, claims));

@@ -73,7 +73,7 @@ public final class RecoveryBlock {
                     + " is final already; it is being fetched");
         }
         if (statement.config().epoch() != now.epoch() + 1) {
-            return Optional.of("it begins epoch " + statement.config().epoch() + ", but this is epoch " + now.epoch());
+            return Optional.of("it starts epoch " + statement.config().epoch() + ", but this is epoch " + now.epoch());
         }
         if (statement.config().parameters().protocol() != now.parameters().protocol()) {
             return Optional.of("it changes the protocol " + now.parameters().protocol());
@@ -103,7 +103,7 @@ public final class RecoveryBlock {
         Optional<String> confusable =
                 MembersState.confusableMember(head.of(MembersContract.ID), now, statement.config());
         if (confusable.isPresent()) {
-            return Optional.of("a new validator or governor has a name that only looks like that of the member "
+            return Optional.of("the name of a new validator or governor is confusable with that of the member "
                     + SafeText.quote(confusable.get()) + "; give it exactly that name, or a different one");
         }
         boolean good =

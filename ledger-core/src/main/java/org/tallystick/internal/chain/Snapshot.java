@@ -43,18 +43,18 @@ public record Snapshot(
         below = List.copyOf(below);
         if (below.size() != Math.min(HEADERS_BELOW, header.height())) {
             throw new IllegalArgumentException(
-                    below.size() + " headers below block " + header.height() + ", not as many as there are");
+                    below.size() + " headers below block " + header.height() + ", which is not the expected number");
         }
         Hash parent = header.parent();
         for (BlockHeader ancestor : below) {
             if (!HeaderCodec.hash(ancestor).equals(parent)) {
-                throw new IllegalArgumentException("the headers below block " + header.height() + " are not its own");
+                throw new IllegalArgumentException("the headers below block " + header.height() + " are not its ancestors");
             }
             parent = ancestor.parent();
         }
         requireOwnSteps(steps, header, below);
         if (history.size() != header.height() || !history.root().equals(header.historyRoot())) {
-            throw new IllegalArgumentException("another history than that below block " + header.height());
+            throw new IllegalArgumentException("the history does not match block " + header.height());
         }
     }
 
@@ -70,7 +70,7 @@ public record Snapshot(
             Hash known = ancestors.get(step.last().height());
             if (known != null && !known.equals(HeaderCodec.hash(step.last()))) {
                 throw new IllegalArgumentException(
-                        "the proof has another block " + step.last().height() + " than the headers");
+                        "the proof's block " + step.last().height() + " does not match the headers");
             }
         }
     }

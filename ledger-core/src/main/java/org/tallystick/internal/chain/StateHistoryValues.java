@@ -52,7 +52,7 @@ final class StateHistoryValues {
             return Optional.empty();
         }
         if (value.length == 0 || value[0] != SOME) {
-            throw new MalformedException("neither a value nor none");
+            throw new MalformedException("invalid value marker");
         }
         return Optional.of(Bytes.copyOf(value, 1, value.length - 1));
     }

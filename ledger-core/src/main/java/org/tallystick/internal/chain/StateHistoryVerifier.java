@@ -84,12 +84,12 @@ final class StateHistoryVerifier {
         long height = StateHistoryValues.heightIn(row.key());
         if (height <= extent.sweep().done() || height > extent.upTo()) {
             findings.oldState(
-                    "there is a value of before block " + height + ", which should have been removed or never was");
+                    "unexpected historical value for block " + height + ", outside the retained range");
         }
         try {
             return StateHistoryValues.valueIn(row.value());
         } catch (MalformedException e) {
-            findings.oldState("the value of before block " + height + " cannot be read: " + e.getMessage());
+            findings.oldState("the historical value for block " + height + " cannot be read: " + e.getMessage());
             return Optional.empty();
         }
     }

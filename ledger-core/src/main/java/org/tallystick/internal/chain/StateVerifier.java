@@ -63,10 +63,10 @@ record StateVerifier(StoreReader store, StoreFindings findings) {
             if (record == null) {
                 findings.state(hashed, "the value is missing");
             } else if (!StateRecords.keyIn(record).hash().equals(hashed)) {
-                findings.state(hashed, "the value is that of another key");
+                findings.state(hashed, "the value belongs to a different key");
             } else if (record != row
                     && !Sha256.hash(StateRecords.valueIn(record)).equals(StateRows.valueHash(row))) {
-                findings.state(hashed, "the value is not the one whose hash is in its row");
+                findings.state(hashed, "the value does not match the hash in its row");
             }
         } catch (MalformedException e) {
             findings.state(hashed, "the value cannot be read: " + e.getMessage());

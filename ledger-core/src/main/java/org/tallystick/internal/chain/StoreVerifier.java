@@ -76,7 +76,7 @@ public final class StoreVerifier {
                 last.ifPresent(this::checkHistory);
             }
         } catch (StorageException e) {
-            findings.head(unreadable("the data stored beside the blocks", e));
+            findings.head(unreadable("the chain metadata", e));
         }
         return findings.report(head.height());
     }
@@ -90,7 +90,7 @@ public final class StoreVerifier {
             findings.block(head.height(), "the last block has no certificate");
         }
         if (header.height() != head.height()) {
-            findings.block(head.height(), "the header is that of block " + header.height());
+            findings.block(head.height(), "the header belongs to block " + header.height());
         }
     }
 
@@ -132,11 +132,11 @@ public final class StoreVerifier {
             parent = Optional.of(hash);
             findings.blocks++;
             if (height == 0 && !header.get().equals(GenesisState.header(genesis))) {
-                findings.block(0, "the first block is not that of the genesis");
+                findings.block(0, "the first block does not match the genesis");
             }
         }
         if (history.isPresent() && !history.get().equals(head.history())) {
-            findings.head("the history is not that of the stored blocks");
+            findings.head("the history does not match the stored blocks");
         }
     }
 
@@ -165,13 +165,13 @@ public final class StoreVerifier {
 
     private void checkLinks(BlockHeader header, long height, Optional<Hash> parent, Optional<MerkleFrontier> history) {
         if (header.height() != height) {
-            findings.block(height, "the header is that of block " + header.height());
+            findings.block(height, "the header belongs to block " + header.height());
         }
         if (parent.isPresent() && !header.parent().equals(parent.get())) {
             findings.block(height, "its parent is " + header.parent() + ", but the block below is " + parent.get());
         }
         if (history.isPresent() && !header.historyRoot().equals(history.get().root())) {
-            findings.block(height, "its history root is not that of the blocks below");
+            findings.block(height, "its history root does not match the preceding blocks");
         }
     }
 

@@ -97,7 +97,7 @@ final class ClassClosure {
     private InvalidCodeException limitExceeded(String limit, String name, String referrer) {
         return new InvalidCodeException(
                 mainClass,
-                "with all that it uses it has more than " + limit + "; the last was " + name + ", which " + referrer
+                "including its dependencies it has more than " + limit + "; the last was " + name + ", which " + referrer
                         + " needs. A contract cannot use the application's classes or large libraries");
     }
 

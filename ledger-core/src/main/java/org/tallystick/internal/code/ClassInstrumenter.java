@@ -59,10 +59,10 @@ final class ClassInstrumenter extends ClassVisitor {
             throw new InvalidCodeException(
                     name,
                     "the method " + name + "." + e.getMethodName()
-                            + " is too large once its steps are counted; split it into smaller ones");
+                            + " is too large after instrumentation; split it into smaller ones");
         } catch (ClassTooLargeException e) {
             throw new InvalidCodeException(
-                    name, "the class " + name + " is too large once its steps are counted; split it into smaller ones");
+                    name, "the class " + name + " is too large after instrumentation; split it into smaller ones");
         } catch (RuntimeException | StackOverflowError e) { // ASM does not check what it reads
             throw new InvalidCodeException(name, "the class file of " + name + " cannot be used: " + e.getMessage());
         }

@@ -60,7 +60,7 @@ final class ClassReferences extends ClassVisitor {
         return references;
     }
 
-    /** What its code, its declarations and their generic signatures need. */
+    /** Returns the classes referenced by its code, declarations and generic signatures. */
     SortedSet<String> used() {
         return used;
     }

@@ -198,13 +198,13 @@ public final class LoadedCode {
 
     private static String describeFailure(Throwable thrown) {
         if (thrown instanceof ExecutionLimitError) {
-            return "constructing it ends with " + thrown;
+            return "its construction failed with " + thrown;
         } else if (thrown instanceof InvocationTargetException) {
             return "its constructor throws " + thrown.getCause();
         } else if (thrown instanceof ExceptionInInitializerError) {
             return "a static initialiser throws " + thrown.getCause();
         } else if (thrown instanceof MalformedException) {
-            return "its settings do not fit: " + thrown.getMessage();
+            return "its settings are invalid: " + thrown.getMessage();
         } else if (thrown instanceof LinkageError) {
             return "the JVM rejects a class: " + thrown;
         }
@@ -255,10 +255,10 @@ public final class LoadedCode {
         if (!declared.id().equals(actual.id()) || declared.version() != actual.version()) {
             throw new IllegalArgumentException("it is declared as " + declared + ", but is " + actual);
         } else if (!declared.settings().equals(actual.settings())) {
-            throw new IllegalArgumentException("it has other settings than are declared");
+            throw new IllegalArgumentException("its settings differ from the declared settings");
         } else if (!declared.schema().equals(actual.schema())
                 && !schemaOf(declared).equals(schemaOf(actual))) {
-            throw new IllegalArgumentException("its classes have another schema than is declared");
+            throw new IllegalArgumentException("its classes do not match the declared schema");
         }
     }
 

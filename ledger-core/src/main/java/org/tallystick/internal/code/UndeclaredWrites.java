@@ -16,8 +16,8 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.model.ContractCode;
 
 /**
- * Finds where a contract with records would write what its schema does not describe. An event or reason that the schema
- * lacks fails when it is first used. Raw keys and events cannot be read, and a later version's schema would misread them.
+ * Finds writes of a record-based contract that its schema does not describe. An undeclared event or reason fails on first use.
+ * Raw keys and events cannot be decoded, and a later version's schema would misread them.
  */
 final class UndeclaredWrites extends ClassVisitor {
     private static final String CONSTRUCTOR = "<init>";

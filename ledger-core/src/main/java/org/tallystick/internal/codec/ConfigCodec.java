@@ -19,10 +19,10 @@ import org.tallystick.model.ValidatorSet;
 public final class ConfigCodec {
     private static final int VERSION = 1;
 
-    /** Of parameters that end with a time zone other than UTC. */
+    /** The format version of parameters that end with a time zone other than UTC. */
     private static final int ZONED = 2;
 
-    /** Of a validator set that ends with voting powers, which are not all 1. */
+    /** The format version of a validator set that ends with voting powers, not all of them 1. */
     private static final int WEIGHTED = 2;
 
     private static final int MAX_NAME = 64;

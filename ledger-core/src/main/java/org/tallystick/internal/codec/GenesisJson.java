@@ -38,9 +38,9 @@ public final class GenesisJson {
     public static final int MAX_BYTES = StrictJson.MAX_BYTES;
 
     private static final int FORMAT = 1;
-    /** With governors. */
+    /** The format version of a genesis with governors. */
     private static final int GOVERNED = 2;
-    /** With an economy, and with or without governors. */
+    /** The format version of a genesis with an economy, with or without governors. */
     private static final int WITH_ECONOMY = 3;
 
     private static final Set<String> GENESIS = names(

@@ -29,7 +29,7 @@ public final class ReceiptCodec {
     static final int EXPECTED_BYTES = 272;
 
     private static final int VERSION = 1;
-    /** With the fee that was paid at the end. */
+    /** The format version that ends with the fee paid. */
     private static final int WITH_FEE = 2;
 
     private static final int SUCCEEDED = 1;

@@ -86,7 +86,7 @@ public final class TransactionDecoder {
         try {
             digest.digest(hashed, 0, hashed.length);
         } catch (DigestException e) {
-            throw new IllegalStateException("the buffer holds the 32 bytes of SHA-256", e);
+            throw new IllegalStateException("unexpected SHA-256 digest length", e);
         }
         return Hash.of(hashed, 0);
     }

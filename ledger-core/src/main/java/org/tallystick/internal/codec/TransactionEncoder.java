@@ -13,7 +13,7 @@ import org.tallystick.model.TransactionSignature;
 public final class TransactionEncoder {
     static final int VERSION = 1;
 
-    /** With a fee at the end of the body. */
+    /** The format version with a fee at the end of the body. */
     static final int WITH_FEE = 2;
 
     /** Initial capacity for the fixed-size fields, a contract's name and one signature, so that the buffer seldom grows. */

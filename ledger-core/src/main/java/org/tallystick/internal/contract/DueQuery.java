@@ -40,11 +40,11 @@ public record DueQuery(SchemaDecoder decoder, RecordType type) {
         return query.fields().size() == 1 && query.fields().get(0).type() == FieldType.Basic.INSTANT;
     }
 
-    private static boolean listsCalls(FieldType answer, ContractSchema schema) {
+    private static boolean listsCalls(FieldType result, ContractSchema schema) {
         FieldType item;
-        if (answer instanceof FieldType.Sequence list) {
+        if (result instanceof FieldType.Sequence list) {
             item = list.of();
-        } else if (answer instanceof FieldType.Maybe maybe) {
+        } else if (result instanceof FieldType.Maybe maybe) {
             item = maybe.of();
         } else {
             return false;
@@ -62,8 +62,8 @@ public record DueQuery(SchemaDecoder decoder, RecordType type) {
     }
 
     /** Returns the encoded calls in a result. Throws if a call is too large for a keeper, so that the contract's author notices. */
-    public List<Bytes> calls(Bytes answer) throws MalformedException {
-        Object value = decoder.answer(at(Instant.EPOCH), answer);
+    public List<Bytes> calls(Bytes result) throws MalformedException {
+        Object value = decoder.answer(at(Instant.EPOCH), result);
         List<?> listed = value instanceof Optional<?> maybe ? maybe.stream().toList() : (List<?>) value;
         List<Bytes> calls = new ArrayList<>();
         for (Object call : listed.subList(0, Math.min(listed.size(), MAX_CALLS))) {

@@ -69,7 +69,7 @@ public final class PersonalParts {
 
     private static void requireSmall(RecordType.Field field, Bytes content) throws MalformedException {
         if (content.size() > PersonalCodec.MAX_JSON) {
-            throw new MalformedException(field.name() + " is too large: a field that is no Blob has at most 64 KiB");
+            throw new MalformedException(field.name() + " is too large: a non-Blob field is limited to 64 KiB");
         }
     }
 

@@ -10,7 +10,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** AES-256-GCM (NIST SP 800-38D) with a random nonce before the ciphertext. Not thread-safe. */
 public final class AesGcm {
-    /** The bytes of a key. */
+    /** The key size in bytes. */
     public static final int KEY_SIZE = 32;
 
     /** The bytes that sealing adds: 12 of nonce, 16 of tag. */
@@ -27,11 +27,11 @@ public final class AesGcm {
         try {
             this.cipher = Cipher.getInstance("AES/GCM/NoPadding", JdkProvider.JCE.get());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has AES-GCM", e);
+            throw new IllegalStateException("AES-GCM is not available", e);
         }
     }
 
-    /** Bytes for a key or a salt. */
+    /** Returns random bytes for a key or a salt. */
     public static byte[] random(int size) {
         byte[] bytes = new byte[size];
         JdkProvider.random().nextBytes(bytes);

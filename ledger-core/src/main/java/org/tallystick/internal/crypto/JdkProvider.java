@@ -71,7 +71,7 @@ public enum JdkProvider {
             boolean direct = SUN.get().getService("SecureRandom", "NativePRNG") != null; // not on Windows
             return SecureRandom.getInstance(direct ? "NativePRNG" : "DRBG", SUN.get());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK since 9 has DRBG", e);
+            throw new IllegalStateException("DRBG is not available", e);
         }
     }
 }

@@ -60,7 +60,7 @@ public final class JdkSha256Digest implements ExtendedDigest, Memoable {
         try {
             digest = (MessageDigest) ((JdkSha256Digest) other).digest.clone();
         } catch (CloneNotSupportedException e) {
-            throw new IllegalStateException("the JDK's SHA-256 can be copied", e);
+            throw new IllegalStateException("the JDK's SHA-256 digest cannot be cloned", e);
         }
     }
 }

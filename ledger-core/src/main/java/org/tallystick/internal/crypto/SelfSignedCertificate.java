@@ -89,7 +89,7 @@ public final class SelfSignedCertificate {
             return KeyFactory.getInstance("Ed25519", JdkProvider.EC.get())
                     .generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, seed));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK since 15 has Ed25519", e);
+            throw new IllegalStateException("Ed25519 is not available", e);
         } finally {
             Arrays.fill(seed, (byte) 0);
         }

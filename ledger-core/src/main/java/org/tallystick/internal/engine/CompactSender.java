@@ -79,7 +79,7 @@ public final class CompactSender {
     /** The kind of a payload; throws when it has none. */
     public static Kind kindOf(byte[] payload) throws MalformedException {
         if (payload.length == 0 || payload[0] < 0 || payload[0] >= Kind.values().length) {
-            throw new MalformedException("a consensus message begins with its kind, 0 to 3");
+            throw new MalformedException("a consensus message must start with its kind, 0 to 3");
         }
         return Kind.values()[payload[0]];
     }

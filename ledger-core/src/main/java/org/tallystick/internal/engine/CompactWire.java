@@ -68,7 +68,7 @@ final class CompactWire {
     static Compact decodeCompact(byte[] payload) throws MalformedException {
         CanonicalReader in = open(payload);
         long number = in.u64("number of the message");
-        int offset = in.u32("place of the body", MAX_SIZE);
+        int offset = in.u32("body offset", MAX_SIZE);
         int count = in.u32("number of transactions", Math.min(MAX_TRANSACTIONS, payload.length / 5));
         List<Part> parts = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -107,7 +107,7 @@ final class CompactWire {
         for (int i = 0; i < count; i++) {
             int index = in.u32("index", MAX_SIZE);
             if (index < minIndex) {
-                throw new MalformedException("indices ascend, but " + index + " follows " + (minIndex - 1));
+                throw new MalformedException("indices must be ascending, but " + index + " follows " + (minIndex - 1));
             }
             minIndex = index + 1;
             indices.add(index);

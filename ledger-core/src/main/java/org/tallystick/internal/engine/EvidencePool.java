@@ -289,7 +289,7 @@ public final class EvidencePool {
         }
     }
 
-    /** The validators and parameters of an epoch that has begun here. */
+    /** Returns the validators and parameters of an epoch that this node has reached. */
     public Optional<LedgerConfig> config(long epoch) {
         return epoch == 0 ? Optional.of(genesis.config()) : chain.reader().config(epoch);
     }

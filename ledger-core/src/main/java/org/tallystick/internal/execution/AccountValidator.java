@@ -161,7 +161,7 @@ public final class AccountValidator {
         }
         if (body.resourceLimit() > parameters.maxResourceLimit()) {
             return new Violation.ResourceLimit(
-                    "asks for " + body.resourceLimit() + " units, at most " + parameters.maxResourceLimit());
+                    "requests " + body.resourceLimit() + " units, at most " + parameters.maxResourceLimit());
         }
         return null;
     }

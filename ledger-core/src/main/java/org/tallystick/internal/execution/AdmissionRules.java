@@ -26,8 +26,8 @@ final class AdmissionRules {
     /** More resource units than a single-use call can need, and less than any ledger with governors allows. */
     static final long MIN_SINGLE_USE_RESOURCES = 50_000;
 
-    private static final String NO_ANNOUNCEMENT = "the registry takes only a validator's announcement that changes what"
-            + " it knows of a coming version; a release belongs in a proposal";
+    private static final String NO_ANNOUNCEMENT = "the registry accepts only a validator's announcement that changes its status for a pending"
+ + " version; submit a release as a governance proposal";
 
     private AdmissionRules() {}
 

@@ -137,7 +137,7 @@ final class ContractCallContext implements SystemContext {
     @Override
     public void callAll(List<EncodedCall> calls, Decision on) throws ContractRevert {
         if (!contract.equals(GovernanceContract.ID) || caller.isPresent()) {
-            throw new IllegalStateException("only the contract " + GovernanceContract.ID + " calls others");
+            throw new IllegalStateException("only the contract " + GovernanceContract.ID + " may call other contracts");
         }
         decision = Optional.of(on);
         StateOverlay together = new StateOverlay(state);
@@ -168,7 +168,7 @@ final class ContractCallContext implements SystemContext {
     @Override
     public void moveTokens(AccountId from, AccountId to, Amount amount) {
         if (!ReleaseRules.isBuiltIn(contract.name())) {
-            throw new IllegalStateException("only built-in contracts move the ledger's token");
+            throw new IllegalStateException("only built-in contracts may transfer the native token");
         }
         meter.write(4 * Hash.SIZE);
         state.merge(TokenBalances.of(this::read).move(this::read, from, to, amount));
@@ -177,7 +177,7 @@ final class ContractCallContext implements SystemContext {
     @Override
     public CallContext stateOf(ContractId other) {
         if (!contract.equals(StakingContract.ID)) {
-            throw new IllegalStateException("only the contract " + StakingContract.ID + " changes the state of others");
+            throw new IllegalStateException("only the contract " + StakingContract.ID + " may change the state of other contracts");
         }
         return new ContractCallContext(this, other, state);
     }
@@ -190,7 +190,7 @@ final class ContractCallContext implements SystemContext {
     @Override
     public Bytes callAs(AccountId from, ContractId called, Bytes call) throws ContractRevert {
         if (stepOf.isEmpty() && (!contract.equals(BatchContract.ID) || caller.isPresent())) {
-            throw new IllegalStateException("only a batch and the step of an order make calls for a sender");
+            throw new IllegalStateException("only a batch or an order step may make calls on behalf of a sender");
         }
         ContractCallContext inner = new ContractCallContext(this, called, state, from, new ArrayList<>());
         Bytes result = inner.run(call);
@@ -201,7 +201,7 @@ final class ContractCallContext implements SystemContext {
     @Override
     public List<Bytes> inOrder(ApprovedOrder order, Instant preparedAt, Calls calls) throws ContractRevert {
         if (!contract.equals(ApprovalsContract.ID) || caller.isPresent()) {
-            throw new IllegalStateException("only the contract " + ApprovalsContract.ID + " carries out orders");
+            throw new IllegalStateException("only the contract " + ApprovalsContract.ID + " may execute orders");
         }
         StateOverlay together = new StateOverlay(state);
         ContractCallContext step = new ContractCallContext(this, contract, together, sender, new ArrayList<>());
@@ -350,10 +350,10 @@ final class ContractCallContext implements SystemContext {
     @Override
     public void setAccount(AccountId account, AccountRecord record) {
         if (!contract.equals(AccountsContract.ID)) {
-            throw new IllegalStateException("only the contract " + AccountsContract.ID + " changes accounts");
+            throw new IllegalStateException("only the contract " + AccountsContract.ID + " may change accounts");
         }
         if (account.equals(GovernanceContract.ACCOUNT)) {
-            throw new IllegalStateException("the governors' common account never has keys");
+            throw new IllegalStateException("the governors' joint account cannot have keys");
         }
         Bytes value = AccountCodec.encode(record);
         meter.write(Hash.SIZE + value.size());

@@ -63,7 +63,7 @@ public record ContractSet(
         List<Contract<?>> all = new ArrayList<>(contracts);
         all.removeIf(contract -> contract.asRecords().orElse(null) instanceof BatchContract);
         if (all.stream().anyMatch(contract -> contract.id().equals(BatchContract.ID))) {
-            throw new IllegalArgumentException("every ledger has the contract batch; give yours another name");
+            throw new IllegalArgumentException("the contract name batch is reserved; rename your contract");
         }
         all.add(BuiltInContracts.BATCH);
         return all;
@@ -96,7 +96,7 @@ public record ContractSet(
                             && !Reason.class.isAssignableFrom(type)
                             && !Statement.class.isAssignableFrom(type)) {
                         throw new IllegalArgumentException("contracts " + other.id() + " and " + recordContract.id()
-                                + " both have the record " + type.getName() + "; each needs one of its own");
+                                + " both have the record " + type.getName() + "; contracts cannot share a record class");
                     }
                 }
             });
@@ -140,7 +140,7 @@ public record ContractSet(
     /** The codec of a contract that is written with records. */
     ContractCodec codecOf(ContractId id) {
         return find(id).flatMap(Contract::asRecords)
-                .orElseThrow(() -> new IllegalStateException("contract " + id + " is no RecordContract"))
+                .orElseThrow(() -> new IllegalStateException("contract " + id + " is not a RecordContract"))
                 .codec();
     }
 

@@ -86,7 +86,7 @@ public record ContractStateReader(
     public <R> R query(Query<R> query) throws ContractRevert {
         RecordContract other = contracts.of(query.getClass());
         if (depth == MAX_DEPTH) {
-            throw new IllegalStateException("more than " + MAX_DEPTH + " contracts ask one another in a row");
+            throw new IllegalStateException("more than " + MAX_DEPTH + " nested cross-contract queries");
         }
         meter.call(0);
         return other.answer(query, new ContractStateReader(contracts, other.id(), state, meter, depth + 1));
@@ -121,15 +121,15 @@ public record ContractStateReader(
 
     /** The encoded calls that the contract's {@link DueQuery} lists at a time; none without such a query. */
     List<Bytes> dueCalls(Instant time) throws ContractRevert {
-        Optional<Contract<?>> asked = contracts.find(contract);
-        Optional<DueQuery> query = asked.flatMap(Contract::asRecords)
+        Optional<Contract<?>> target = contracts.find(contract);
+        Optional<DueQuery> query = target.flatMap(Contract::asRecords)
                 .flatMap(
                         records -> DueQuery.of(new SchemaDecoder(records.codec().schema())));
         if (query.isEmpty()) {
             return List.of();
         }
         meter.call(0);
-        Bytes result = asked.orElseThrow().query(query.get().request(time), this);
+        Bytes result = target.orElseThrow().query(query.get().request(time), this);
         meter.read(result.size());
         try {
             return query.get().calls(result);

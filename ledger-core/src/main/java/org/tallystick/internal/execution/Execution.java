@@ -135,11 +135,11 @@ public final class Execution {
         }
         if (steps >= stepLimit) {
             return Optional.of(new AccountValidator.Violation.BlockFull(
-                    "the contracts have taken " + steps + " steps in the block; it takes no more after " + stepLimit));
+                    "the contracts have executed " + steps + " steps in the block; its limit is " + stepLimit));
         }
         if (receiptBytes >= MAX_RECEIPT_BYTES || changedBytes >= maxChangedBytes) {
             return Optional.of(new AccountValidator.Violation.BlockFull("the block has " + receiptBytes
-                    + " bytes of receipts and has changed " + changedBytes + " bytes of state; it takes no more after "
+                    + " bytes of receipts and has changed " + changedBytes + " bytes of state; it is full at "
                     + MAX_RECEIPT_BYTES + " or " + maxChangedBytes));
         }
         Transaction body = transaction.transaction().body();
@@ -149,8 +149,8 @@ public final class Execution {
             return violation;
         }
         Charge charge = fees == null ? null : fees.assess(transaction);
-        if (charge instanceof Charge.Rejected refused) {
-            return Optional.of(refused.violation());
+        if (charge instanceof Charge.Rejected rejected) {
+            return Optional.of(rejected.violation());
         } else if (fees == null && body.fee().isPresent()) {
             return Optional.of(FeeRules.needlessFee());
         }
@@ -182,7 +182,7 @@ public final class Execution {
             keys = new StateKeys.Hasher(); // the Error may have interrupted a hash computation
             logFailure(body, transaction.id(), error);
             return Optional.of(new AccountValidator.Violation.ContractError(
-                    "contract " + body.contract() + " ends with " + ContractSet.describe(error) + " on this node",
+                    "contract " + body.contract() + " failed with " + ContractSet.describe(error) + " on this node",
                     limiter.flatMap(ExecutionLimiter::abortCause).isPresent()));
         }
         long growth = 0;
@@ -192,7 +192,7 @@ public final class Execution {
         }
         if (!(outcome instanceof Outcome.Succeeded) && rules.mustSucceed(body, block)) {
             return Optional.of(new AccountValidator.Violation.ContractError(
-                    "this call is valid only if it succeeds, but it ends with " + outcome, false));
+                    "this call is valid only if it succeeds, but its outcome is " + outcome, false));
         }
         block.put(lane, AccountValidator.encodeSequence(body.sequence() + 1));
         boolean succeeded = outcome instanceof Outcome.Succeeded;

@@ -54,8 +54,8 @@ public record FeeQuoter(ContractSet contracts, BlockState head, StateReads state
             return Optional.empty();
         }
         ResourceMeter meter = new ResourceMeter(maxLimit);
-        long least = succeeds(body, meter) ? MARGIN : FALLBACK_LIMIT;
-        long limit = Fee.units(meter.used(), Fee.units(meter.used(), least));
+        long minimum = succeeds(body, meter) ? MARGIN : FALLBACK_LIMIT;
+        long limit = Fee.units(meter.used(), Fee.units(meter.used(), minimum));
         return Optional.of(new Fee.Quote(
                 prices.basePrice(),
                 Math.min(maxLimit, limit),

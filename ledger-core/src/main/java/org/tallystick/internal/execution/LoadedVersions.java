@@ -83,7 +83,7 @@ public final class LoadedVersions {
         }
         return code(hash, state)
                 .map(code -> loadOnce(hash, code))
-                .orElse(Attempt.failed("its code has left the state"));
+                .orElse(Attempt.failed("its code is no longer in the state"));
     }
 
     private Attempt loadOnce(Hash hash, ContractCode code) {

@@ -75,8 +75,7 @@ public record QuotaCharge(Payer payer, List<QuotaUse> quotas) {
         }
         if (body.sequence() == 0 && use.stateLeft() < LANE_BYTES) {
             return Optional.of(owner(use.payer()) + " has used its quota of "
-                    + use.quota().stateBytes() + " bytes of state, and cannot begin a lane; remove state in a lane"
-                    + " that was used before" + remedy(use.payer()));
+                    + use.quota().stateBytes() + " bytes of state, and cannot open a new lane; use an existing lane to delete state" + remedy(use.payer()));
         }
         return Optional.empty();
     }

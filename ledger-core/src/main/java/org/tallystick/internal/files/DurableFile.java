@@ -100,7 +100,7 @@ public final class DurableFile {
                 isTakenOver = !Objects.equals(own, fileKeyOf(tempFile));
             }
             if (isTakenOver) {
-                throw new FileAlreadyExistsException(file.toString(), null, "another writer is making it");
+                throw new FileAlreadyExistsException(file.toString(), null, "another writer is creating it");
             }
             if (replaces) {
                 Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);

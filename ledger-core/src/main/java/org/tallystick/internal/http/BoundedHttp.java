@@ -68,7 +68,7 @@ public final class BoundedHttp {
             if (e.getClass() == InterruptedIOException.class) {
                 throw e;
             }
-            throw new IOException(hostOf(address) + " gave no answer: " + reason(e), e);
+            throw new IOException(hostOf(address) + " did not respond: " + reason(e), e);
         }
     }
 

@@ -29,9 +29,9 @@ public final class DurationMeter {
 
     /** Starts a measurement. Running the returned callback records it. */
     public Runnable start() {
-        long began = nanoTime.getAsLong();
+        long startedAt = nanoTime.getAsLong();
         return () -> {
-            long took = nanoTime.getAsLong() - began;
+            long took = nanoTime.getAsLong() - startedAt;
             int found = Collections.binarySearch(Metrics.Durations.BOUNDS, took / 1e9);
             buckets.incrementAndGet(found < 0 ? -found - 1 : found);
             nanos.addAndGet(took);

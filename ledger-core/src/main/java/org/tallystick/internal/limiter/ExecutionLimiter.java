@@ -244,7 +244,7 @@ public final class ExecutionLimiter {
     }
 
     ExecutionLimitError noValue(String kind) {
-        return abort("uses equals on " + kind + ", which is no value");
+        return abort("uses equals on " + kind + ", which is not a value type");
     }
 
     private ExecutionLimitError tooDeep() {

@@ -64,11 +64,12 @@ public final class Mempool {
     private static final int MAX_EXCLUDED = 10_000;
     private static final long OVERDUE_RETRY_MS = 10_000;
     private static final String OVER_QUOTA =
-            "its payer's quota was used up while it waited; send the same transaction again when the quota has refilled";
+            "its payer's quota was used up while it was pending; resubmit the same transaction when the quota has refilled";
     private static final String UNPAYABLE =
-            "the price rose above its offer, or its payer's balance fell, while it waited";
+            "the price rose above its offer, or its payer's balance fell, while it was pending";
     private static final String PARKING_LIMIT_EXCEEDED =
-            "an earlier transaction of its lane was dropped, and too many wait for earlier ones; send both again";
+            "an earlier transaction of its lane was dropped, and too many transactions are queued"
+ + " behind sequence gaps; resubmit both";
 
     private final FeeMarket market;
     private final MempoolPolicy policy;
@@ -302,7 +303,7 @@ public final class Mempool {
      */
     public synchronized List<Dropped> dropUnauthorized(Predicate<AccountId> changed, StateReads state) {
         return retainOnly(
-                "its account has other keys now, or is no longer admitted",
+                "its account's keys have changed, or the account is no longer admitted",
                 true,
                 held -> !(changed.test(held.body().sender())
                                 || changed.test(held.body().feePayer())

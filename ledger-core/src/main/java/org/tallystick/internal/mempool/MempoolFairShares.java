@@ -167,24 +167,24 @@ final class MempoolFairShares {
         if (parked && !parkingCapacity(payer, organisations).fits(held.parked() + 1, held.parkedBytes() + size)) {
             return reject(
                     Reason.POOL_FULL,
-                    "the node holds " + held.parked() + " transactions" + payerSuffix()
-                            + " that wait for earlier ones; send the missing ones first");
+                    "the mempool contains " + held.parked() + " transactions" + payerSuffix()
+                            + " queued behind a sequence gap; submit the missing transactions first");
         }
         if (!(payer.isReserved() ? hasReservedCapacity(share, size, parked) : hasCapacity(share, size, organisations))) {
             return reject(
                     Reason.POOL_FULL,
-                    "the node holds " + held.count() + " transactions" + payerSuffix() + " already; retry later");
+                    "the mempool already contains " + held.count() + " transactions" + payerSuffix() + "; retry later");
         }
         unpaid.advanceTo(monotonicMillis);
         if (!unpaid.isEmpty() && isRestUnpaid(share, body.sender(), ofSender.count())) {
             return reject(
                     Reason.POOL_FULL,
-                    "too many transactions of this sender or payer expired or were dropped lately; retry later");
+                    "too many transactions of this sender or payer expired or were dropped recently; retry later");
         }
         int max = maxPerSender(payer);
         return ofSender.count() < max
                 ? Optional.empty()
-                : reject(Reason.SENDER_LIMIT, "the node holds " + max + " transactions of this sender already");
+                : reject(Reason.SENDER_LIMIT, "the mempool already contains " + max + " transactions of this sender");
     }
 
     /**

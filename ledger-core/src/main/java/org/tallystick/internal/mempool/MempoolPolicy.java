@@ -112,9 +112,9 @@ record MempoolPolicy(
             EncodedTransaction transaction, Verdict placement, Optional<Rejection> overCapacity, StateReads state) {
         Transaction body = transaction.transaction().body();
         Charge charge = payers.fees().orElseThrow().assess(body, transaction.size(), placement.prices(), state);
-        if (charge instanceof Charge.Rejected refused) {
+        if (charge instanceof Charge.Rejected rejected) {
             return Verdict.rejected(
-                    reasonOf(refused.violation()), refused.violation().message());
+                    reasonOf(rejected.violation()), rejected.violation().message());
         }
         if (!(charge instanceof Charge.Covered covered)) {
             return new Verdict(overCapacity.orElse(null), placement.lane(), placement.payer(), null, null, List.of());
@@ -128,7 +128,7 @@ record MempoolPolicy(
         if (market.credit().isUnderPressure() && !isFirm.getAsBoolean()) {
             return Verdict.rejected(
                     Reason.POOL_FULL,
-                    "many transactions have left this node unpaid lately, so it takes only firm offers; retry later");
+                    "many transactions were recently dropped without paying a fee, so this node accepts only firm offers; retry later");
         }
         MempoolEntry replaced = placement.replaced();
         int freed = replaced != null && replaced.payer().equals(placement.payer()) ? replaced.transaction.size() : 0;

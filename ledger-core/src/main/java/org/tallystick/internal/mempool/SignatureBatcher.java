@@ -131,10 +131,10 @@ final class SignatureBatcher {
         int all =
                 Math.max(0, waiting.get()); // below zero while one that was just added has been taken, but not counted
         int threads = usefulThreads(all);
-        int most = Math.min(MAX_CONCURRENT, (all + threads - 1) / threads);
-        List<Entry> batch = new ArrayList<>(most);
+        int maxBatchSize = Math.min(MAX_CONCURRENT, (all + threads - 1) / threads);
+        List<Entry> batch = new ArrayList<>(maxBatchSize);
         boolean mayBeFirst = true;
-        while (batch.size() < most) {
+        while (batch.size() < maxBatchSize) {
             Entry entry = mayBeFirst ? priorityQueue.poll() : null;
             if (entry == null) {
                 mayBeFirst = false;

@@ -151,12 +151,12 @@ public final class TransactionAdmission {
         CompletableFuture<SubmitResult> future = new CompletableFuture<>();
         Slot slot = backlogs.forApplication(source, transaction.size()).orElse(null);
         if (slot == null) {
-            return busy(source, "the node has too many transactions to check; retry later");
+            return busy(source, "the signature verification queue is full; retry later");
         }
         boolean isOwnReserved = VerificationBacklogs.isOwnReserved(source);
         if (!submissions.add(transaction.id(), signed.body().validUntil(), future, isOwnReserved)) {
             slot.release();
-            return busy(source, "too many submissions wait for their outcome; retry later");
+            return busy(source, "too many submissions are in flight; retry later");
         }
         CompletableFuture<Void> first = inFlight.putIfAbsent(transaction.leaf(), new CompletableFuture<>());
         SignatureBatcher.Entry own = localEntry(transaction, payer, slot, future, first == null);

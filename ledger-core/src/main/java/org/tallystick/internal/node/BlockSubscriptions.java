@@ -76,8 +76,8 @@ final class BlockSubscriptions {
                                 + head
                                 + ". If the ledger has lost blocks by a restore or a recovery, rebuild what the subscriber derived.");
         Stream<String> lost = mismatched.values().stream()
-                .map(height -> "A subscription has ended, as this node has another block " + height
-                        + " than the subscriber has seen. Rebuild what the subscriber derived.");
+                .map(height -> "A subscription was terminated because this node's block " + height
+                        + " differs from the one that the subscriber received. Rebuild what the subscriber derived.");
         return Stream.concat(ahead, lost).distinct().limit(MAX_WARNINGS).toList();
     }
 
@@ -185,7 +185,7 @@ final class BlockSubscriptions {
         private void terminate(Throwable reason) {
             if (stop()) {
                 if (!(reason instanceof LedgerClosedException)) {
-                    LOG.warn("a subscription has ended at block {}", seen.nextHeight(), SafeText.thrown(reason));
+                    LOG.warn("a subscription was terminated at block {}", seen.nextHeight(), SafeText.thrown(reason));
                 }
                 callbacks.execute(() -> ended.completeExceptionally(reason));
             }

@@ -39,11 +39,11 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
                 ahead.flatMap(Checkpoint::trust).map(Checkpoint.Trust::since).orElse(headTime);
         if (Duration.between(since, Instant.ofEpochMilli(nowMs)).compareTo(period) >= 0) {
             throw new LedgerException(
-                    "the newest block that this node trusts is of " + since
+                    "the newest block that this node trusts dates from " + since
                             + ", longer ago than the trusting period of " + period
-                            + ", so its validators may have unbonded and"
-                            + " signed another history; give the node a recent checkpoint from a member that you trust. If the"
-                            + " whole ledger has stood still since, open it once with a longer trusting period (the setting trusting-days)");
+                            + ", so its validators may have unbonded and signed another history; give the node a recent"
+ + " checkpoint from a member that you trust. If the whole network has been idle or halted"
+ + " since then, open the node once with a longer trusting period (the setting trusting-days)");
         }
     }
 
@@ -51,7 +51,7 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
     void requireConsistent(Genesis genesis, FinalChain chain, ConsensusEngine engine) {
         Hash chainId = chain.head().header().chainId();
         if (!trusted.chainId().equals(chainId)) {
-            throw new LedgerException("the checkpoint is of the ledger " + trusted.chainId() + ", not " + chainId);
+            throw new LedgerException("the checkpoint belongs to ledger " + trusted.chainId() + ", not " + chainId);
         }
         if (!engine.finalityVerifier(trusted.config().parameters()).supportsLightClients()) {
             throw new LedgerException("the engine " + engine.name() + " does not support checkpoints");
@@ -60,13 +60,12 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
                 .orElse(trusted.block());
         if (trusted.height() > 0 && !stored.equals(trusted.block())) {
             throw new LedgerException("block " + trusted.height() + " is " + stored + " in the store, but "
-                    + trusted.block() + " by the checkpoint; if that is right, begin with an empty store");
+                    + trusted.block() + " in the checkpoint; if the checkpoint is correct, start with an empty store");
         }
         if (chain.head().height() >= trusted.height() && !hasTrustedEpoch(genesis, chain)) {
             throw new LedgerException("the store has reached block " + trusted.height()
                     + ", but not with the validators"
-                    + " and governors that epoch " + trusted.config().epoch() + " has by the checkpoint; if that is"
-                    + " right, begin with an empty store");
+                    + " and governors that epoch " + trusted.config().epoch() + " has in the checkpoint; if the checkpoint is correct, start with an empty store");
         }
     }
 

@@ -35,7 +35,7 @@ final class ClientCodecs {
             } else if (!BuiltInContracts.has(copy)
                     && natives.stream().noneMatch(builtIn -> builtIn.getClass() == copy.getClass())) {
                 throw new LedgerException(copy.id() + " is the name of a built-in contract; give "
-                        + copy.getClass().getName() + " another");
+                        + copy.getClass().getName() + " a different contract name");
             }
         }
         all.sort(Comparator.comparingInt(Contract::version));
@@ -57,7 +57,7 @@ final class ClientCodecs {
         ContractCodec codec = byRecord.get(type);
         if (codec == null) {
             throw new IllegalArgumentException("the ledger lists no contract with " + type.getName()
-                    + ", or the application has not given it to LedgerBuilder.contract");
+                    + ", or the application has not registered it with LedgerBuilder.contract");
         }
         return codec;
     }

@@ -6,30 +6,30 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.api.StoreDamage;
+import org.tallystick.api.StoreCorruption;
 
 /** Notifies the application's listeners of store corruption, one change at a time. Thread-safe. */
-final class CorruptionListeners implements Consumer<StoreDamage> {
+final class CorruptionListeners implements Consumer<StoreCorruption> {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionListeners.class);
 
-    private final List<Consumer<StoreDamage>> listeners;
+    private final List<Consumer<StoreCorruption>> listeners;
     private final Executor callbacks;
     private CompletableFuture<Void> lastNotification = CompletableFuture.completedFuture(null); // guarded by this
 
-    CorruptionListeners(List<Consumer<StoreDamage>> listeners, Executor callbacks) {
+    CorruptionListeners(List<Consumer<StoreCorruption>> listeners, Executor callbacks) {
         this.listeners = listeners;
         this.callbacks = callbacks;
     }
 
     @Override
-    public synchronized void accept(StoreDamage damage) {
-        lastNotification = lastNotification.thenRunAsync(() -> notifyListeners(damage), callbacks);
+    public synchronized void accept(StoreCorruption corruption) {
+        lastNotification = lastNotification.thenRunAsync(() -> notifyListeners(corruption), callbacks);
     }
 
-    private void notifyListeners(StoreDamage damage) {
-        for (Consumer<StoreDamage> listener : listeners) {
+    private void notifyListeners(StoreCorruption corruption) {
+        for (Consumer<StoreCorruption> listener : listeners) {
             try {
-                listener.accept(damage);
+                listener.accept(corruption);
             } catch (RuntimeException | Error e) { // an application's listener must not fail the node
                 LOG.error("the store corruption listener threw an exception", e);
             }

@@ -221,7 +221,7 @@ public final class DueCallKeeper implements LedgerService {
     @Override
     public List<String> warnings() {
         return problems.entrySet().stream()
-                .map(problem -> "The keeper cannot make the due calls of " + problem.getKey() + ": "
+                .map(problem -> "The keeper cannot submit the due calls of " + problem.getKey() + ": "
                         + problem.getValue() + ". It will retry; fix the cause, or disable the keeper.")
                 .toList();
     }

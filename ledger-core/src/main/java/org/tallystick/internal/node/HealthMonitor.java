@@ -11,7 +11,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.StallReport;
-import org.tallystick.api.StoreDamage;
+import org.tallystick.api.StoreCorruption;
 import org.tallystick.internal.block.BlockProcessor;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryConsent;
@@ -45,7 +45,7 @@ record HealthMonitor(
         ConsensusEngine engine,
         ConsensusDriver driver,
         FinalChain chain,
-        ChainSynchronizer syncer,
+        ChainSynchronizer synchronizer,
         BlockProcessor processor,
         LedgerClock clock,
         PeerNetwork peerNetwork,
@@ -72,11 +72,11 @@ record HealthMonitor(
      * every second. An idle node reports that once, and then stops sending.
      */
     void round(boolean isIdle) {
-        long round = syncer.presence().nextRound();
+        long round = synchronizer.liveness().nextRound();
         EngineStatus now = driver.status();
         blocks.round(chain.head().height(), now.waiting() || isStuck(), now.role() == Role.CONFIRMING);
         followReleases();
-        byte[] status = syncer.presence().status(chain.head(), self, votes(), isIdle);
+        byte[] status = synchronizer.liveness().status(chain.head(), self, votes(), isIdle);
         boolean validates =
                 chain.head().epochInfo().config().validators().indexOf(self).isPresent();
         if (!Arrays.equals(lastSentStatus.getAndSet(status), status) || (validates && !isIdle && round % 2 == 0)) {
@@ -91,14 +91,14 @@ record HealthMonitor(
 
     /** The status for a peer that has just connected. */
     byte[] status() {
-        return syncer.presence().status(chain.head(), self, votes(), /* isIdle= */ false);
+        return synchronizer.liveness().status(chain.head(), self, votes(), /* isIdle= */ false);
     }
 
     /** Whether the node waits for a block, or for its disk. */
     boolean isWaiting() {
         return driver.status().waiting()
                 || isStuck()
-                || syncer.target() > chain.head().height();
+                || synchronizer.target() > chain.head().height();
     }
 
     private boolean votes() {
@@ -106,7 +106,7 @@ record HealthMonitor(
     }
 
     private boolean isBehind() {
-        return syncer.target() > chain.head().height() + BLOCKS_BEHIND || syncer.isBelowCheckpoint();
+        return synchronizer.target() > chain.head().height() + BLOCKS_BEHIND || synchronizer.isBelowCheckpoint();
     }
 
     /** Returns whether the engine's thread is blocked, for example by a hung disk. Its status is then stale. */
@@ -140,7 +140,7 @@ record HealthMonitor(
     private boolean hasQuorumAtHead() {
         BlockState head = chain.head();
         ValidatorSet validators = head.epochInfo().config().validators();
-        BitSet present = syncer.presence().upTo(head.height()).present(validators, self, votes());
+        BitSet present = synchronizer.liveness().upTo(head.height()).present(validators, self, votes());
         return present.cardinality() >= needed(validators, present);
     }
 
@@ -168,20 +168,20 @@ record HealthMonitor(
 
     private Health progress() {
         long height = chain.head().height();
-        Optional<SnapshotProgress> snapshot = syncer.snapshot();
+        Optional<SnapshotProgress> snapshot = synchronizer.snapshot();
         if (snapshot.isPresent()) {
             int percent = (int) (100 * snapshot.get().share());
             return new Health.SnapshotSync(
                     snapshot.get().height(), percent, snapshot.get().bytes());
         }
-        if (syncer.blocksRemoved()) {
-            return new Health.Stalled(new StallReport.BlocksPrunedByPeers(height, syncer.target()));
+        if (synchronizer.blocksRemoved()) {
+            return new Health.Stalled(new StallReport.BlocksPrunedByPeers(height, synchronizer.target()));
         }
-        if (syncer.isBelowCheckpoint() && peerNetwork.peers().isEmpty()) {
+        if (synchronizer.isBelowCheckpoint() && peerNetwork.peers().isEmpty()) {
             return new Health.Stalled(new StallReport.NoPeers(peerNetwork.attempts()));
         }
         if (isBehind()) {
-            return new Health.CatchingUp(height, syncer.target());
+            return new Health.CatchingUp(height, synchronizer.target());
         }
         return healthWhenSynced(driver.status(), chain.head().epochInfo().config());
     }
@@ -206,7 +206,7 @@ record HealthMonitor(
             blocks.restartWaiting();
             return new Health.Starting();
         }
-        if (tooFew && blocks.isRecent(height) && !syncer.presence().hasLostPeerRecently()) {
+        if (tooFew && blocks.isRecent(height) && !synchronizer.liveness().hasLostPeerRecently()) {
             // The block proves a quorum that the validators' status messages do not show yet.
             missing = names(validators, i -> isOffline(validators.get(i).node()));
         } else if (tooFew) {
@@ -237,9 +237,9 @@ record HealthMonitor(
         if (!offline.isEmpty()) {
             warnings.add(new Health.ValidatorsOffline(offline));
         }
-        StoreDamage knownDamage = corruption.now();
-        if (!knownDamage.isNone()) {
-            warnings.add(knownDamage);
+        StoreCorruption knownCorruption = corruption.now();
+        if (!knownCorruption.isNone()) {
+            warnings.add(knownCorruption);
         }
         long steps = Math.round(clock.skewMillis() / (double) CLOCK_STEP.toMillis());
         if (steps != 0) {
@@ -249,7 +249,7 @@ record HealthMonitor(
         warnings.addAll(stakeWarnings.get());
         recoveries
                 .pending(chain.head())
-                .ifPresent(recovery -> warnings.add(new Health.Notice("A quorum works, but a peer has followed the "
+                .ifPresent(recovery -> warnings.add(new Health.Notice("A quorum is active, but a peer has followed the "
                         + recovery.describe() + ". This node does not follow. Notify the governors.")));
         return warnings;
     }
@@ -257,12 +257,12 @@ record HealthMonitor(
     /** Before the first block, validators vote only once they have confirmed one another's empty journals. */
     private boolean isBootstrapping(ValidatorSet validators, long height) {
         return height == 0
-                && validators.validators().stream().map(Validator::node).anyMatch(syncer.presence()::hasJustConnected)
+                && validators.validators().stream().map(Validator::node).anyMatch(synchronizer.liveness()::hasJustConnected)
                 && validators.validators().stream().noneMatch(validator -> isOffline(validator.node()));
     }
 
     private boolean isOffline(NodeId validator) {
-        return !validator.equals(self) && !syncer.presence().isAlive(validator);
+        return !validator.equals(self) && !synchronizer.liveness().isAlive(validator);
     }
 
     private static List<String> names(ValidatorSet validators, IntPredicate which) {
@@ -281,6 +281,6 @@ record HealthMonitor(
     }
 
     BitSet present(ValidatorSet validators) {
-        return syncer.presence().present(validators, self, votes());
+        return synchronizer.liveness().present(validators, self, votes());
     }
 }

@@ -6,7 +6,7 @@ final class Heights {
 
     static void require(long height) {
         if (height < 0) {
-            throw new IllegalArgumentException("heights begin at 0: " + height);
+            throw new IllegalArgumentException("height must not be negative: " + height);
         }
     }
 }

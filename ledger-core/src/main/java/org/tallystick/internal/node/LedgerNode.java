@@ -163,7 +163,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     @Override
     public CompletableFuture<Optional<LedgerConfig>> config(long epoch) {
         if (epoch < 0) {
-            throw new IllegalArgumentException("epochs begin at 0: " + epoch);
+            throw new IllegalArgumentException("epoch must not be negative: " + epoch);
         }
         return supervisor.read(now -> now.queries().read(() -> now.evidence().config(epoch)));
     }
@@ -235,7 +235,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     @Override
     public CompletableFuture<List<Preview.CodeReview>> review(List<ContractCode> code, Locale reader) {
         if (!genesis().lists(RegistryContract.ID)) {
-            throw new IllegalStateException("a ledger without governors keeps the contracts of its genesis");
+            throw new IllegalStateException("contracts cannot be released on a ledger without governors");
         }
         List<ContractCode> together = List.copyOf(code);
         return supervisor.read(now -> now.queries().review(together, reader));
@@ -258,7 +258,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
             AccountClient governor, List<ContractCode> code, Call<?>... further) {
         if (code.isEmpty() || code.stream().map(ContractCode::id).distinct().count() < code.size()) {
             throw new IllegalArgumentException(
-                    "a release needs code, and one version of each contract, unlike " + code);
+                    "a release needs code, and one version of each contract, but got " + code);
         }
         List<Release> releases = code.stream().map(Release::of).toList();
         Call<?>[] calls =
@@ -282,7 +282,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
                         .findFirst()
                         .ifPresent(coming -> {
                             throw new IllegalArgumentException("version " + coming.version() + " of " + coming.name()
-                                    + " is pending; wait for it, or cancel it with a further call CancelRelease");
+                                    + " is pending; wait for it, or cancel it with an additional CancelRelease call");
                         }));
     }
 
@@ -310,7 +310,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     @Override
     public CompletableFuture<List<String>> approve(AccountClient governor, OpenProposal open, Preview seen) {
         if (!seen.proposal().equals(open.proposal())) {
-            throw new IllegalArgumentException("the preview is of another proposal than " + open.id());
+            throw new IllegalArgumentException("the preview does not belong to proposal " + open.id());
         }
         // Uses the same timestamp as before, so that only state changes affect the result.
         return supervisor.read(parts -> parts.queries().preview(open.proposal(), seen.time(), seen.language()))

@@ -153,7 +153,7 @@ final class NodeAttachmentLink implements AttachmentLink, VolumeMarkerRecord {
         try {
             supervisor.node().store().commit(new WriteBatch().put(ColumnFamily.META, key.toArray(), value));
         } catch (StorageException e) {
-            throw new IOException("the node's store of blocks is unavailable", e);
+            throw new IOException("the node's block store is unavailable", e);
         }
     }
 }

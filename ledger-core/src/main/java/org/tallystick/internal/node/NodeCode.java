@@ -67,8 +67,8 @@ final class NodeCode {
     private static void warnIfEdited(Contract<?> copy, ContractCode activeCode) {
         if (copy.version() == activeCode.version() && CodePackager.isEdited(copy, activeCode)) {
             LOG.warn(
-                    "the application has other classes or settings for {} than the ledger, whose code {} runs;"
-                            + " to change the rules, release the contract with a higher number",
+                    "the application's classes or settings for {} differ from the ledger's active code {}; to"
+ + " change the rules, release the contract with a higher version number",
                     activeCode,
                     activeCode.hash());
         }
@@ -90,7 +90,7 @@ final class NodeCode {
         resumingFrom = stoppedFor(stopped);
         try {
             replacement.run();
-            LOG.info("the node no longer waits for code, and catches up");
+            LOG.info("the node is no longer waiting for contract code; catching up");
         } finally {
             resumingFrom = Optional.empty();
         }

@@ -131,8 +131,8 @@ public record NodeConfig(
         if (genesis.parameters().protocol() > Parameters.MAX_PROTOCOL) {
             throw new LedgerException(
                     "this ledger follows protocol " + genesis.parameters().protocol()
-                            + ", and this version of Tallystick knows those up to " + Parameters.MAX_PROTOCOL
-                            + "; use a later one");
+                            + ", but this version of Tallystick supports protocols up to " + Parameters.MAX_PROTOCOL
+                            + "; upgrade Tallystick");
         }
         try {
             engine.require(genesis.validators(), genesis.parameters());

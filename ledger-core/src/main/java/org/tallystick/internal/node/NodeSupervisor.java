@@ -22,7 +22,7 @@ import org.tallystick.api.LedgerService;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.Projection;
 import org.tallystick.api.Retention;
-import org.tallystick.api.StoreDamage;
+import org.tallystick.api.StoreCorruption;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.attachment.AttachmentLink;
 import org.tallystick.internal.attachment.AttachmentService;
@@ -89,7 +89,7 @@ public final class NodeSupervisor {
     private NodeSupervisor(
             NodeConfig config,
             Retention retention,
-            List<Consumer<StoreDamage>> onStoreDamage,
+            List<Consumer<StoreCorruption>> corruptionListeners,
             boolean keepsChanges,
             boolean autoRestart) {
         this.config = config;
@@ -106,14 +106,14 @@ public final class NodeSupervisor {
         this.callbacks = runtime.callbacks("callbacks");
         this.delayDispatcher = new CallbackDispatcher(callbacks);
         this.subscriptions = new BlockSubscriptions(this, runtime);
-        this.knownCorruption = new StoreCorruptionTracker(new CorruptionListeners(onStoreDamage, callbacks));
+        this.knownCorruption = new StoreCorruptionTracker(new CorruptionListeners(corruptionListeners, callbacks));
         this.watch = new HealthWatch(runtime, callbacks, retryDelays(), this::health);
     }
 
     /**
      * Opens a node. Blocks until it is reachable, but not until peers connect.
      *
-     * @param onStoreDamage listeners for changes to the known irreparable corruption
+     * @param corruptionListeners listeners for changes to the known irreparable corruption
      * @param onHealthChange listeners for health changes
      * @param custodian the setup for storing attachments, if the node is a custodian
      * @param autoRestart whether to restart a node whose store fails or is corrupt
@@ -123,13 +123,13 @@ public final class NodeSupervisor {
     public static Ledger open(
             NodeConfig config,
             Retention retention,
-            List<Consumer<StoreDamage>> onStoreDamage,
+            List<Consumer<StoreCorruption>> corruptionListeners,
             List<Consumer<Health>> onHealthChange,
             List<LedgerService> services,
             Optional<CustodianSetup> custodian,
             boolean autoRestart) {
         boolean keepsChanges = !services.isEmpty() || custodian.isPresent();
-        NodeSupervisor supervisor = new NodeSupervisor(config, retention, onStoreDamage, keepsChanges, autoRestart);
+        NodeSupervisor supervisor = new NodeSupervisor(config, retention, corruptionListeners, keepsChanges, autoRestart);
         supervisor.awaitsAttachments = custodian.isPresent();
         try {
             supervisor.node = supervisor.openNode();
@@ -211,8 +211,8 @@ public final class NodeSupervisor {
             if (node != null) { // otherwise it is starting, and startup checks for a failure at the end
                 supervisorThread.execute(this::restartIfFailed);
             }
-        } else if (failure instanceof Failure.StoreDamaged damaged && !isIrreplaceable() && node != null) {
-            transientFailure = new TransientFailure(damaged.message());
+        } else if (failure instanceof Failure.StoreDamaged corrupt && !isIrreplaceable() && node != null) {
+            transientFailure = new TransientFailure(corrupt.message());
             restarting = true; // so that the failure is not reported as permanent
             supervisorThread.execute(this::replaceCorruptStore);
         } else if (failure instanceof Failure.VersionMissing && node != null) {
@@ -262,7 +262,7 @@ public final class NodeSupervisor {
         return !autoRestart || quarantineFailed || config.genesis().validators().size() < 2;
     }
 
-    private boolean quarantine(String damage) {
+    private boolean quarantine(String corruption) {
         Optional<String> place =
                 isIrreplaceable() ? Optional.empty() : config.storage().quarantine(GenesisCodec.chainId(config.genesis()));
         quarantineFailed = place.isEmpty();
@@ -271,7 +271,7 @@ public final class NodeSupervisor {
                 "the store is corrupt: it was moved to {} and is being replaced from peers. Delete the old"
  + " store after inspection. Cause: {}",
                 where,
-                damage));
+                corruption));
         return place.isPresent();
     }
 

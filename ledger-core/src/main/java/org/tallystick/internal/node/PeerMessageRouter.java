@@ -40,7 +40,7 @@ final class PeerMessageRouter implements NetworkListener {
     private final Mempool mempool;
     private final ConsensusDriver driver;
     private final TransactionAdmission admission;
-    private final ChainSynchronizer syncer;
+    private final ChainSynchronizer synchronizer;
     private final BlockServer server;
     private final BlockFetcher fetcher;
     private final PeerNetwork peerNetwork;
@@ -60,7 +60,7 @@ final class PeerMessageRouter implements NetworkListener {
             Mempool mempool,
             ConsensusDriver driver,
             TransactionAdmission admission,
-            ChainSynchronizer syncer,
+            ChainSynchronizer synchronizer,
             BlockServer server,
             BlockFetcher fetcher,
             PeerNetwork peerNetwork,
@@ -77,7 +77,7 @@ final class PeerMessageRouter implements NetworkListener {
         this.mempool = mempool;
         this.driver = driver;
         this.admission = admission;
-        this.syncer = syncer;
+        this.synchronizer = synchronizer;
         this.server = server;
         this.fetcher = fetcher;
         this.peerNetwork = peerNetwork;
@@ -91,7 +91,7 @@ final class PeerMessageRouter implements NetworkListener {
     @Override
     public void onConnected(NodeId peer) {
         connected.add(peer);
-        syncer.connected(peer);
+        synchronizer.connected(peer);
         fetcher.connected(peer);
         synchronized (early) {
             if (!networkOpen) {
@@ -128,7 +128,7 @@ final class PeerMessageRouter implements NetworkListener {
         connected.remove(peer);
         driver.disconnected(peer);
         messages.disconnected(peer);
-        syncer.disconnected(peer);
+        synchronizer.disconnected(peer);
         fetcher.disconnected(peer);
         server.disconnected(peer);
         evidence.disconnected(peer);
@@ -142,7 +142,7 @@ final class PeerMessageRouter implements NetworkListener {
         }
         switch (kind) {
             case CONSENSUS -> {
-                syncer.presence().seen(from);
+                synchronizer.liveness().seen(from);
                 if (ForkInquiry.isInquiryMessage(payload)) {
                     evidence.forks().received(from, payload);
                 } else {
@@ -150,9 +150,9 @@ final class PeerMessageRouter implements NetworkListener {
                 }
             }
             case ATTACHMENT -> attachments.accept(from, payload);
-            case STATUS -> syncer.status(from, payload, evidence.forks()::compare);
+            case STATUS -> synchronizer.status(from, payload, evidence.forks()::compare);
             case SYNC_REQUEST -> server.request(from, admission.sourceOf(from), payload);
-            case SYNC_RESPONSE -> fetcher.response(from, payload, () -> syncer.response(from, payload));
+            case SYNC_RESPONSE -> fetcher.response(from, payload, () -> synchronizer.response(from, payload));
         }
     }
 
@@ -184,7 +184,7 @@ final class PeerMessageRouter implements NetworkListener {
         if (lifecycle.isAlive()) {
             switch (topic) {
                 case TRANSACTIONS -> admission.onPeerTransaction(from, claimedId, payload);
-                case BLOCKS -> syncer.gossip(from, payload);
+                case BLOCKS -> synchronizer.gossip(from, payload);
                 case EVIDENCE -> evidence.onReceived(from, claimedId, payload);
             }
         }

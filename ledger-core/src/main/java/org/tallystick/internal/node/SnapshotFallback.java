@@ -39,7 +39,7 @@ final class SnapshotFallback {
     synchronized boolean shouldTryAfterStop(NodeParts stopped) {
         BlockState head = stopped.chain().head();
         if (head.header().timestamp() >= openedEmptyAt
-                || stopped.health().syncer().target() <= head.height()) {
+                || stopped.health().synchronizer().target() <= head.height()) {
             return false;
         }
         openedEmptyAt = Long.MIN_VALUE;

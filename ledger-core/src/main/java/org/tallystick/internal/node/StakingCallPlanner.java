@@ -89,9 +89,10 @@ final class StakingCallPlanner {
                                 + " run \"tallystick stake resume\" with the operator's account.");
             case CONVICTED ->
                 Optional.of(
-                        subject + " is convicted, since its voting key has signed conflicting votes. Stake was burned,"
-                                + " and it is never elected again. Find out who else has the key, and take out what is left with"
-                                + " \"tallystick stake unbond\". To validate again, register another account with new keys.");
+                        subject + " is convicted of equivocation: its voting key has signed conflicting votes. Its stake was"
+ + " slashed, and it cannot be elected again. Find out who else has the key, and withdraw the"
+ + " remaining stake with \"tallystick stake unbond\". To validate again, register another"
+ + " account with new keys.");
         };
     }
 

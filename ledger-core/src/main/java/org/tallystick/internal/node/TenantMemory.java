@@ -45,7 +45,7 @@ record TenantMemory(Tenant tenant, NodeRuntime runtime, Supplier<NodeParts> node
         long ofAPeer =
                 Math.max(MIN_BLOCKS_PER_PEER * (long) parameters.maxBlockBytes() + VOTE_BYTES_PER_PEER, part / 2 / peers);
         parts.health().driver().limitBytesPerPeer(ofAPeer);
-        parts.health().syncer().limitBytesPerPeer(ofAPeer);
+        parts.health().synchronizer().limitBytesPerPeer(ofAPeer);
         int largest = parameters.maxTransactionBytes();
         long pending = parts.mempool().limitMemory(2 * part, largest)
                 + parts.admission().limitMemory(part);

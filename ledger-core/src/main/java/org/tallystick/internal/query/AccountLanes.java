@@ -106,13 +106,13 @@ public final class AccountLanes {
 
     private static SubmitException rejected(Rejection.Reason reason) {
         return new SubmitException(
-                new SubmitResult.Rejected(new Rejection(reason, "too many calls of this account wait for a lane")));
+                new SubmitResult.Rejected(new Rejection(reason, "too many calls of this account are waiting for a lane")));
     }
 
     /** Assigns free lanes, lowest first, to the calls that have waited longest. */
     private void assign(AccountId id) {
         int maxLanes = ledger.config().parameters().maxLanes();
-        List<Slot> begun = new ArrayList<>();
+        List<Slot> started = new ArrayList<>();
         synchronized (this) {
             Account account = accounts.get(id);
             for (int lane = 0;
@@ -122,11 +122,11 @@ public final class AccountLanes {
                     Slot slot = account.waiting().remove();
                     slot.lane = lane;
                     account.lanes().put(lane, slot);
-                    begun.add(slot);
+                    started.add(slot);
                 }
             }
         }
-        begun.forEach(this::read);
+        started.forEach(this::read);
     }
 
     /** Reads a lane's next sequence number. A failed read is retried in the next round. */

@@ -39,7 +39,7 @@ public final class PollingKeeper implements Keeper {
             Consumer<CallResult<?>> report,
             RetryDelays retryDelays) {
         if (every.toMillis() < 10) {
-            throw new IllegalArgumentException("a keeper pauses for at least 10 ms, not " + every);
+            throw new IllegalArgumentException("the keeper interval must be at least 10 ms, not " + every);
         }
         this.send = send;
         this.maxConcurrent = maxConcurrent;

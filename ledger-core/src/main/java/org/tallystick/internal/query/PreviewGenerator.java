@@ -60,7 +60,7 @@ final class PreviewGenerator {
         try {
             LedgerConfig config = view.head().epochInfo().config();
             if (!proposal.isValidAt(config.epoch(), time)) {
-                throw new IllegalArgumentException("the proposal is for another epoch, or its time is over");
+                throw new IllegalArgumentException("the proposal is for another epoch, or has expired");
             }
             validators = Optional.of(proposal.changes())
                     .filter(all -> !all.isEmpty())

@@ -36,16 +36,16 @@ record QueryConflicts(List<Party> active, List<Party> pending) {
         List<Party> after = new ArrayList<>(before);
         after.removeIf(party -> party.id().equals(next.id()));
         after.add(next);
-        Map<String, Set<ContractId>> answering = handlersByQuery(after);
+        Map<String, Set<ContractId>> ownersByQuery = handlersByQuery(after);
 
         Set<String> problems = new LinkedHashSet<>();
         handlersByQuery(before).forEach((query, owners) -> {
-            Set<ContractId> now = answering.getOrDefault(query, Set.of());
+            Set<ContractId> now = ownersByQuery.getOrDefault(query, Set.of());
             for (Party caller : after) {
                 if (!caller.classes().contains(query) || owners.contains(caller.id()) || now.contains(caller.id())) {
                     continue;
                 }
-                String asks = caller.id() + " asks " + names(owners) + " with the class " + query;
+                String asks = caller.id() + " queries " + names(owners) + " with the class " + query;
                 if (now.isEmpty()) {
                     problems.add(asks + "; keep that name for the query");
                 } else if (!owners.containsAll(now)) {

@@ -97,7 +97,7 @@ public final class QueryService {
         AtomicInteger waiting = queue.waiting();
         if (waiting.incrementAndGet() > MAX_WAITING) {
             waiting.decrementAndGet();
-            return CompletableFuture.failedFuture(new LedgerBusyException("more than " + MAX_WAITING + " reads wait"));
+            return CompletableFuture.failedFuture(new LedgerBusyException("more than " + MAX_WAITING + " reads are queued"));
         }
         CompletableFuture<T> future = new CompletableFuture<>();
         queue.threads().execute(() -> {
@@ -231,7 +231,7 @@ public final class QueryService {
                     "out-of-resources",
                     "a query may use " + ContractStateReader.QUERY_LIMIT + " resource units; narrow the query");
         } catch (ExecutionLimitError e) {
-            return new QueryResult.Reverted("out-of-resources", "the query ends with " + ContractSet.describe(e));
+            return new QueryResult.Reverted("out-of-resources", "the query failed with " + ContractSet.describe(e));
         } catch (LedgerException e) { // a node failure, such as a store error
             throw e;
         } catch (Throwable e) {
@@ -252,7 +252,7 @@ public final class QueryService {
             if (height < view.lowest()) {
                 return notKept.apply(
                         view.lowest(),
-                        "the state after block " + height + " is not kept here; available is block " + view.lowest()
+                        "the state after block " + height + " is not stored on this node; available: block " + view.lowest()
                                 + (view.lowest() == head ? " only" : " and later"));
             }
             BlockHeader header = view.header(height);

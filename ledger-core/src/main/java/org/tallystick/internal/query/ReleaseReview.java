@@ -39,9 +39,9 @@ record ReleaseReview(ContractResolver contracts, Versions versions, StateReads s
         List<String> problems = new ArrayList<>();
         int activeVersion = versions.versionOf(name);
         if (ReleaseRules.isBuiltIn(name)) {
-            problems.add(name + " is the name of a built-in contract; give yours another");
+            problems.add(name + " is the name of a built-in contract; rename your contract");
         } else if (code.version() <= activeVersion) {
-            problems.add("version " + activeVersion + " is active; give the contract the number " + (activeVersion + 1L));
+            problems.add("version " + activeVersion + " is active; set the contract's version to " + (activeVersion + 1L));
         } else {
             problems.addAll(SchemaEvolution.problems(
                     SchemaHistory.texts(state, code.id()), code.id(), code.version(), code.schema()));
@@ -101,7 +101,7 @@ record ReleaseReview(ContractResolver contracts, Versions versions, StateReads s
                 Preview.CodeReview review = found.get(order.indexOf(hash));
                 reviews.add(new Preview.CodeReview(release, review.difference(), review.problems()));
             } else {
-                String problem = code.map(other -> "the code is that of " + other)
+                String problem = code.map(other -> "the code belongs to " + other)
                         .orElse("the code is not on the ledger, so it was not checked");
                 reviews.add(new Preview.CodeReview(release, List.of(), List.of(problem)));
             }

@@ -45,7 +45,7 @@ public final class BackupService {
     /** Writes a backup; see {@code LedgerOperations.backup}. */
     public CompletableFuture<BlockRef> write(Path file) {
         if (busy.getAndSet(true)) {
-            return CompletableFuture.failedFuture(new LedgerBusyException("a backup is being written already"));
+            return CompletableFuture.failedFuture(new LedgerBusyException("a backup is already in progress"));
         }
         CompletableFuture<BlockRef> future = new CompletableFuture<>();
         thread().execute(() -> {

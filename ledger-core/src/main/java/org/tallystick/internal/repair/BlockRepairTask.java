@@ -173,8 +173,8 @@ public final class BlockRepairTask {
         added = new WriteBatch();
         blocksAdded = 0;
         dependencies.ledgerThread().execute(() -> {
-            boolean goesOn = dependencies.chain().backfill(from, below, blocks);
-            dependencies.thread().execute(goesOn ? then : done);
+            boolean continues = dependencies.chain().backfill(from, below, blocks);
+            dependencies.thread().execute(continues ? then : done);
         });
     }
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.tallystick.api.StoreDamage;
+import org.tallystick.api.StoreCorruption;
 import org.tallystick.api.StoreReport;
 import org.tallystick.api.StoreReport.BadBlock;
 import org.tallystick.api.StoreReport.Finding;
@@ -14,15 +14,15 @@ import org.tallystick.api.StoreReport.Finding;
  * findings are only counted until the next full check. Thread-safe.
  */
 public final class StoreCorruptionTracker {
-    private final Consumer<StoreDamage> changed;
-    private volatile StoreDamage now = StoreDamage.NONE; // written with this held
+    private final Consumer<StoreCorruption> changed;
+    private volatile StoreCorruption now = StoreCorruption.NONE; // written with this held
 
     /** @param changed receives each change, in order; must neither block nor throw */
-    public StoreCorruptionTracker(Consumer<StoreDamage> changed) {
+    public StoreCorruptionTracker(Consumer<StoreCorruption> changed) {
         this.changed = changed;
     }
 
-    public StoreDamage now() {
+    public StoreCorruption now() {
         return now;
     }
 
@@ -53,7 +53,7 @@ public final class StoreCorruptionTracker {
     /** Returns whether that changes anything. */
     private boolean set(List<Finding> unrepaired, long more) {
         int listed = Math.min(unrepaired.size(), StoreReport.MAX_FINDINGS);
-        StoreDamage next = new StoreDamage(unrepaired.subList(0, listed), more + unrepaired.size() - listed);
+        StoreCorruption next = new StoreCorruption(unrepaired.subList(0, listed), more + unrepaired.size() - listed);
         boolean differs = !next.equals(now);
         now = next;
         if (differs) {

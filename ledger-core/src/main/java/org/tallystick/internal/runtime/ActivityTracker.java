@@ -41,12 +41,12 @@ final class ActivityTracker {
 
     /** See {@link NodeRuntime#scheduleRoutine}. */
     NodeRuntime.Scheduled schedule(NodeRuntime runtime, Duration delay, Runnable task) {
-        long longest = MAX_DEFERRAL.toNanos();
-        if (!isIdle() || delay.toNanos() >= longest / 2) {
+        long maxDeferral = MAX_DEFERRAL.toNanos();
+        if (!isIdle() || delay.toNanos() >= maxDeferral / 2) {
             return runtime.schedule(delay, task);
         }
         Routine routine = new Routine(runtime, clock.getAsLong() + delay.toNanos(), task);
-        routine.deferFor(Duration.ofNanos(runtime.random().nextLong(longest / 2, longest)));
+        routine.deferFor(Duration.ofNanos(runtime.random().nextLong(maxDeferral / 2, maxDeferral)));
         if (!isIdle()) { // it became active before it could see this task
             routine.resume();
         }

@@ -59,12 +59,12 @@ final class HostThreadPool {
                 return;
             }
         }
-        boolean begun = false;
+        boolean hasStarted = false;
         try {
             startLease(lease);
-            begun = true;
+            hasStarted = true;
         } finally {
-            if (!begun) {
+            if (!hasStarted) {
                 release(lease).forEach(this::startAdmitted);
             }
         }

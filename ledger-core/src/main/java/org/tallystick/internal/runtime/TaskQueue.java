@@ -343,14 +343,14 @@ final class TaskQueue implements Executor {
         boolean ended = startingWorkers == 0 && others().isEmpty();
         long left = deadline - SystemRuntime.now();
         while (!ended && left > 0) {
-            long began = SystemRuntime.now();
+            long startedAt = SystemRuntime.now();
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, EXIT_CHECK_NANOS));
             } catch (InterruptedException e) {
                 interrupted = true; // closing must complete
             }
             long now = SystemRuntime.now();
-            boolean isLong = now - began >= EXIT_CHECK_NANOS;
+            boolean isLong = now - startedAt >= EXIT_CHECK_NANOS;
             ended = startingWorkers == 0 && others().stream().allMatch(other -> isLong && SystemRuntime.isExiting(other));
             left = deadline - now;
         }

@@ -71,7 +71,7 @@ public final class BlockFetcher {
     public Optional<NodeId> fetch(
             long from, int blocks, Set<NodeId> except, Consumer<Optional<List<StoredBlock>>> done) {
         if (inFlight.isPresent()) {
-            throw new IllegalStateException("a request is open already");
+            throw new IllegalStateException("a request is already in flight");
         }
         Optional<NodeId> peer = next(except);
         peer.ifPresent(asked -> {

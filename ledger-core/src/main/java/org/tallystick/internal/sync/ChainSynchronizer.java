@@ -107,7 +107,7 @@ public final class ChainSynchronizer {
     private final SnapshotTrust trust;
     private final Executor thread;
     private final ImportPipeline pipeline; // on the thread
-    private final ValidatorLiveness presence = new ValidatorLiveness();
+    private final ValidatorLiveness liveness = new ValidatorLiveness();
     private final PeerHeights claims = new PeerHeights(); // on the thread
     private final DownloadScheduler scheduler = new DownloadScheduler(); // on the thread
     private final Set<NodeId> requestedPeers = ConcurrentHashMap.newKeySet(); // responses from other peers are dropped unread
@@ -139,7 +139,7 @@ public final class ChainSynchronizer {
     public void connected(NodeId peer) {
         thread.execute(() -> {
             claims.connected(peer);
-            presence.connected(peer);
+            liveness.connected(peer);
             trust.checkpointAhead().ifPresent(checkpoint -> fetch());
         });
     }
@@ -148,7 +148,7 @@ public final class ChainSynchronizer {
         List.of(statuses, gossipQueue, responses).forEach(queue -> queue.disconnected(peer));
         thread.execute(() -> {
             claims.disconnected(peer);
-            presence.disconnected(peer);
+            liveness.disconnected(peer);
             dependencies.runtime().markActive();
             if (snapshotDownloader != null) {
                 snapshotDownloader.disconnected(peer);
@@ -164,7 +164,7 @@ public final class ChainSynchronizer {
                 SyncCodec.StatusMessage status = SyncCodec.readStatus(payload);
                 boolean isNews = claims.reportHeight(peer, status.height());
                 credible = claims.credible(dependencies.config().get().validators()); // before the node can appear healthy
-                if (presence.reported(peer, status)) {
+                if (liveness.reported(peer, status)) {
                     dependencies.runtime().markActive();
                 }
                 if (isNews && status.height() > dependencies.chain().head().height()) {
@@ -190,8 +190,8 @@ public final class ChainSynchronizer {
         gossipQueue.limitBytesPerPeer(bytes);
     }
 
-    public ValidatorLiveness presence() {
-        return presence;
+    public ValidatorLiveness liveness() {
+        return liveness;
     }
 
     /**
@@ -238,12 +238,12 @@ public final class ChainSynchronizer {
         if (snapshotDownloader != null) {
             return;
         }
-        boolean begins = maySnapshotSync
+        boolean starts = maySnapshotSync
                 && (own == 0 || dependencies.limits().skipsHistory())
                 && target > Math.max(own, dependencies.limits().snapshotGap());
-        boolean beginsAnew =
+        boolean restarts =
                 blocksRemoved && maySnapshotResync && pipeline.isIdle() && dependencies.limits().snapshotGap() < Long.MAX_VALUE;
-        if ((begins || beginsAnew || trust.checkpointAhead().isPresent())
+        if ((starts || restarts || trust.checkpointAhead().isPresent())
                 && dependencies.finality().apply(dependencies.config().get().parameters()).supportsLightClients()) {
             startSnapshotSync();
             return;
@@ -402,12 +402,12 @@ public final class ChainSynchronizer {
         }
         Optional<Range> read = Range.read(request.peer(), stored);
         if (read.isEmpty()) {
-            failRequest(request, "none of its blocks has a certificate of its own"); // not misbehaviour
+            failRequest(request, "none of its blocks has a certificate"); // not misbehaviour
             return;
         }
         Range range = read.get();
         if (range.first() != request.from()) {
-            throw new MalformedException("other blocks than were asked for");
+            throw new MalformedException("blocks that were not requested");
         }
         firstPart(range);
         completeRequest(request);

@@ -38,14 +38,14 @@ final class FieldLimit {
             }
             FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
             if (field == null) {
-                throw new MalformedException("a message with a field that " + type.getName() + " has not");
+                throw new MalformedException("a message with a field that " + type.getName() + " does not define");
             }
             int kind = WireFormat.getTagWireType(tag);
             if (kind == WireFormat.WIRETYPE_START_GROUP || kind == WireFormat.WIRETYPE_END_GROUP) {
                 throw new MalformedException("a message with a group, which may hold any number of fields");
             }
             if (kind != field.getLiteType().getWireType()) { // protobuf would keep it as an unknown field
-                throw new MalformedException("a message whose field " + field.getName() + " has another type");
+                throw new MalformedException("a message whose field " + field.getName() + " has the wrong type");
             }
             if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
                 int outer = in.pushLimit(in.readRawVarint32());

@@ -49,7 +49,7 @@ record Range(NodeId peer, List<ProposedBlock> blocks, List<Bytes> certificates, 
             BlockHeader header = HeaderCodec.decode(block.header());
             Hash hash = HeaderCodec.hash(block.header());
             if (!blocks.isEmpty() && !follows(header, blocks.get(blocks.size() - 1))) {
-                throw new MalformedException("blocks that do not follow one another");
+                throw new MalformedException("non-consecutive blocks");
             }
             blocks.add(new ProposedBlock(header, hash, block.body()));
             certificates.add(block.certificate());

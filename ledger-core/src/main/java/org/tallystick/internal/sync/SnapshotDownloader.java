@@ -191,11 +191,11 @@ final class SnapshotDownloader {
 
     /** Whether no peer serves the snapshot, or only unresponsive ones while another snapshot is available. */
     private boolean isUnavailable() {
-        boolean answered = servers.values().stream().anyMatch(server -> serves(server) && server.failures == 0);
+        boolean responded = servers.values().stream().anyMatch(server -> serves(server) && server.failures == 0);
         boolean served = servers.values().stream().anyMatch(this::serves);
         boolean another = servers.values().stream()
                 .anyMatch(server -> !server.banned && server.failures == 0 && server.block != null && !serves(server));
-        return !answered && (!served || another);
+        return !responded && (!served || another);
     }
 
     /**
@@ -441,7 +441,7 @@ final class SnapshotDownloader {
 
     private void outline(ChunkRequest wanted, PartialSubtree outline) throws MalformedException {
         if (!outline.hash().equals(wanted.hash()) || outline instanceof PartialSubtree.End) {
-            throw new MalformedException("an outline of something else");
+            throw new MalformedException("an outline that does not match the request");
         }
         enqueueSubtrees(outline, wanted.prefix(), wanted.share());
     }
@@ -461,7 +461,7 @@ final class SnapshotDownloader {
     private long records(ChunkRequest wanted, List<byte[]> records) throws MalformedException {
         StateChunk chunk = StateChunk.of(wanted.prefix(), records);
         if (!chunk.hash(wanted.prefix().depth()).equals(wanted.hash())) {
-            throw new MalformedException("records other than those of the state");
+            throw new MalformedException("records that do not match the state");
         }
         stage.put(wanted.prefix(), wanted.hash(), chunk);
         done.add(wanted.prefix());

@@ -24,7 +24,7 @@ public record SyncLimits(
 
     public SyncLimits {
         if (snapshotGap < 1) {
-            throw new IllegalArgumentException("a snapshot is of a block above the genesis, not above " + snapshotGap);
+            throw new IllegalArgumentException("the snapshot gap must be positive, not " + snapshotGap);
         }
     }
 

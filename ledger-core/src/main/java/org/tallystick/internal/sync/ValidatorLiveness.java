@@ -89,8 +89,8 @@ public final class ValidatorLiveness {
 
     /** Encodes this node's status; {@code votes} is whether it is participating, if it is a validator. */
     public byte[] status(BlockState head, NodeId self, boolean votes, boolean isIdle) {
-        BitSet heard = seen(head.epochInfo().config().validators(), self, votes);
-        return SyncCodec.status(head.height(), head.hash(), heard, isIdle);
+        BitSet seenValidators = seen(head.epochInfo().config().validators(), self, votes);
+        return SyncCodec.status(head.height(), head.hash(), seenValidators, isIdle);
     }
 
     /** Returns whether a peer was seen recently. */
@@ -110,12 +110,12 @@ public final class ValidatorLiveness {
     }
 
     private BitSet seen(ValidatorSet validators, NodeId self, boolean votes) {
-        BitSet heard = new BitSet();
+        BitSet seenValidators = new BitSet();
         for (int i = 0; i < validators.size(); i++) {
             NodeId node = validators.get(i).node();
-            heard.set(i, node.equals(self) ? votes : isAlive(node) && reportsOnline(node, i));
+            seenValidators.set(i, node.equals(self) ? votes : isAlive(node) && reportsOnline(node, i));
         }
-        return heard;
+        return seenValidators;
     }
 
     private boolean reportsOnline(NodeId peer, int validator) {
@@ -128,15 +128,15 @@ public final class ValidatorLiveness {
      * reaches only observers relies on their reports.
      */
     public BitSet present(ValidatorSet validators, NodeId self, boolean votes) {
-        BitSet heard = seen(validators, self, votes);
-        if (heard.cardinality() == validators.size()) {
-            return heard;
+        BitSet seenValidators = seen(validators, self, votes);
+        if (seenValidators.cardinality() == validators.size()) {
+            return seenValidators;
         }
-        BitSet present = (BitSet) heard.clone();
-        Stream<NodeId> others = heard.isEmpty()
+        BitSet present = (BitSet) seenValidators.clone();
+        Stream<NodeId> others = seenValidators.isEmpty()
                 ? reports.keySet().stream()
                         .filter(peer -> validators.indexOf(peer).isEmpty())
-                : heard.stream().mapToObj(by -> validators.get(by).node());
+                : seenValidators.stream().mapToObj(by -> validators.get(by).node());
         List<NodeId> reporters = others.toList();
         long all = weight(reporters.stream(), validators);
         long enough = Math.max(1, Math.min(validators.maxFaulty() + 1, all));

@@ -82,11 +82,11 @@ public final class PosixTimeZonePrinter {
      * becomes the fourth Thursday, 24 hours later.
      */
     private static String change(ZoneOffsetTransitionRule change) {
-        int lastWeekBegins = change.getMonth().maxLength() - WEEK + 1;
+        int lastWeekStart = change.getMonth().maxLength() - WEEK + 1;
         int indicator = change.getDayOfMonthIndicator();
-        int from = indicator > 0 ? indicator : lastWeekBegins + indicator + 1;
-        int week = from == lastWeekBegins ? LAST_WEEK : (from - 1) / WEEK + 1;
-        int daysLater = from == lastWeekBegins ? 0 : (from - 1) % WEEK;
+        int from = indicator > 0 ? indicator : lastWeekStart + indicator + 1;
+        int week = from == lastWeekStart ? LAST_WEEK : (from - 1) / WEEK + 1;
+        int daysLater = from == lastWeekStart ? 0 : (from - 1) % WEEK;
         int weekday = change.getDayOfWeek().minus(daysLater).getValue() % WEEK;
         int time = wallTime(change) + daysLater * DAY;
         return ",M" + change.getMonth().getValue() + "." + week + "." + weekday

@@ -37,7 +37,7 @@ final class ParallelTrieUpdate {
         return part(path).run(top, 0, changes.size());
     }
 
-    /** The trie after the changes. The caller does what the helper has not begun. */
+    /** Returns the updated trie. The calling thread runs any work that the helper has not started. */
     Subtree run(Subtree top) {
         return run(top, 0, changes.size());
     }

@@ -43,7 +43,7 @@ public final class StateRoot {
         return root(0);
     }
 
-    /** The hash of the subtree at a depth, in which all leaves are that were added. */
+    /** Returns the hash of the subtree at a depth that contains all added leaves. */
     Hash root(int depth) {
         if (last == null) {
             return Hash.ZERO;

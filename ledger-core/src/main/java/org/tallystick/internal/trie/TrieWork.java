@@ -26,7 +26,7 @@ public final class TrieWork {
         return hadToRead;
     }
 
-    /** Hashes made, of 65 bytes each. */
+    /** The number of hashes computed, each over 65 bytes. */
     public long hashes() {
         return hashes.sum();
     }

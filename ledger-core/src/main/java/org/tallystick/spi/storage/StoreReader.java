@@ -49,14 +49,14 @@ public interface StoreReader {
         }
     }
 
-    /** Receives what a scan of several ranges finds. */
+    /** Callback for the entries of a multi-range scan. */
     @FunctionalInterface
     interface RangeVisitor {
         /** Receives an entry and the index of its range, on the scanning thread. The visitor owns the arrays. */
         void visit(int range, byte[] key, byte[] value);
     }
 
-    /** Receives what a scan finds. */
+    /** Callback for the entries of a scan. */
     @FunctionalInterface
     interface Visitor {
         /** Receives an entry on the scanning thread, and returns whether to continue. The visitor owns the arrays. */

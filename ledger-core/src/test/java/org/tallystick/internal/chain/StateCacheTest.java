@@ -59,7 +59,7 @@ class StateCacheTest {
     }
 
     @Test
-    void storeIsNotAskedForWhatIsKnownToBeAbsent() {
+    void storeIsNotReadForKeysKnownToBeAbsent() {
         cache.setAbsenceFilter(hash -> hash.equals(key(1).hash()));
         assertThat(cache.get(key(1))).isNull();
         assertThat(reads).isZero();
@@ -105,7 +105,7 @@ class StateCacheTest {
 
     /** A read after a block became final never returns a stale value, even under concurrency. */
     @Test
-    void nobodyGetsAValueThatWasReplacedBeforeHeAsked() throws Exception {
+    void readsNeverReturnStaleValues() throws Exception {
         int keys = 40;
         Map<Hash, byte[]> stored = new ConcurrentHashMap<>();
         StateCache shared = new StateCache(new Stored(stored), 2_000, 1); // so that most is read again and again
@@ -119,11 +119,11 @@ class StateCacheTest {
                 long late = 0;
                 while (!over.get()) {
                     int number = random.nextInt(keys);
-                    long least = committed.get(number);
+                    long minimum = committed.get(number);
                     Bytes value = shared.get(key(number));
                     late += value == null
-                            ? (least > 0 ? 1 : 0)
-                            : value.toBuffer().getLong() < least ? 1 : 0;
+                            ? (minimum > 0 ? 1 : 0)
+                            : value.toBuffer().getLong() < minimum ? 1 : 0;
                 }
                 return late;
             }));

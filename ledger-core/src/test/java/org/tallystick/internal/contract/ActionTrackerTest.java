@@ -47,7 +47,7 @@ class ActionTrackerTest {
     }
 
     private CallContext context(AccountId sender, Hash transaction, Optional<Decision> decision, long time) {
-        InvocationHandler answers = (proxy, method, arguments) -> switch (method.getName()) {
+        InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
             case "sender" -> sender;
             case "transactionId" -> transaction;
             case "decision" -> decision;
@@ -57,7 +57,7 @@ class ActionTrackerTest {
             default -> InvocationHandler.invokeDefault(proxy, method, arguments);
         };
         return (CallContext) Proxy.newProxyInstance(
-                SystemContext.class.getClassLoader(), new Class<?>[] {SystemContext.class}, answers);
+                SystemContext.class.getClassLoader(), new Class<?>[] {SystemContext.class}, handler);
     }
 
     private CallContext direct(long time) {
@@ -93,10 +93,10 @@ class ActionTrackerTest {
     @Test
     void whatHasNotWaitedIsNeverOvertaken() {
         direct(10).noteAct(BLOCK, CARD);
-        Decision atOnce = prepared("proposal", 10);
+        Decision immediate = prepared("proposal", 10);
 
         assertThat(ActionTracker.isOvertaken(direct(10), BLOCK, CARD)).isFalse();
-        assertThat(ActionTracker.isOvertaken(context(GOVERNORS, atOnce.id(), Optional.of(atOnce), 10), BLOCK, CARD))
+        assertThat(ActionTracker.isOvertaken(context(GOVERNORS, immediate.id(), Optional.of(immediate), 10), BLOCK, CARD))
                 .isFalse();
     }
 

@@ -34,7 +34,7 @@ class SelfSignedCertificateTest {
     }
 
     @Test
-    void refusesACertificateOfAnotherAlgorithm() throws Exception {
+    void rejectsACertificateOfAnotherAlgorithm() throws Exception {
         X509Certificate foreign = ForeignCertificates.ecdsa();
         assertThatExceptionOfType(CertificateException.class)
                 .isThrownBy(() -> SelfSignedCertificate.publicKeyOf(foreign))
@@ -42,7 +42,7 @@ class SelfSignedCertificateTest {
     }
 
     @Test
-    void refusesAKeyUnderWhichAnyoneCanSign() throws Exception {
+    void rejectsAKeyUnderWhichAnyoneCanSign() throws Exception {
         byte[] identity = new byte[32];
         identity[0] = 1;
         X509Certificate weak = ForeignCertificates.ofEd25519Key(identity);

@@ -123,7 +123,7 @@ class DurableEffectQueueTest {
     }
 
     @Test
-    void whatNeedsNoDiskGoesAtOnce() {
+    void effectsThatNeedNoDiskWriteRunImmediately() {
         outbox.submit(List.of(send("a")));
         assertThat(log).containsExactly("send a");
         assertThat(thread).isEmpty();

@@ -12,7 +12,7 @@ import org.tallystick.internal.runtime.SystemRuntime;
 
 class LedgerClockTest {
     @Test
-    void aClockThatTheHostMovesIsFollowedAtOnce() {
+    void hostClockChangesAreFollowedImmediately() {
         AtomicLong days = new AtomicLong();
         InstantSource moved = () -> Instant.now().plus(Duration.ofDays(days.get()));
         try (SystemRuntime runtime =

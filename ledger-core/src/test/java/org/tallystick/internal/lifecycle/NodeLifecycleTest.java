@@ -26,7 +26,7 @@ class NodeLifecycleTest {
         assertThat(node.logLine(new Failure.Internal("a bug"))).contains("FAILED");
     }
 
-    /** What a node is told while it starts must not be dropped as if it were not alive. */
+    /** Events received during startup must not be dropped as if the node were not alive. */
     @Test
     void nodeIsAliveWhileItStarts() {
         NodeLifecycle[] nodes = new NodeLifecycle[NODES];

@@ -18,7 +18,7 @@ class LoadShedderTest {
         }
     }
 
-    /** Asks twenty times a second while the ledger goes on, and tells how often it was too much. */
+    /** Polls twenty times per second while the ledger progresses, and returns how often it was overloaded. */
     private int rejections(int seconds, int perSecond, int waiting) {
         int rejected = 0;
         for (int i = 0; i < seconds * 20; i++) {
@@ -57,7 +57,7 @@ class LoadShedderTest {
     }
 
     @Test
-    void refusesNothingWhenLittleIsWanted() {
+    void rejectsNothingUnderLowLoad() {
         run(5, 40);
         assertThat(rejections(5, 40, LoadShedder.MIN_QUEUE_SIZE - 1)).isZero();
         assertThat(rejections(5, 40, LoadShedder.MIN_QUEUE_SIZE)).isEqualTo(89);
@@ -92,7 +92,7 @@ class LoadShedderTest {
     }
 
     @Test
-    void blocksThatFollowEachOtherAtOnceDoNotSpoilTheRate() {
+    void backToBackBlocksDoNotDistortTheRate() {
         run(5, 10_000);
         gate.onFinalized(100);
         gate.onFinalized(100);

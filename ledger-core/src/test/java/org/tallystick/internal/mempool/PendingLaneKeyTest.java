@@ -14,7 +14,7 @@ class PendingLaneKeyTest {
     }
 
     @Test
-    void keysWithOneHashCodeAreToldApartByTheirOrder() {
+    void collidingKeysAreDistinguishedByTheirOrder() {
         assertThat(key(1, 31)).hasSameHashCodeAs(key(2, 0));
 
         assertThat(new TreeSet<>(List.of(key(2, 0), key(1, 31), key(1, 0), key(1, 31))))

@@ -17,7 +17,7 @@ class PendingSubmissionsTest {
     private final CompletableFuture<SubmitResult> future = new CompletableFuture<>();
 
     @Test
-    void refusalOfOneCopyLeavesOthersWaiting() {
+    void rejectionOfOneCopyLeavesOthersWaiting() {
         PendingSubmissions submissions = new PendingSubmissions();
         CompletableFuture<SubmitResult> bad = new CompletableFuture<>();
         submissions.add(ID, 1, future, false);

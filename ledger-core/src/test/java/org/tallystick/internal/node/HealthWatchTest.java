@@ -31,7 +31,7 @@ class HealthWatchTest {
     private final SystemRuntime runtime = new SystemRuntime("watched", (thread, thrown) -> {});
     private final Executor callbacks = runtime.callbacks("callbacks");
     private final CallbackDispatcher dispatcher = new CallbackDispatcher(callbacks);
-    private final List<Health> heard = new CopyOnWriteArrayList<>();
+    private final List<Health> received = new CopyOnWriteArrayList<>();
     private volatile Health health = STALLED;
 
     @AfterEach
@@ -47,23 +47,23 @@ class HealthWatchTest {
 
     private void become(Health next) {
         health = next;
-        await().until(() -> !heard.isEmpty() && heard.get(heard.size() - 1).equals(next));
+        await().until(() -> !received.isEmpty() && received.get(received.size() - 1).equals(next));
     }
 
     @Test
-    void eachChangeIsToldOnceThoughTheListenerThrows() {
+    void eachChangeIsReportedOnceEvenIfTheListenerThrows() {
         watch(now -> {
-            heard.add(now);
+            received.add(now);
             throw new AssertionError("a listener that throws");
         });
         become(STALLED);
         become(WELL);
         become(new Health.CatchingUp(1, 100));
-        assertThat(heard).containsExactly(STALLED, WELL, new Health.CatchingUp(1, 100));
+        assertThat(received).containsExactly(STALLED, WELL, new Health.CatchingUp(1, 100));
     }
 
     @Test
-    void aListenerThatBlocksHoldsUpNothingAndIsNeverCalledTwiceAtOnce() throws Exception {
+    void aBlockingListenerDelaysNothingAndIsNeverCalledConcurrently() throws Exception {
         CountDownLatch blocked = new CountDownLatch(1);
         AtomicInteger inside = new AtomicInteger();
         HealthWatch watch = watch(now -> {
@@ -74,19 +74,19 @@ class HealthWatchTest {
                 throw new AssertionError(e);
             }
             inside.decrementAndGet();
-            heard.add(now);
+            received.add(now);
         });
         await().until(() -> inside.get() == 1);
         health = WELL;
         watch.ready().get(10, TimeUnit.SECONDS);
         blocked.countDown();
-        await().until(() -> heard.contains(WELL));
-        assertThat(heard).containsExactly(STALLED, WELL);
+        await().until(() -> received.contains(WELL));
+        assertThat(received).containsExactly(STALLED, WELL);
     }
 
     @Test
     void readyFollowsHealth() throws Exception {
-        HealthWatch watch = watch(heard::add);
+        HealthWatch watch = watch(received::add);
         CompletableFuture<Void> first = watch.ready();
         assertThat(first).isNotDone();
         watch.ready().complete(null);

@@ -6,16 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.api.StoreDamage;
+import org.tallystick.api.StoreCorruption;
 import org.tallystick.api.StoreReport;
 import org.tallystick.api.StoreReport.BadBlock;
 import org.tallystick.api.StoreReport.Finding;
 
 class StoreCorruptionTrackerTest {
-    private final List<StoreDamage> told = new ArrayList<>();
-    private final StoreCorruptionTracker known = new StoreCorruptionTracker(told::add);
+    private final List<StoreCorruption> notifications = new ArrayList<>();
+    private final StoreCorruptionTracker known = new StoreCorruptionTracker(notifications::add);
 
-    /** It was counted anew with every look, and told of each time. */
+    /** Repeated checks must not count or report the same corruption again. */
     @Test
     void overflowEntriesAreCountedOnce() {
         known.onFullCheck(
@@ -27,6 +27,6 @@ class StoreCorruptionTrackerTest {
             known.onRangeCheck(5_000, 5_000, new StoreReport(9_000, 1, 0, List.of(new BadBlock(5_000, "lost")), 0));
         }
         assertThat(known.now().count()).isEqualTo(StoreReport.MAX_FINDINGS + 1);
-        assertThat(told).hasSize(2);
+        assertThat(notifications).hasSize(2);
     }
 }

@@ -30,7 +30,7 @@ class CallbackThreadsTest {
     private final HostBudget budget = HostBudget.unshared("callbacks-under-test");
     private final Tenant tenant = budget.newTenant();
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
-    private final List<Integer> begun = new CopyOnWriteArrayList<>();
+    private final List<Integer> startedTasks = new CopyOnWriteArrayList<>();
     private final CountDownLatch released = new CountDownLatch(1);
     private final CallbackThreads callbacks = newCallbacks();
 
@@ -67,13 +67,13 @@ class CallbackThreadsTest {
 
     private void blocking(int number) {
         callbacks.execute(() -> {
-            begun.add(number);
+            startedTasks.add(number);
             block();
         });
     }
 
     private void quick(int from, int to) {
-        IntStream.range(from, to).forEach(number -> callbacks.execute(() -> begun.add(number)));
+        IntStream.range(from, to).forEach(number -> callbacks.execute(() -> startedTasks.add(number)));
     }
 
     private static List<Integer> upTo(int end) {
@@ -103,20 +103,20 @@ class CallbackThreadsTest {
         quick(1, 100);
         blocking(100);
         quick(101, 200);
-        await().until(() -> begun.size() == 200);
-        assertThat(begun).containsExactlyInAnyOrderElementsOf(upTo(200)); // a task that is paused is overtaken
+        await().until(() -> startedTasks.size() == 200);
+        assertThat(startedTasks).containsExactlyInAnyOrderElementsOf(upTo(200)); // a task that is paused is overtaken
     }
 
     @Test
     void whenTooManyBlockTheOthersWaitUntilOneReturns() {
         IntStream.range(0, MAX_SIZE).forEach(this::blocking);
         quick(MAX_SIZE, 100);
-        await().until(() -> begun.size() == MAX_SIZE);
-        await().during(Duration.ofMillis(200)).until(() -> begun.size() == MAX_SIZE);
+        await().until(() -> startedTasks.size() == MAX_SIZE);
+        await().during(Duration.ofMillis(200)).until(() -> startedTasks.size() == MAX_SIZE);
         assertThat(threads).hasSize(MAX_SIZE);
         released.countDown();
-        await().until(() -> begun.size() == 100);
-        assertThat(begun).containsExactlyInAnyOrderElementsOf(upTo(100));
+        await().until(() -> startedTasks.size() == 100);
+        assertThat(startedTasks).containsExactlyInAnyOrderElementsOf(upTo(100));
     }
 
     @Test
@@ -128,28 +128,28 @@ class CallbackThreadsTest {
             Executor queries =
                     computing.serviceRuntime("computing", Duration.ZERO).callbacks("queries");
             IntStream.range(0, 10).forEach(number -> queries.execute(() -> compute(number)));
-            await().during(Duration.ofMillis(150)).until(() -> begun.size() == 2);
+            await().during(Duration.ofMillis(150)).until(() -> startedTasks.size() == 2);
             released.countDown();
-            await().until(() -> begun.size() == 10);
+            await().until(() -> startedTasks.size() == 10);
         }
     }
 
     private void compute(int number) {
-        begun.add(number);
+        startedTasks.add(number);
         while (released.getCount() > 0) {
             Thread.onSpinWait();
         }
     }
 
     @Test
-    void closeHasAllBeginAndWaitsForNoneThatBlocks() {
+    void closeStartsAllCallbacksWithoutWaitingForBlockedOnes() {
         IntStream.range(0, MAX_SIZE - 1).forEach(this::blocking);
         quick(MAX_SIZE - 1, 1_000);
         callbacks.close();
         assertThat(released.getCount()).isEqualTo(1);
-        assertThat(begun).containsExactlyInAnyOrderElementsOf(upTo(1_000));
-        callbacks.execute(() -> begun.add(1_000));
-        await().until(() -> begun.size() == 1_001);
+        assertThat(startedTasks).containsExactlyInAnyOrderElementsOf(upTo(1_000));
+        callbacks.execute(() -> startedTasks.add(1_000));
+        await().until(() -> startedTasks.size() == 1_001);
     }
 
     @Test
@@ -157,25 +157,25 @@ class CallbackThreadsTest {
         IntStream.range(0, MAX_SIZE - 1).forEach(this::blocking);
         IntStream.range(MAX_SIZE - 1, 60)
                 .forEach(number -> callbacks.execute(() -> {
-                    begun.add(number);
+                    startedTasks.add(number);
                     LockSupport.parkNanos(5_000_000);
                 }));
         callbacks.close();
-        assertThat(begun).containsExactlyInAnyOrderElementsOf(upTo(60));
+        assertThat(startedTasks).containsExactlyInAnyOrderElementsOf(upTo(60));
     }
 
     @Test
     void closeEndsWhenAllThreadsBlockAndTasksWait() {
         IntStream.range(0, MAX_SIZE + 1).forEach(this::blocking);
         callbacks.close();
-        assertThat(begun).containsExactlyInAnyOrderElementsOf(upTo(MAX_SIZE));
+        assertThat(startedTasks).containsExactlyInAnyOrderElementsOf(upTo(MAX_SIZE));
     }
 
     @Test
     void aTaskMayClose() {
         callbacks.execute(callbacks::close);
         quick(0, 100);
-        await().until(() -> begun.size() == 100);
+        await().until(() -> startedTasks.size() == 100);
         await().until(() -> callbacks.queue().workers().isEmpty());
     }
 

@@ -136,7 +136,7 @@ class CpuFairSharesTest {
     }
 
     @Test
-    void aQueueThatUsesLittleGoesOnWhileItsTenantFloods() {
+    void aLightlyUsedQueueProgressesWhileItsTenantFloods() {
         tenants(20, 1);
         Worker consensus = new Worker(floodingShare(), 0.005, 0);
         workers.add(consensus);

@@ -58,7 +58,7 @@ class SystemRuntimeTest {
     }
 
     @Test
-    void theParallelPoolRunsAsManyTasksAtOnceAsItSays() throws Exception {
+    void theParallelPoolReachesItsDeclaredParallelism() throws Exception {
         CyclicBarrier all = new CyclicBarrier(runtime.parallelism() + 1);
         for (int i = 0; i < runtime.parallelism(); i++) {
             runtime.parallel().execute(() -> awaitBarrier(all));

@@ -253,7 +253,7 @@ class SchemaEvolutionTest {
 
     @Test
     @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void twoSmallSchemasThatMultiplyEachOtherAreRefusedAtOnce() {
+    void twoSmallSchemasThatMultiplyEachOtherAreRejectedImmediately() {
         RecordType large = repeating("Large", repeating("Middle", repeating("Small", INT)));
         SchemaDraft before = schema().event(repeating("Outer", repeating("Inner", holding(oneOf(PAY)))));
 
@@ -264,7 +264,7 @@ class SchemaEvolutionTest {
     }
 
     @Test
-    void aFieldThatTakesNoBytesIsRefused() {
+    void aFieldThatTakesNoBytesIsRejected() {
         assertThat(SchemaEvolution.problems(
                         List.of(), schema().event(holding(PAY)).version(1)))
                 .singleElement()
@@ -314,7 +314,7 @@ class SchemaEvolutionTest {
     }
 
     @Test
-    void noDamagedSchemaMakesTheCheckThrow() {
+    void noCorruptSchemaMakesTheCheckThrow() {
         SchemaDraft whole = schema().call(signed(holding(THREE_SIZES)), new FieldType.Sequence(PAID, 2))
                 .table("rows", new FieldType.Text(9), oneOf(PAID, PAY))
                 .personal(record("File", field("scan", NOTHING)), "files", "scan")
@@ -324,10 +324,10 @@ class SchemaEvolutionTest {
         Random random = new Random(1);
         byte[] alphabet = Bytes.utf8("0129PSaefl\"[]{},<\\é").toArray();
         for (int run = 0; run < 1_000; run++) {
-            byte[] damaged = second.toArray();
-            damaged[random.nextInt(damaged.length)] = alphabet[random.nextInt(alphabet.length)];
+            byte[] corrupted = second.toArray();
+            corrupted[random.nextInt(corrupted.length)] = alphabet[random.nextInt(alphabet.length)];
 
-            assertThat(SchemaEvolution.problems(List.of(first), TILL, 2, Bytes.wrap(damaged)))
+            assertThat(SchemaEvolution.problems(List.of(first), TILL, 2, Bytes.wrap(corrupted)))
                     .hasSizeLessThanOrEqualTo(SchemaEvolution.MAX_PROBLEMS)
                     .allSatisfy(problem -> assertThat(problem).doesNotContain("\n"));
         }

@@ -54,7 +54,7 @@ class SchemaUnionTest {
     }
 
     @Test
-    void smallVersionsThatMultiplyOneAnotherAreRefused() {
+    void smallVersionsThatMultiplyOneAnotherAreRejected() {
         List<ContractSchema> versions = new ArrayList<>();
         for (int level = 1; level <= 10; level++) {
             RecordType next = record("Level" + (level + 1), field("end", FieldType.Basic.INT));

@@ -27,7 +27,7 @@ class FieldLimitTest {
 
     @Test
     @Tag("slow")
-    void emptyBlocksByTheMillionAreRefusedUnread() {
+    void millionsOfEmptyBlocksAreRejectedUnparsed() {
         byte[] payload = repeated(17_000_000, 0x12, 0);
         assertThatThrownBy(() -> SyncCodec.readBlocks(payload))
                 .isInstanceOf(MalformedException.class)
@@ -36,7 +36,7 @@ class FieldLimitTest {
 
     @Test
     @Tag("slow")
-    void groupsAreRefusedSinceTheyHoldAnyNumberOfFields() {
+    void groupsAreRejectedSinceTheirFieldsAreUnbounded() {
         ByteArrayOutputStream payload = new ByteArrayOutputStream();
         payload.write(0x0B); // the id, as if it were a group
         payload.writeBytes(repeated(8_000_000, 0x0B, 0x08, 0, 0x0C));
@@ -47,7 +47,7 @@ class FieldLimitTest {
     }
 
     @Test
-    void fieldsThatNobodyKnowsAreRefused() {
+    void unknownFieldsAreRejected() {
         assertThatThrownBy(() -> SyncCodec.readBlocks(repeated(1, 0x12, 2, 0x30, 0)))
                 .isInstanceOf(MalformedException.class)
                 .hasMessageContaining("FinalBlockData");
@@ -69,12 +69,12 @@ class FieldLimitTest {
     }
 
     @Test
-    void everyOtherFormOfAMessageIsRefused() throws Exception {
+    void nonCanonicalEncodingsAreRejected() throws Exception {
         assertThat(SyncCodec.readBlocks(repeated(1, 0x08, 1)).id()).isEqualTo(1);
         assertThatThrownBy(() -> SyncCodec.readBlocks(repeated(1, 0x08, 0x81, 0)))
                 .hasMessageContaining("shortest form");
         assertThatThrownBy(() -> SyncCodec.readBlocks(repeated(2, 0x08, 1))).hasMessageContaining("shortest form");
-        assertThatThrownBy(() -> SyncCodec.readBlocks(repeated(1, 0x0A, 0))).hasMessageContaining("another type");
+        assertThatThrownBy(() -> SyncCodec.readBlocks(repeated(1, 0x0A, 0))).hasMessageContaining("wrong type");
         assertThatThrownBy(() -> SyncCodec.readRequest(repeated(1, 0x12, 0x80, 0)))
                 .hasMessageContaining("shortest form");
         assertThatThrownBy(() -> SyncCodec.readResponse(repeated(1, 0x12, 0, 0x0A, 0)))

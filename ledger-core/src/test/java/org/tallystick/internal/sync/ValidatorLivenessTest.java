@@ -32,7 +32,7 @@ class ValidatorLivenessTest {
     }
 
     @Test
-    void aSilentPeerIsGoneUnlessItHasSaidThatItIsIdle() throws MalformedException {
+    void aSilentPeerIsOfflineUnlessItReportedIdle() throws MalformedException {
         report(1, /* isIdle= */ true);
         assertThat(isAliveAfterSilence()).isTrue();
         report(1, /* isIdle= */ false);

@@ -40,19 +40,19 @@ class PosixTimeZoneTest {
     }
 
     @Test
-    void theRuleOfEveryZoneIsDerivedOrRefused() {
-        List<String> refused = new ArrayList<>();
+    void theRuleOfEveryZoneIsDerivedOrRejected() {
+        List<String> rejected = new ArrayList<>();
         for (String name : ZoneId.getAvailableZoneIds()) {
             ZoneId zone = ZoneId.of(name);
             try {
                 assertSameAroundChanges(PosixTimeZone.parse(PosixTimeZonePrinter.print(zone)), zone);
             } catch (IllegalArgumentException e) {
                 assertThat(e).hasMessageContaining("follow no yearly rule");
-                refused.add(name);
+                rejected.add(name);
             }
         }
         // Their clocks have followed Ramadan.
-        assertThat(refused).isSubsetOf("Africa/Casablanca", "Africa/El_Aaiun", "Asia/Gaza", "Asia/Hebron");
+        assertThat(rejected).isSubsetOf("Africa/Casablanca", "Africa/El_Aaiun", "Asia/Gaza", "Asia/Hebron");
     }
 
     @Test

@@ -25,7 +25,7 @@ class TextBoundsTest {
     }
 
     @Test
-    void asciiIsPrintableAndARefusedTextCannotForgeALineOfTheLog() {
+    void asciiIsPrintableAndRejectedTextCannotForgeALogLine() {
         TextBounds.requireAscii(" a~", 3, "a label");
         for (String text : List.of("", "abcd", "ë", "\u007f", "a\nb")) {
             assertThatIllegalArgumentException()

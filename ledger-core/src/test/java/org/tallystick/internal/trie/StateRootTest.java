@@ -34,7 +34,7 @@ class StateRootTest {
     }
 
     @Test
-    void keysOutOfOrderAreRefused() {
+    void keysOutOfOrderAreRejected() {
         StateRoot root = new StateRoot();
         root.add(Hash.ofWords(1, 0, 0, 0), Hash.ZERO);
         assertThatThrownBy(() -> root.add(Hash.ofWords(1, 0, 0, 0), Hash.ZERO))

@@ -378,7 +378,7 @@ public final class ContractTestHarness {
     }
 
     /**
-     * Executes a transaction as a ledger would that gets it now.
+     * Executes a signed transaction in the next block.
      *
      * @throws IllegalStateException when the ledger rejects it
      */

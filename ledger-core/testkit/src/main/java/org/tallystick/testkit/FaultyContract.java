@@ -115,7 +115,7 @@ public record FaultyContract(Contract<?> contract, Predicate<Fault> isFaulty) im
             return execute(contract, call, context);
         }
         context.put(Bytes.utf8("touched"), call);
-        fault.filter(isFaulty).ifPresent(asked -> asked.trigger(context));
+        fault.filter(isFaulty).ifPresent(requested -> requested.trigger(context));
         return Bytes.EMPTY;
     }
 

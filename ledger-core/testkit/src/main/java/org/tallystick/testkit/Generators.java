@@ -91,7 +91,7 @@ public final class Generators {
         return Bytes.wrap(out);
     }
 
-    /** A hash; now and then all zero or all one. */
+    /** A hash; occasionally all zeros or all ones. */
     public Hash hash() {
         byte[] out = new byte[Hash.SIZE];
         switch (random.nextInt(16)) {

@@ -229,16 +229,16 @@ final class HarnessChain {
         }
     }
 
-    private Bytes query(ContractSet answering, ContractId contract, Bytes request) throws ContractRevert {
-        ContractStateReader reader = new ContractStateReader(answering, contract, state::get);
-        return withExecutionLimit(() -> answering.find(contract).orElseThrow().query(request, reader));
+    private Bytes query(ContractSet queried, ContractId contract, Bytes request) throws ContractRevert {
+        ContractStateReader reader = new ContractStateReader(queried, contract, state::get);
+        return withExecutionLimit(() -> queried.find(contract).orElseThrow().query(request, reader));
     }
 
     private static <T> T withExecutionLimit(ExecutionLimiter.Work<T, ContractRevert> work) throws ContractRevert {
         try {
             return ExecutionLimiter.forQuery().run(work);
         } catch (ExecutionLimitError stop) {
-            throw new IllegalStateException("on the ledger this ends with " + stop.getMessage(), stop);
+            throw new IllegalStateException("on the ledger this fails with " + stop.getMessage(), stop);
         }
     }
 
@@ -259,7 +259,7 @@ final class HarnessChain {
         store(changes);
     }
 
-    /** The same for values of one contract. */
+    /** Writes values of one contract without a call. */
     void write(ContractId contract, Map<Bytes, Bytes> values) {
         Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
         values.forEach((key, value) -> changes.put(HashedKey.of(StateKey.of(contract, key)), Optional.of(value)));

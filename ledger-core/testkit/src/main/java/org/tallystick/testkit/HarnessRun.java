@@ -20,7 +20,7 @@ import org.tallystick.model.Receipt;
  * @param thrown why the call did not succeed, with the stack trace of the contract
  */
 record HarnessRun(Optional<Violation> violation, BlockState.Executed executed, Optional<Throwable> thrown) {
-    /** Only without a violation. */
+    /** The receipt; present only if there was no violation. */
     Receipt receipt() {
         return executed.receipts().receipts().get(0);
     }

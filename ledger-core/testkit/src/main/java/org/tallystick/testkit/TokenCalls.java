@@ -13,17 +13,17 @@ public final class TokenCalls {
 
     private TokenCalls() {}
 
-    /** Of a {@link TokenContract.Issue}. */
+    /** Encodes a {@link TokenContract.Issue}. */
     public static Bytes issue(String symbol, AccountId to, long amount) {
         return RECORDS.encode(new TokenContract.Issue(symbol, to, Amount.of(amount)));
     }
 
-    /** Of a {@link TokenContract.Transfer} without a memo. */
+    /** Encodes a {@link TokenContract.Transfer} without a memo. */
     public static Bytes transfer(Hash asset, AccountId to, long amount) {
         return transfer(asset, to, amount, Bytes.EMPTY);
     }
 
-    /** Of a {@link TokenContract.Transfer}. */
+    /** Encodes a {@link TokenContract.Transfer}. */
     public static Bytes transfer(Hash asset, AccountId to, long amount, Bytes memo) {
         return RECORDS.encode(new TokenContract.Transfer(asset, to, Amount.of(amount), memo));
     }

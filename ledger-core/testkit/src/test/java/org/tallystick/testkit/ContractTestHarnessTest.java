@@ -139,7 +139,7 @@ class ContractTestHarnessTest {
     }
 
     @Test
-    void codeThatANodeWouldRefuseIsRefusedWithItsLine() {
+    void codeThatANodeWouldRefuseIsRejectedWithItsLine() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ContractTestHarness(new Timed()))
                 .withMessageContainingAll("ContractTestHarnessTest.java:", "nanoTime");

@@ -66,7 +66,7 @@ class DeclaredRecordsTest {
     }
 
     @Test
-    void whatTheSchemaLacksIsRefusedWithItsLine() {
+    void whatTheSchemaLacksIsRejectedWithItsLine() {
         List<String> problems = catchThrowableOfType(InvalidCodeException.class, () -> CodePackager.of(new Careless()))
                 .problems();
 

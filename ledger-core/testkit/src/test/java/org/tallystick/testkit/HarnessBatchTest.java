@@ -77,7 +77,7 @@ class HarnessBatchTest {
     }
 
     @Test
-    void theTimeBeginsWhereTheGuideSaysAndDoesNotGoBack() {
+    void theTimeStartsWhereTheGuideSaysAndDoesNotGoBack() {
         assertThat(harness.now()).isEqualTo("2023-11-14T22:13:21Z");
         assertThatThrownBy(() -> harness.advanceTo(Instant.EPOCH)).hasMessageContaining("cannot go back");
     }

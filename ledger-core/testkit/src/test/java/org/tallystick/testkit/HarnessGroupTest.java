@@ -147,7 +147,7 @@ class HarnessGroupTest {
     }
 
     @Test
-    void codeThatWouldComputeWithoutPayingIsRefused() {
+    void codeThatWouldComputeWithoutPayingIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new ContractTestHarness(new FreeRider()))
                 .withMessageContainingAll("unmetered", ".metered", "context.group()", "Element", "Scalar", "hashCode");

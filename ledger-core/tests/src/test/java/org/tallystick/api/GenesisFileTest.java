@@ -74,7 +74,7 @@ class GenesisFileTest {
     }
 
     @Test
-    void hugeFileIsRefusedWithoutBeingReadWhole() throws IOException {
+    void hugeFileIsRejectedWithoutBeingReadWhole() throws IOException {
         Files.write(file, new byte[GenesisJson.MAX_BYTES + 1]);
         assertThatExceptionOfType(LedgerException.class)
                 .isThrownBy(() -> GenesisFile.load(file))

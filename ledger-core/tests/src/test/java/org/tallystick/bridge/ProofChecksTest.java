@@ -38,7 +38,7 @@ class ProofChecksTest extends BridgeFixture {
     }
 
     @Test
-    void aDamagedCheckpointRevertsOrIsAnother() {
+    void aCorruptCheckpointRevertsOrIsAnother() {
         Bytes file = delft.checkpoint().toBytes();
         for (int index = 0; index < file.size(); index++) {
             Bytes shorter = file.slice(0, index);
@@ -53,7 +53,7 @@ class ProofChecksTest extends BridgeFixture {
     }
 
     @Test
-    void aDamagedProofRevertsAndMovesNoClient() throws ContractRevert {
+    void aCorruptProofRevertsAndMovesNoClient() throws ContractRevert {
         delft.changeValidators();
         delft.addBlock();
         Bytes file = delft.proveLastBlock(0);

@@ -31,7 +31,7 @@ class CanonicalWriterTest {
     }
 
     @Test
-    void textsThatAreNotShortestUtf8AreRefused() {
+    void textsThatAreNotShortestUtf8AreRejected() {
         // Two bytes for '/', three for a surrogate, five bytes, and beyond U+10FFFF.
         for (String hex : List.of("c0af", "eda080", "f888808080", "f4908080", "80", "e282")) {
             Bytes encoded = new CanonicalWriter(16).bytes16(Bytes.fromHex(hex)).toBytes();
@@ -42,7 +42,7 @@ class CanonicalWriterTest {
     }
 
     @Test
-    void numbersOutOfRangeAreRefused() {
+    void numbersOutOfRangeAreRejected() {
         CanonicalWriter out = new CanonicalWriter(16);
         assertThatIllegalArgumentException().isThrownBy(() -> out.u8(256));
         assertThatIllegalArgumentException().isThrownBy(() -> out.u8(-1));

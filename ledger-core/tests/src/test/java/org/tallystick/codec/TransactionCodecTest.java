@@ -85,7 +85,7 @@ class TransactionCodecTest {
     }
 
     @Test
-    void signingTwiceWithOneKeyIsRefused() {
+    void signingTwiceWithOneKeyIsRejected() {
         PrivateKey key = make.privateKey();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> TransactionCodec.sign(make.transaction(), List.of(key, key)))
@@ -96,18 +96,18 @@ class TransactionCodecTest {
     }
 
     @Test
-    void refusalsSayWhatIsWrong() {
+    void rejectionsSayWhatIsWrong() {
         EncodedTransaction good = EncodedTransaction.of(
                 TransactionCodec.sign(make.transaction(), List.of(make.privateKey(), make.privateKey())));
         byte[] bytes = good.bytes().toArray();
-        assertRefused(with(bytes, 0, 3), "transaction version 3 is not known");
-        assertRefused(with(bytes, CONTRACT_AT, 'A'), "a contract id is a lower-case letter");
-        assertRefused(with(bytes, CONTRACT_AT, 0xFF), "contract is not UTF-8");
-        assertRefused(with(bytes, bytes.length - 97, 9), "unknown signature scheme 9");
-        assertRefused(swapSignatures(bytes), "signatures must ascend by key");
-        assertRefused(Arrays.copyOf(bytes, bytes.length + 2), "followed by 2 bytes that do not belong to it");
-        assertRefused(Arrays.copyOf(bytes, bytes.length - 1), "needs 64 bytes, but only 63 are left");
-        assertRefused(new byte[0], "transaction version needs 1 bytes");
+        assertRejected(with(bytes, 0, 3), "transaction version 3 is not known");
+        assertRejected(with(bytes, CONTRACT_AT, 'A'), "a contract id is a lower-case letter");
+        assertRejected(with(bytes, CONTRACT_AT, 0xFF), "contract is not UTF-8");
+        assertRejected(with(bytes, bytes.length - 97, 9), "unknown signature scheme 9");
+        assertRejected(swapSignatures(bytes), "signatures must ascend by key");
+        assertRejected(Arrays.copyOf(bytes, bytes.length + 2), "followed by 2 unexpected trailing bytes");
+        assertRejected(Arrays.copyOf(bytes, bytes.length - 1), "needs 64 bytes, but only 63 are left");
+        assertRejected(new byte[0], "transaction version needs 1 bytes");
     }
 
     @Test
@@ -137,16 +137,16 @@ class TransactionCodecTest {
     }
 
     @Test
-    void whatIsTooLargeIsRefusedBeforeAnythingIsMadeOfIt() {
+    void whatIsTooLargeIsRejectedBeforeAnythingIsMadeOfIt() {
         Bytes large = Bytes.wrap(new byte[TransactionCodec.MAX_BYTES + 1]);
         byte[] array = large.toArray();
-        assertRefused(array, "a transaction has at most 33554432 bytes, not 33554433");
+        assertRejected(array, "a transaction has at most 33554432 bytes, not 33554433");
 
         byte[] claim = EncodedTransaction.of(make.signedTransaction()).bytes().toArray();
         int nameLength = claim[CONTRACT_AT - 1];
         int callLengthAt = CONTRACT_AT + nameLength;
         claim[callLengthAt] = 0x01;
-        long allocated = Allocation.during(() -> assertRefused(claim, "call needs"));
+        long allocated = Allocation.during(() -> assertRejected(claim, "call needs"));
         assertThat(allocated).isLessThan(1 << 20);
     }
 
@@ -163,7 +163,7 @@ class TransactionCodecTest {
         return copy;
     }
 
-    private static void assertRefused(byte[] bytes, String message) {
+    private static void assertRejected(byte[] bytes, String message) {
         assertThatExceptionOfType(MalformedException.class)
                 .isThrownBy(() -> EncodedTransaction.decode(Bytes.wrap(bytes)))
                 .withMessageContaining(message);

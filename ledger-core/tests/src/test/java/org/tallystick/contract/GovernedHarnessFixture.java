@@ -37,7 +37,7 @@ public abstract class GovernedHarnessFixture {
     }
 
     /** Begins a genesis. A validator's node key has its name, and its voting key that name followed by " votes". */
-    protected static Genesis.Builder founding(String... validators) {
+    protected static Genesis.Builder genesisBuilder(String... validators) {
         Genesis.Builder genesis = Genesis.builder("towns", "solo", Instant.EPOCH);
         for (String name : validators) {
             genesis.validator(new Validator(name, key(name + " votes"), node(name)));

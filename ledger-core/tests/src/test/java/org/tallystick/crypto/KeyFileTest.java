@@ -63,7 +63,7 @@ class KeyFileTest {
     }
 
     @Test
-    void aFileIsMadeForItsOwnerAndRefusedWhenEveryUserMayUseIt() throws Exception {
+    void aFileIsMadeForItsOwnerAndRejectedWhenEveryUserMayUseIt() throws Exception {
         assumePosix();
         Path file = directory.resolve("account.p12");
         KeyFile.create(file, "alice", key, PASSPHRASE);
@@ -110,7 +110,7 @@ class KeyFileTest {
     }
 
     @Test
-    void aWrongPassphraseIsToldApart() {
+    void aWrongPassphraseIsDistinguished() {
         Path file = directory.resolve("account.p12");
         KeyFile.create(file, "alice", key, PASSPHRASE);
         assertFails(
@@ -132,7 +132,7 @@ class KeyFileTest {
     }
 
     @Test
-    void aMissingOrForeignFileIsToldApart() throws Exception {
+    void aMissingOrForeignFileIsDistinguished() throws Exception {
         Path file = directory.resolve("account.p12");
         assertFails(Kind.NOT_FOUND, file.toString(), () -> KeyFile.open(file, "alice", PASSPHRASE));
         ownerOnly(file, "-----BEGIN PRIVATE KEY-----".getBytes(StandardCharsets.US_ASCII));
@@ -143,7 +143,7 @@ class KeyFileTest {
 
     @Test
     @LongRun
-    void noDamageGoesUnnoticed() throws Exception {
+    void noCorruptionGoesUnnoticed() throws Exception {
         Path file = directory.resolve("account.p12");
         KeyFile.create(file, "alice", key, PASSPHRASE);
         byte[] good = Files.readAllBytes(file);
@@ -179,7 +179,7 @@ class KeyFileTest {
     }
 
     @Test
-    void badNamesAreRefused() {
+    void badNamesAreRejected() {
         for (String name : List.of("", "Alice", "a b", "-a", "a".repeat(65))) {
             Path file = directory.resolve("account.p12");
             assertThatIllegalArgumentException().isThrownBy(() -> KeyFile.create(file, name, key, PASSPHRASE));

@@ -26,7 +26,7 @@ class EconomyTest {
     private static final AccountId B = AccountId.fromHex("02".repeat(32));
     private static final Economy ECONOMY = Economy.of("TLY", Map.of(B, Amount.of(7), A, Amount.of(Long.MAX_VALUE - 7)));
 
-    private static Genesis.Builder founding() {
+    private static Genesis.Builder genesisBuilder() {
         PublicKey key = PrivateKey.fromSeed(new byte[32]).publicKey();
         return Genesis.builder("open", "bft", Instant.ofEpochMilli(1))
                 .validator(new Validator("one", MockSigner.numbered(1).publicKey(), new NodeId(key)));
@@ -43,7 +43,7 @@ class EconomyTest {
 
     @Test
     void aGenesisWithAnEconomyComesBackFromBothItsForms() throws MalformedException {
-        for (Genesis.Builder builder : List.of(founding(), founding().governance(governors()))) {
+        for (Genesis.Builder builder : List.of(genesisBuilder(), genesisBuilder().governance(governors()))) {
             Genesis genesis = builder.economy(ECONOMY).build();
 
             assertThat(GenesisCodec.encode(genesis).toHex()).startsWith("0003");
@@ -55,7 +55,7 @@ class EconomyTest {
     @Test
     void balancesInAnotherOrderAreNoEncoding() {
         String first = A.hash().toHex();
-        String unordered = GenesisCodec.encode(founding().economy(ECONOMY).build())
+        String unordered = GenesisCodec.encode(genesisBuilder().economy(ECONOMY).build())
                 .toHex()
                 .replace(first + "7f", "03".repeat(32) + "7f");
 
@@ -68,24 +68,24 @@ class EconomyTest {
                 .hasMessageContaining("add up to more");
         FirstBalance balance = new FirstBalance(A, Amount.of(1));
         assertThatThrownBy(() -> new Economy("TLY", List.of(balance, balance), FeeTerms.DEFAULT))
-                .hasMessageContaining("two first balances");
+                .hasMessageContaining("two initial balances");
     }
 
     @Test
     void aNetworkHasQuotasOrFees() {
-        assertThatThrownBy(() -> founding()
+        assertThatThrownBy(() -> genesisBuilder()
                         .governance(governors())
                         .closedNetwork()
                         .economy(ECONOMY)
                         .build())
                 .hasMessageContaining("quotas instead of fees");
-        assertThatThrownBy(() -> founding().contract(Genesis.FEES_CONTRACT, 1).build())
+        assertThatThrownBy(() -> genesisBuilder().contract(Genesis.FEES_CONTRACT, 1).build())
                 .hasMessageContaining("both an economy and the contract fees");
     }
 
     @Test
     void theFirstStateHoldsTheBalancesAndTheSupply() throws ContractRevert {
-        ContractTestHarness harness = new ContractTestHarness(founding().economy(ECONOMY).build());
+        ContractTestHarness harness = new ContractTestHarness(genesisBuilder().economy(ECONOMY).build());
         Hash asset = FeesContract.asset(ECONOMY);
 
         assertThat(harness.query(new TokenContract.BalanceOf(asset, B))).isEqualTo(Amount.of(7));

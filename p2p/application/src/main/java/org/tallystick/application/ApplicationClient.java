@@ -200,7 +200,7 @@ public final class ApplicationClient {
         }
         if (steps.isEmpty()
                 || !ApprovalsContract.hashOf(steps).equals(view.summary().hash())) {
-            throw new LedgerException("the service shows other calls than those of the order " + order);
+            throw new LedgerException("the calls returned by the service do not match order " + order);
         }
         return view;
     }

@@ -107,7 +107,7 @@ public final class DossierContract extends RecordContract {
 
     /** An attachment for one of the shelves. Its subject is the dossier's id, except on {@link Shelf#SHARED}. */
     public sealed interface Shelved {
-        /** The attachment. */
+        /** Returns the attachment. */
         Attachment<?> sheet();
     }
 
@@ -167,11 +167,11 @@ public final class DossierContract extends RecordContract {
     /**
      * An organisation's counters.
      *
-     * @param changes of its dossiers so far
-     * @param entries of its journal so far
-     * @param writer the session that has filed last
-     * @param lastFiling the change by which it did
-     * @param lastOtherFiling the last change by which another session has filed
+     * @param changes the number of dossier changes
+     * @param entries the number of journal entries
+     * @param writer the session that filed most recently
+     * @param lastFiling the change number of that filing
+     * @param lastOtherFiling the change number of the latest filing by another session
      */
     public record Counters(long changes, long entries, Hash writer, long lastFiling, long lastOtherFiling) {}
 

@@ -63,7 +63,7 @@ public final class KitOperations {
             long number,
             Instant validUntil,
             @MaxItems(16) List<TransactionSignature> signatures) {
-        /** What the caller signs. */
+        /** Returns the intent that the caller signs. */
         public Intent intent(String organisation, String operation) {
             Bytes text = Bytes.utf8(body);
             byte[] salted = Arrays.copyOf(salt.toArray(), Hash.SIZE + text.size());

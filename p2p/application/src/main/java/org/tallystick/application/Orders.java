@@ -39,7 +39,7 @@ public interface Orders {
             return and(of(more));
         }
 
-        /** The calls of both in one step. */
+        /** Returns one step that combines the calls of both. */
         public Step and(Step other) {
             return new Step(Stream.concat(calls.stream(), other.calls.stream()).toList());
         }
@@ -69,7 +69,7 @@ public interface Orders {
         }
     }
 
-    /** Who has signed, and when. */
+    /** A signer and the time of signing. */
     record SignedBy(Staff staff, Instant at) {}
 
     /**
@@ -111,7 +111,7 @@ public interface Orders {
 
     /** An order with its calls, which have been checked against its hash. */
     interface Content {
-        /** As of the moment when this was read. */
+        /** Returns the summary as of the time this order was read. */
         Summary summary();
 
         /** The calls of one type, in order. */

@@ -189,11 +189,11 @@ class ApplicationTest {
         Directory.Organisation observer = new Directory.Organisation(
                 "observer", 1, List.of(new NodeId(key("observer").publicKey())));
         CompletableFuture<Directory> members = CompletableFuture.completedFuture(new Directory(1, List.of(observer)));
-        Map<String, Object> answers = Map.of("genesis", genesis, "config", genesis.config(), "query", members);
+        Map<String, Object> responses = Map.of("genesis", genesis, "config", genesis.config(), "query", members);
         Ledger ledger = (Ledger) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {Ledger.class},
-                (proxy, method, arguments) -> answers.get(method.getName()));
+                (proxy, method, arguments) -> responses.get(method.getName()));
         return application.mandate(new GivenValues(), ledger);
     }
 

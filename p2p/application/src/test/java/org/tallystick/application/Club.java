@@ -45,10 +45,10 @@ final class Club extends Application {
         static final ThreadLocal<Runnable> AT_NEXT_READ = ThreadLocal.withInitial(() -> () -> {});
 
         /** While it is set, the record refuses that room, as a faulty release may. */
-        static final AtomicReference<String> REFUSED_ROOM = new AtomicReference<>("");
+        static final AtomicReference<String> REJECTED_ROOM = new AtomicReference<>("");
 
         Locker {
-            if (!room.isEmpty() && room.equals(REFUSED_ROOM.get())) {
+            if (!room.isEmpty() && room.equals(REJECTED_ROOM.get())) {
                 throw new IllegalArgumentException("no such room");
             }
             Runnable action = AT_NEXT_READ.get();

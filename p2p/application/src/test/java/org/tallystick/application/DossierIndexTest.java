@@ -110,9 +110,9 @@ class DossierIndexTest {
             });
             Version<Vendor> lost = filed.get(0);
             fixture.stop(0);
-            byte[] damaged = Files.readAllBytes(file);
-            damaged[damaged.length - 1] ^= 1;
-            Files.write(file, damaged);
+            byte[] corrupt = Files.readAllBytes(file);
+            corrupt[corrupt.length - 1] ^= 1;
+            Files.write(file, corrupt);
 
             fixture.database(place -> SqlProjection.embedded(directory.resolve("empty database")))
                     .start(0);
@@ -137,15 +137,15 @@ class DossierIndexTest {
             club.asTask((kit, clerk) -> clerk.file(Edit.create(LOCKER)));
             fixture.stop(0);
 
-            Locker.REFUSED_ROOM.set(LOCKER.room());
+            Locker.REJECTED_ROOM.set(LOCKER.room());
             try {
                 fixture.database(place -> SqlProjection.embedded(directory.resolve("empty database")))
                         .start(0);
                 club.asTask((kit, clerk) -> assertThat(lockers(kit)).isEmpty());
-                awaitHealth(fixture, "do not fit their kind");
+                awaitHealth(fixture, "cannot be decoded as their kind");
                 fixture.stop(0);
             } finally {
-                Locker.REFUSED_ROOM.set("");
+                Locker.REJECTED_ROOM.set("");
             }
             fixture.start(0);
 

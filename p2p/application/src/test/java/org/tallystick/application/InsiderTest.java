@@ -1,7 +1,7 @@
 package org.tallystick.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.application.OneOrganisationTest.assertRefused;
+import static org.tallystick.application.OneOrganisationTest.assertRejected;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -55,11 +55,11 @@ class InsiderTest {
     }
 
     @Test
-    void aRefusalThatTellsOfADossierIsInTheJournal() {
+    void aRejectionThatTellsOfADossierIsInTheJournal() {
         Hash id = admit("1");
 
-        assertRefused("Taken", () -> anna.call(new ProbeByReading("1")));
-        assertRefused("Taken", () -> anna.call(new ProbeByWriting("1")));
+        assertRejected("Taken", () -> anna.call(new ProbeByReading("1")));
+        assertRejected("Taken", () -> anna.call(new ProbeByWriting("1")));
 
         assertThat(bram.call(ListJournal.first(Optional.of(id))).entries())
                 .extracting(EntryView::operation)
@@ -77,7 +77,7 @@ class InsiderTest {
         fixture.nonMember(0).call(new RegisterVendor("Bakery"));
         ApplicationClient carla = dismissed("carla");
 
-        assertRefused("AlreadyInUse", () -> carla.call(new RegisterVendor("Bakery")));
+        assertRejected("AlreadyInUse", () -> carla.call(new RegisterVendor("Bakery")));
         anna.call(new RegisterVendor("Bakery"));
     }
 

@@ -253,15 +253,15 @@ class KitSharesTest {
                 .bytesUsed();
         fixture.decide(List.of(new SetQuota("town", Optional.of(new Quota(used + (2 << 20), Quota.MAX)))));
         try {
-            assertThat(refusalsOf(() -> hostile)).hasSizeGreaterThan(1).endsWith("TooMuchToday");
-            assertThat(refusalsOf(() -> fixture.nonMember(0))).as("new keys").endsWith("TooMuchToday");
+            assertThat(rejectionsOf(() -> hostile)).hasSizeGreaterThan(1).endsWith("TooMuchToday");
+            assertThat(rejectionsOf(() -> fixture.nonMember(0))).as("new keys").endsWith("TooMuchToday");
             assertThat(hostile.call(new FileSlip())).as("another operation").isTrue();
         } finally {
             fixture.decide(List.of(new SetQuota("town", Optional.empty())));
         }
     }
 
-    private static List<String> refusalsOf(Supplier<ApplicationClient> caller) {
+    private static List<String> rejectionsOf(Supplier<ApplicationClient> caller) {
         List<String> reasons = new ArrayList<>();
         while (reasons.size() < 40 && !reasons.contains("TooMuchToday")) {
             reasons.add(catchThrowableOfType(

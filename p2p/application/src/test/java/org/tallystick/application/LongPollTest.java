@@ -1,7 +1,7 @@
 package org.tallystick.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.application.OneOrganisationTest.assertRefused;
+import static org.tallystick.application.OneOrganisationTest.assertRejected;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -71,7 +71,7 @@ class LongPollTest {
             for (Future<String> response : responses) {
                 assertThat(response.get()).isEqualTo("ding");
             }
-            assertRefused("Cracked", () -> client.call(new AwaitRefusal()));
+            assertRejected("Cracked", () -> client.call(new AwaitRefusal()));
         } finally {
             callers.shutdownNow();
         }

@@ -118,7 +118,7 @@ class OneOrganisationTest {
         ended.add(order.summary().order());
     }
 
-    static void assertRefused(String reason, ThrowingCallable call) {
+    static void assertRejected(String reason, ThrowingCallable call) {
         assertThatThrownBy(call).isInstanceOf(OperationRejectedException.class).hasMessage(reason);
     }
 
@@ -138,7 +138,7 @@ class OneOrganisationTest {
         assertThat(bram.call(ListOrders.first(true)).orders())
                 .extracting(Summary::order)
                 .contains(order);
-        assertRefused("SamePerson", () -> fixture.staff(0, "anna", "officer").approve(order));
+        assertRejected("SamePerson", () -> fixture.staff(0, "anna", "officer").approve(order));
 
         Summary done = bram.approve(order);
 
@@ -194,7 +194,7 @@ class OneOrganisationTest {
     }
 
     @Test
-    void aUniqueValueIsRefusedAndStaffTakeItFromADraft() {
+    void aUniqueValueIsRejectedAndStaffTakeItFromADraft() {
         Hash stale = draft("130", "First");
         Hash id = admit("130", "Second").id();
 
@@ -202,10 +202,10 @@ class OneOrganisationTest {
         assertThatThrownBy(() -> draft("130", "Third"))
                 .isInstanceOfSatisfying(
                         OperationRejectedException.class,
-                        refusal -> assertThat(refusal.values())
+                        rejection -> assertThat(rejection.values())
                                 .isEqualTo(Map.of("index", "number", "dossier", id.toHex())));
         Fellow twin = new Fellow("131", "Twin", "");
-        assertRefused("AlreadyInUse", () -> anna.call(new DraftFellows(List.of(twin, twin))));
+        assertRejected("AlreadyInUse", () -> anna.call(new DraftFellows(List.of(twin, twin))));
     }
 
     @Test
@@ -214,13 +214,13 @@ class OneOrganisationTest {
         List<CompletableFuture<Boolean>> attempts = IntStream.range(0, 6)
                 .mapToObj(unused -> fixture.nonMember(0))
                 .map(vendor -> CompletableFuture.runAsync(() -> vendor.call(new RegisterVendor("Bakker")), threads)
-                        .handle((done, refusal) -> refusal == null))
+                        .handle((done, rejection) -> rejection == null))
                 .toList();
         assertThat(attempts.stream().filter(CompletableFuture::join)).hasSize(1);
         threads.shutdown();
 
         assertThat(bram.approve(anna.prepare(new AcceptVendors())).done()).isEqualTo(1);
-        assertRefused("NothingToDo", () -> anna.call(new AcceptVendors()));
+        assertRejected("NothingToDo", () -> anna.call(new AcceptVendors()));
     }
 
     @Test
@@ -239,11 +239,11 @@ class OneOrganisationTest {
         fixture.start(0);
         hooksFail.set(false);
 
-        assertRefused("AlreadyReceived", () -> visitor.send(remark, signed));
-        assertRefused("AlreadyReceived", () -> anna.send(ofStaff, signedByStaff));
+        assertRejected("AlreadyReceived", () -> visitor.send(remark, signed));
+        assertRejected("AlreadyReceived", () -> anna.send(ofStaff, signedByStaff));
         SignedWrite other = new SignedWrite(
                 "{\"text\":\"other\"}", signed.salt(), signed.number(), signed.validUntil(), signed.signatures());
-        assertRefused("NumberUsed", () -> visitor.send(remark, other));
+        assertRejected("NumberUsed", () -> visitor.send(remark, other));
         assertThat(visitor.call(new MyRemarks())).containsExactly("once");
         KitFixture.await("the hook", () -> ended.contains(order));
     }
@@ -257,12 +257,12 @@ class OneOrganisationTest {
         SignedWrite altered = new SignedWrite(
                 "{\"text\":\"other\"}", signed.salt(), signed.number(), signed.validUntil(), signed.signatures());
 
-        assertRefused("WrongSignature", () -> visitor.send(remark, unsigned));
-        assertRefused("WrongSignature", () -> visitor.send(remark, altered));
-        assertRefused("WrongSignature", () -> fixture.nonMember(0).send(remark, signed));
-        assertRefused("WrongSignature", () -> visitor.send(new RegisterVendor("mine"), signed));
-        assertRefused("NotAllowed", () -> visitor.call(new FindFellows("")));
-        assertRefused("NotAllowed", () -> visitor.call(ListJournal.first(Optional.empty())));
+        assertRejected("WrongSignature", () -> visitor.send(remark, unsigned));
+        assertRejected("WrongSignature", () -> visitor.send(remark, altered));
+        assertRejected("WrongSignature", () -> fixture.nonMember(0).send(remark, signed));
+        assertRejected("WrongSignature", () -> visitor.send(new RegisterVendor("mine"), signed));
+        assertRejected("NotAllowed", () -> visitor.call(new FindFellows("")));
+        assertRejected("NotAllowed", () -> visitor.call(ListJournal.first(Optional.empty())));
         assertThat(visitor.call(new MyRemarks())).isEmpty();
     }
 
@@ -271,7 +271,7 @@ class OneOrganisationTest {
         ApplicationClient visitor = fixture.nonMember(0);
         assertThatThrownBy(() -> visitor.call(new LeaveRemark("x".repeat(41), Optional.empty())))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("LeaveRemark.text has at most 40 bytes");
+                .hasMessage("LeaveRemark.text must have at most 40 bytes");
         assertThatThrownBy(() -> visitor.call(new Stumble("123456782")))
                 .hasMessageContaining("INTERNAL")
                 .hasMessageNotContaining("123456782");
@@ -381,7 +381,7 @@ class OneOrganisationTest {
     }
 
     @Test
-    void theServiceGoesOnFromTheStepThatTheLedgerNames() {
+    void theServiceContinuesFromTheStepThatTheLedgerNames() {
         Hash order =
                 anna.prepare(new DraftFellows(List.of(new Fellow("190", "Ida", ""), new Fellow("191", "Jan", ""))));
         List<ApprovalsContract.Step> steps = anna.call(new OrderCalls(order, 0)).steps();
@@ -439,7 +439,7 @@ class OneOrganisationTest {
             clerk.file(Edit.create(new Remark(from, "b")));
             clerk.file(first.revise(new Remark(from, "c")));
 
-            assertRefused("Overtaken", () -> clerk.file(first.revise(new Remark(from, "d"))));
+            assertRejected("Overtaken", () -> clerk.file(first.revise(new Remark(from, "d"))));
             assertThat(kit.dossiers().history(first.id(), Remark.class))
                     .extracting(version -> version.value().text())
                     .containsExactly("c", "a");
@@ -475,7 +475,7 @@ class OneOrganisationTest {
         Hash order = draft("180", "Hanna");
         bram.reject(order);
 
-        assertRefused("WrongOrderState", () -> bram.approve(order));
+        assertRejected("WrongOrderState", () -> bram.approve(order));
         KitFixture.await("the hook", () -> ended.contains(order));
         assertThat(anna.call(new FellowNumbered("180"))).isEmpty();
     }

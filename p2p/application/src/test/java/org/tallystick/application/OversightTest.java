@@ -1,7 +1,7 @@
 package org.tallystick.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.application.OneOrganisationTest.assertRefused;
+import static org.tallystick.application.OneOrganisationTest.assertRejected;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -131,7 +131,7 @@ class OversightTest {
         Hash diagnosis = both.call(new FileDiagnosis());
         both.call(new FileExpense());
 
-        assertRefused("NotAllowed", () -> both.call(new ShowChange(diagnosis, 1)));
+        assertRejected("NotAllowed", () -> both.call(new ShowChange(diagnosis, 1)));
         assertThat(both.call(ListJournal.first(Optional.empty())).entries())
                 .extracting(EntryView::operation)
                 .contains("FileExpense")
@@ -144,7 +144,7 @@ class OversightTest {
         Hash expense = officer.call(new FileExpense());
         ApplicationClient forged = forgedOfficer();
 
-        assertRefused("NotConfirmed", () -> forged.call(new ShowChange(expense, 1)));
+        assertRejected("NotConfirmed", () -> forged.call(new ShowChange(expense, 1)));
         assertThat(officer.call(new ShowChange(expense, 1)).visibility()).isEqualTo(Visibility.SHOWN);
     }
 

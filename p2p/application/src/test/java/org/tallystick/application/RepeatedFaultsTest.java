@@ -89,7 +89,7 @@ class RepeatedFaultsTest {
             System.setErr(standardError);
         }
 
-        assertThat(List.of("cannot serve", "was rejected", "cannot create an index", "a query is wrong"))
+        assertThat(List.of("cannot serve", "was rejected", "cannot create an index", "invalid query"))
                 .allSatisfy(entry ->
                         assertThat(log.toString(StandardCharsets.UTF_8)).containsOnlyOnce(entry));
     }
@@ -123,9 +123,9 @@ class RepeatedFaultsTest {
                 .filteredOn(line -> line.contains("attempt"))
                 .satisfiesExactly(
                         line -> assertThat(line)
-                                .contains("WARN", "a list cannot be read (SQL state 08001)", "attempt 0"),
+                                .contains("WARN", "a table query failed (SQL state 08001)", "attempt 0"),
                         line -> assertThat(line)
-                                .contains("WARN", "a list cannot be read (SQL state 53300)", "attempt 0"));
+                                .contains("WARN", "a table query failed (SQL state 53300)", "attempt 0"));
     }
 
     /** The projection's own thread still gets connections. */

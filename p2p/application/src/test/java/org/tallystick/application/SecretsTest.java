@@ -30,7 +30,7 @@ class SecretsTest {
     }
 
     @Test
-    void aKeyWhoseSignaturesDifferIsRefused() {
+    void aKeyWhoseSignaturesDifferIsRejected() {
         Signer random = new Signer() {
             @Override
             public PublicKey publicKey() {

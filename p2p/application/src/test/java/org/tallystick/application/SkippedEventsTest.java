@@ -17,7 +17,7 @@ class SkippedEventsTest {
     private static final String WARNING = "tables lack the events";
 
     @Test
-    void anAuditorThatBeginsWithASnapshotIsWarned(@TempDir Path directory) throws IOException {
+    void anAuditorThatStartsWithASnapshotIsWarned(@TempDir Path directory) throws IOException {
         try (KitFixture fixture =
                 new KitFixture(directory.resolve("club"), () -> new Club((order, clerk) -> {}), "club", "auditor")) {
             fixture.open(UnaryOperator.identity());

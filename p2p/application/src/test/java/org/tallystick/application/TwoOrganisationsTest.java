@@ -66,7 +66,7 @@ class TwoOrganisationsTest {
             assertThat(auditor.call(new AccountNames(List.of(anna.account(), vendor.account(), auditor.account()))))
                     .extracting(AccountName::name)
                     .containsExactly("Anna Aal", "Fietsen van Dam");
-            OneOrganisationTest.assertRefused("NotAllowed", () -> auditor.reject(ofVendor));
+            OneOrganisationTest.assertRejected("NotAllowed", () -> auditor.reject(ofVendor));
 
             fixture.database(unused -> SqlProjection.embedded(directory.resolve("empty")));
             fixture.start(0);

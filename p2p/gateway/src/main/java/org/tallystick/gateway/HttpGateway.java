@@ -136,7 +136,7 @@ public final class HttpGateway implements LedgerService {
     /** Allows cross-origin requests (CORS) from a site. */
     public HttpGateway allowOrigin(URI site) {
         if (!WebOrigins.normalize(site).getPath().isEmpty()) {
-            throw new IllegalArgumentException("an origin is https://HOST[:PORT] without a path, not " + site);
+            throw new IllegalArgumentException("an origin must be https://HOST[:PORT] without a path, not " + site);
         }
         return configure(() -> origins.add(WebOrigins.origin(site)));
     }

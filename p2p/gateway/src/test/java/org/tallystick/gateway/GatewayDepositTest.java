@@ -94,7 +94,7 @@ class GatewayDepositTest extends GatewayFixture {
     }
 
     @Test
-    void whatIsRefusedIsNeitherStoredNorQuoted() throws IOException {
+    void whatIsRejectedIsNeitherStoredNorQuoted() throws IOException {
         String scan = part("scan", "Saartje");
         assertThat(Stream.of(
                                 scan,

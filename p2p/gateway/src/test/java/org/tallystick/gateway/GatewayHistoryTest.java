@@ -127,7 +127,7 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     @Test
-    void aListDoesNotGoOnInAnotherHistory() {
+    void aListDoesNotContinueInAnotherHistory() {
         JsonNode first = json(get(LIST));
         assertThat(json(get(after(first))).at("/rows/0/height").asString()).isEqualTo("2");
         give(ledger, "later", 1);
@@ -145,7 +145,7 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     @Test
-    void aListDoesNotGoOnAtADatabaseThatIsBehindItsLastPage() {
+    void aListDoesNotContinueAtADatabaseThatIsBehindItsLastPage() {
         JsonNode first = json(get(LIST));
         give(restored, "new", 1);
         listed.set(restored);

@@ -169,7 +169,7 @@ class GatewayLimitsTest extends GatewayFixture {
     }
 
     @Test
-    void aQueryThatNeverReturnsIsNotBegunAgain() {
+    void aQueryThatNeverReturnsIsNotStartedAgain() {
         CompletableFuture<Void> end = new CompletableFuture<>();
         gateway.limits(new GatewayLimits(10, 100_000, Duration.ofSeconds(4)));
         ledger = Town.node(directory).service(behindSlowTokens(end)).open();

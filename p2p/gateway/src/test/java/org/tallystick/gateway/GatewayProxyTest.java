@@ -164,7 +164,7 @@ class GatewayProxyTest extends GatewayFixture {
     }
 
     @Test
-    void anAddressThatCannotWorkIsRefused() {
+    void anAddressThatCannotWorkIsRejected() {
         for (String address : List.of(
                 "https://a.example/v1",
                 "https://a.example/js",

@@ -264,16 +264,16 @@ class GatewayRelayIT {
                 .replace(shared.id() + "/record", otherPoll + "/record")));
 
         assertThatThrownBy(() -> deceived.cast(proven, RelayVoter.seal(proven, nextCode(), YES)))
-                .hasMessageContaining("the proof of other rows");
-        assertThatThrownBy(() -> deceived.prove(shared.id())).hasMessageContaining("the proof of other rows");
+                .hasMessageContaining("a proof for different rows");
+        assertThatThrownBy(() -> deceived.prove(shared.id())).hasMessageContaining("a proof for different rows");
         assertThatThrownBy(() -> voter(maliciousRelay(path -> "/relay/others")).prove(shared.id()))
-                .hasMessageContaining("a false proof");
+                .hasMessageContaining("an invalid proof");
         assertThatThrownBy(() -> RelayVoter.genesis(List.of(node.gateway.uri()), Hash.ZERO))
                 .hasMessageContaining("another ledger");
     }
 
     @Test
-    void anUploadGoesOnWhereItWasAndSendsNoOtherList() throws Exception {
+    void anUploadContinuesWhereItWasAndSendsNoOtherList() throws Exception {
         Held proposed = node.propose(Poll.BATCH_SIZE + 1);
         Town.call(node.ledger, proposed.registrar().calls().get(0));
         Registrar other = Registrar.of(proposed.id(), Registrar.newCodes(2));

@@ -141,10 +141,10 @@ class GatewayReleaseTest extends GatewayFixture {
                         .problems())
                 .anyMatch(problem -> problem.startsWith("Paid was Paid(cents: long, fee: long) in version 1"));
 
-        assertThatAnOlderApplicationGoesOn();
+        assertThatAnOlderApplicationContinues();
     }
 
-    private void assertThatAnOlderApplicationGoesOn() {
+    private void assertThatAnOlderApplicationContinues() {
         CompletableFuture<Pets.Paid> old = new CompletableFuture<>();
         try (Subscription unused =
                 ledger.subscribe(Pets.Paid.class, FinalEvent.Position.START, event -> old.complete(event.event()))) {
@@ -160,7 +160,7 @@ class GatewayReleaseTest extends GatewayFixture {
     }
 
     @Test
-    void aVersionWithoutConsentIsNamedAndAnApplicationThatWouldMisreadIsRefused() {
+    void aVersionWithoutConsentIsNamedAndAnApplicationThatWouldMisreadIsRejected() {
         open(Town.node(directory, new Pets()).contract(new SwappedPets()).governor(Town.id(Town.FAMILY)));
         assertThatThrownBy(() -> ledger.subscribe(SwappedPets.Paid.class, FinalEvent.Position.START, event -> {}))
                 .isInstanceOf(LedgerException.class)

@@ -204,7 +204,7 @@ class GatewaySharesTest extends GatewayFixture {
     }
 
     @Test
-    void aPostWithoutAKeyIsRefusedOnItsHeadAndGetsNoMemory() throws Exception {
+    void aPostWithoutAKeyIsRejectedOnItsHeadAndGetsNoMemory() throws Exception {
         gateway.limits(new GatewayLimits(1_000, 100_000, NEVER));
         open();
         for (int i = 0; i < 200; i++) {

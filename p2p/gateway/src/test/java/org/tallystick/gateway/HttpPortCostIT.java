@@ -30,11 +30,11 @@ class HttpPortCostIT extends SharedPortFixture {
         long threadsBefore = threadsOfGateways();
         long heapBefore = usedHeap();
 
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         for (int i = 0; i < GATEWAYS; i++) {
             start(HttpGateway.on(port, "town-" + i).application(new EchoApplication()), delft);
         }
-        long micros = (System.nanoTime() - began) / 1_000 / GATEWAYS;
+        long micros = (System.nanoTime() - startedAt) / 1_000 / GATEWAYS;
         for (int i = 0; i < GATEWAYS; i += 10) {
             assertThat(outcome(sendRaw(port, "GET /ledgers/town-" + i + "/page.js")))
                     .isEqualTo("200");

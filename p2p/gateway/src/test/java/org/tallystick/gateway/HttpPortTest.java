@@ -281,7 +281,7 @@ class HttpPortTest extends SharedPortFixture {
     }
 
     @Test
-    void wrongSettingsAreRefusedWithTheirRemedy() {
+    void wrongSettingsAreRejectedWithTheirRemedy() {
         HttpPort port = open(loopback().subdomains(SHARED));
 
         assertThatIllegalArgumentException().isThrownBy(() -> HttpGateway.on(port, "../Delft"));
@@ -337,7 +337,7 @@ class HttpPortTest extends SharedPortFixture {
     }
 
     @Test
-    void aForwardedStreamDeliversAtOnceAndEndsWithItsClient() throws IOException {
+    void aForwardedStreamDeliversImmediatelyAndEndsWithItsClient() throws IOException {
         HttpPort owner = open(process());
         HttpPort front = forwardingTo(owner);
         start(HttpGateway.on(owner, "delft"), delft);
@@ -379,14 +379,14 @@ class HttpPortTest extends SharedPortFixture {
         assertThat(outcome(sendRaw(first, "GET /ledgers/delft/v1/status", governorOf(delft, SHARED))))
                 .isEqualTo("200");
         assertThat(sendRaw(first, "GET /ledgers/delft/v1/status"))
-                .contains("do not agree")
+                .contains("disagree")
                 .isEqualTo(sendRaw(first, "GET /ledgers/gouda/v1/status"));
     }
 
     /** The budget is 50 requests. The rejection is counted immediately, and its response is delayed by a second. */
     @ParameterizedTest
     @CsvSource({"GET, Ledger-Forwarded: 1", "PUT, Accept: */*", "POST, Content-Length: 9000000"})
-    void whatAProcessRefusesInsteadOfForwardingCostsBudget(String method, String header) {
+    void whatAProcessRejectsInsteadOfForwardingCostsBudget(String method, String header) {
         HttpPort front = open(loopback()
                 .limits(new GatewayLimits(1_000, 1, Duration.ofMinutes(1)))
                 .placement(name -> Optional.of(new InetSocketAddress("127.0.0.1", 1))));

@@ -43,7 +43,7 @@ abstract class DataSourceView implements DataSource {
     @Override
     public <T> T unwrap(Class<T> type) throws SQLException {
         if (!isWrapperFor(type)) {
-            throw new SQLException("this data source is no " + type.getName());
+            throw new SQLException("this data source does not wrap " + type.getName());
         }
         return type.cast(this);
     }

@@ -80,7 +80,7 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
         try {
             OwnerOnlyFile.directory(own); // H2 makes its files by the umask
         } catch (IOException e) {
-            throw new LedgerException("the directory " + own + " cannot be made: " + e, e);
+            throw new LedgerException("the directory " + own + " cannot be created: " + e, e);
         }
         EmbeddedDatabase database = new EmbeddedDatabase(own);
         try {
@@ -265,7 +265,7 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
         }
     }
 
-    /** They have derived rows, which no erasure would reach. */
+    /** Deletes the temporary files, which contain derived rows that erasures would miss. */
     private void removeTemporaryFiles() throws IOException {
         try (DirectoryStream<Path> drafts = Files.newDirectoryStream(directory, COPY + ".*")) {
             for (Path draft : drafts) {

@@ -95,7 +95,7 @@ final class ProjectionTracker {
         } else if (stored.hasState()) {
             verified = Mark.NONE;
             problem = Optional.of("the database has another block " + stored.height()
-                    + " than this node; it is rebuilt as soon as the node is in step with the validators");
+                    + " than this node; it is rebuilt as soon as the node is in sync with the validators");
         }
         return new Status(
                 verified,

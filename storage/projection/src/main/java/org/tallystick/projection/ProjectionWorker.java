@@ -36,7 +36,7 @@ final class ProjectionWorker {
     private static final long TIME_SLICE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
     private static final String PREEMPTED_MESSAGE =
-            "its writer was blocked or slow, and had to make way for other tenants; look for a lock in its schema";
+            "its writer was blocked or slow, and was preempted for other tenants; look for a lock in its schema";
 
     /**
      * The database that a worker writes to.
@@ -242,14 +242,14 @@ final class ProjectionWorker {
 
     /** Runs steps until the time slice ends, without pausing while the database is behind and making progress. */
     private SliceEnd follow(ProjectionTracker tracker, SqlSession sql, WriterWatchdog watchdog) throws SQLException {
-        long turnBegan = runtime.nanoTime();
+        long sliceStartNanos = runtime.nanoTime();
         boolean isLastRound = false;
         int idleRounds = 0;
         for (long round = 0; !cancelled; round++) {
-            watchdog.beginStep();
+            watchdog.startStep();
             size.refreshIfRequested(
                     () -> SchemaSize.measure(sql)); // first, as a step can fail while the ledger is at its quota
-            long began = runtime.nanoTime();
+            long startNanos = runtime.nanoTime();
             long head = ledger.head().height();
             if (tablesMissing) {
                 tablesMissing = false;
@@ -266,14 +266,14 @@ final class ProjectionWorker {
             boolean caughtUp = status.verified().events() >= head;
             boolean isSound = caughtUp && status.problem().isEmpty();
             if (isSound) {
-                caughtUpAt = began;
+                caughtUpAt = startNanos;
             }
             idleRounds = isBehind ? 0 : idleRounds + 1;
             boolean othersWait = target.scheduler().isContended(writer);
             boolean mayRest = target.isTenant() && isSound && status.rejected().isEmpty() && !isClosing();
             if (mayRest && (othersWait || idleRounds > POLLS_PER_IDLE_STEP)) {
                 return SliceEnd.IDLE;
-            } else if (othersWait && began - turnBegan > TIME_SLICE_NANOS) {
+            } else if (othersWait && startNanos - sliceStartNanos > TIME_SLICE_NANOS) {
                 return SliceEnd.YIELDED;
             } else if (caughtUp || !status.moved()) {
                 if (isLastRound) {

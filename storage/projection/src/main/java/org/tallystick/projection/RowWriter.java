@@ -55,7 +55,7 @@ final class RowWriter {
         void run(List<StoredRow> page) throws SQLException;
     }
 
-    /** For one transaction. */
+    /** Creates a writer for one transaction. */
     RowWriter(SqlSession sql, Map<String, SqlTable> tables, RejectedRows rejected, BooleanSupplier cancelled)
             throws SQLException {
         this.sql = sql;
@@ -105,7 +105,7 @@ final class RowWriter {
                         .forEachOrdered(row -> remove(table, row.key())));
     }
 
-    /** Gives the rows of one height another. A single statement would keep them all in H2's heap. */
+    /** Changes the block height of rows page by page. A single statement would load them all into H2's heap. */
     void changeHeight(SqlTable table, long height, long changed) throws SQLException {
         String update = "update " + table.name() + " set block_height = ? where row_key = ?";
         inPages(

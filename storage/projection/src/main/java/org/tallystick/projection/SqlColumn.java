@@ -176,7 +176,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
 
     private static void requireStorable(String text) {
         if (text.indexOf(0) >= 0 || !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-            throw new IllegalArgumentException("no value has the character U+0000, or half of a surrogate pair");
+            throw new IllegalArgumentException("a value must not contain U+0000 or an unpaired surrogate");
         }
     }
 

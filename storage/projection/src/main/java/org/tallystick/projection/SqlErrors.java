@@ -98,7 +98,7 @@ final class SqlErrors {
             case "42501", "3F000" ->
                 "access denied: the user needs a schema on its search path in which it may create tables, and all rights"
                         + " on their rows; on a table of derived rows also the right to add a trigger";
-            case "55P03", "HYT00" -> "a transaction of the host keeps a lock";
+            case "55P03", "HYT00" -> "a transaction of the host holds a lock";
             case "25006" -> "the database is read-only: connect to the primary";
             case "42P05", "26000" -> "a pooler mixes up prepared statements: add prepareThreshold=0 to the URL";
             default -> "a statement failed";

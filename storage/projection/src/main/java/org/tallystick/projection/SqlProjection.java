@@ -66,14 +66,14 @@ public final class SqlProjection implements Projection {
     private final SharedLimits sharedLimits; // shared by all tenants derived from one projection
     private final ThrottledErrorLog errorLog = ThrottledErrorLog.of(SqlProjection.class);
     private volatile Ledger ledger;
-    private volatile ProjectionWorker follower;
+    private volatile ProjectionWorker projectionWorker;
 
     /** Limits that keep all tenants' connections well below PostgreSQL's default maximum of 100. */
     private static final class SharedLimits {
         private static final int MAX_CONCURRENT_QUERIES = 32;
 
         final WriterScheduler writers = new WriterScheduler();
-        final Semaphore lists = new Semaphore(MAX_CONCURRENT_QUERIES, /* fair= */ true);
+        final Semaphore queryPermits = new Semaphore(MAX_CONCURRENT_QUERIES, /* fair= */ true);
     }
 
     private SqlProjection(
@@ -155,7 +155,7 @@ public final class SqlProjection implements Projection {
      * @throws LedgerException when the database fails
      */
     public void dropSchema(Hash chainId) {
-        if (!(source instanceof TenantSchema schema) || (follower != null && !follower.isClosed())) {
+        if (!(source instanceof TenantSchema schema) || (projectionWorker != null && !projectionWorker.isClosed())) {
             throw new IllegalStateException("only the schema of a tenant that does not run can be dropped");
         }
         try {
@@ -286,14 +286,14 @@ public final class SqlProjection implements Projection {
     @Override
     public synchronized void start(Ledger node) {
         if (ledger != null) {
-            throw new IllegalStateException("a projection serves one node once; make another");
+            throw new IllegalStateException("a projection can be started only once; create a new one");
         }
         creations.add(0, this::createSchema);
         // Only tenants share a scheduler; a standalone projection holds its lease while it runs.
         WriterScheduler shared = source instanceof TenantSchema ? sharedLimits.writers : new WriterScheduler();
-        follower = new ProjectionWorker(node, new ProjectionWorker.Target(source, crashes, prefix, derived, creations, shared));
+        projectionWorker = new ProjectionWorker(node, new ProjectionWorker.Target(source, crashes, prefix, derived, creations, shared));
         ledger = node;
-        follower.wake();
+        projectionWorker.wake();
     }
 
     /**
@@ -302,11 +302,11 @@ public final class SqlProjection implements Projection {
      * non-tenant projections.
      */
     public long schemaBytes() {
-        return follower != null && source instanceof TenantSchema ? follower.schemaBytes() : 0;
+        return projectionWorker != null && source instanceof TenantSchema ? projectionWorker.schemaBytes() : 0;
     }
 
     private Status status() {
-        return follower == null ? Status.UNKNOWN : follower.status();
+        return projectionWorker == null ? Status.UNKNOWN : projectionWorker.status();
     }
 
     @Override
@@ -322,7 +322,7 @@ public final class SqlProjection implements Projection {
                 || (head.height() == mark.height() && !head.hash().equals(mark.hash()));
         long blocks = head.height() - (wentBack ? Mark.NONE : mark).events();
         boolean caughtUp = blocks == 0 && now.problem().isEmpty();
-        return new Lag(blocks, caughtUp ? Duration.ZERO : follower.behindFor(), now.problem(), mark.skipped());
+        return new Lag(blocks, caughtUp ? Duration.ZERO : projectionWorker.behindFor(), now.problem(), mark.skipped());
     }
 
     @Override
@@ -341,7 +341,7 @@ public final class SqlProjection implements Projection {
         if (rejected.isEmpty()) {
             return List.of();
         }
-        return List.of("The database rejects some rows, so these lists are incomplete or out of date: " + rejected
+        return List.of("The database rejects some rows, so these tables are incomplete or out of date: " + rejected
                 + ". Change the constraint, index or trigger that the log names; the table " + prefix
                 + RejectedRows.TABLE
                 + " has the rows, and they are tried again.");
@@ -351,7 +351,7 @@ public final class SqlProjection implements Projection {
     public RowPage list(Selection selection) {
         Map<String, SqlTable> tables = status().tables();
         SqlTable table = tables.get(new SqlTable.Source(selection.contract().name(), selection.name()).id());
-        if (tables.isEmpty() || follower.isClosed()) {
+        if (tables.isEmpty() || projectionWorker.isClosed()) {
             throw new LedgerBusyException("its database has not been filled yet, or is closed");
         } else if (table == null || table.decoder().isEmpty()) {
             throw new IllegalArgumentException(selection.contract() + " has no table or event " + selection.name());
@@ -363,13 +363,13 @@ public final class SqlProjection implements Projection {
         try {
             return read(table, selection);
         } finally {
-            sharedLimits.lists.release();
+            sharedLimits.queryPermits.release();
         }
     }
 
     private void acquireQueryPermit() {
         try {
-            if (!sharedLimits.lists.tryAcquire(LIST_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+            if (!sharedLimits.queryPermits.tryAcquire(LIST_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
                 throw new LedgerBusyException("too many concurrent SQL queries on this host");
             }
         } catch (InterruptedException e) {
@@ -390,17 +390,17 @@ public final class SqlProjection implements Projection {
                     .join()
                     .orElseThrow(() -> new LedgerBusyException("its database is still being filled"));
             if (height < status().verified().height()) {
-                follower.wake();
+                projectionWorker.wake();
             }
             return new SqlSelect(sql, table, selection).read(height, block);
         } catch (SQLException e) {
-            errorLog.add("a list cannot be read (SQL state " + e.getSQLState() + ")", e.toString());
+            errorLog.add("a table query failed (SQL state " + e.getSQLState() + ")", e.toString());
             if (SqlErrors.isMissingObject(e)) {
-                follower.checkTables();
+                projectionWorker.checkTables();
             }
             throw new LedgerBusyException("its database reports " + SqlErrors.describe(e));
         } catch (LedgerBusyException e) {
-            follower.wake(); // the database may have been restored while idle
+            projectionWorker.wake(); // the database may have been restored while idle
             throw e;
         } catch (CompletionException e) {
             throw e.getCause() instanceof LedgerException cause ? cause : e;
@@ -417,7 +417,7 @@ public final class SqlProjection implements Projection {
                 .orElseThrow(() -> new LedgerBusyException("its database has not been filled yet"));
         int maxPolls = status().problem().isEmpty() ? MAX_AHEAD_POLLS : 0; // a known problem will not pass so soon
         for (int poll = 0; poll < maxPolls && ledger.head().height() < mark.height(); poll++) {
-            follower.pause(AHEAD_POLL_MS);
+            projectionWorker.pause(AHEAD_POLL_MS);
         }
         if (!position.isOnChain(mark)) {
             throw new LedgerBusyException("its database has a block " + mark.height() + " that this node lacks");
@@ -428,8 +428,8 @@ public final class SqlProjection implements Projection {
     /** Flushes pending writes for up to three seconds, then aborts. Does not close the host's data source. */
     @Override
     public synchronized void close() {
-        if (follower != null && !follower.isClosed()) {
-            follower.close();
+        if (projectionWorker != null && !projectionWorker.isClosed()) {
+            projectionWorker.close();
         }
     }
 }

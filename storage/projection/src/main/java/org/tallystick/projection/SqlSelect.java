@@ -63,7 +63,7 @@ final class SqlSelect {
         for (SqlColumn field : fields) {
             if (field.maxSize() > MAX_ORDERED_BYTES || field.type() instanceof FieldType.Sequence) {
                 throw new IllegalArgumentException(
-                        "rows are ordered only by fields of at most " + MAX_ORDERED_BYTES + " bytes that are no lists");
+                        "rows are ordered only by fields of at most " + MAX_ORDERED_BYTES + " bytes that are not lists");
             } else if (table.columnOf(field).isEmpty()) {
                 throw new IllegalArgumentException("rows cannot be ordered by " + path + ", which has no column");
             }

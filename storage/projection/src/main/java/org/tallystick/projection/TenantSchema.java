@@ -23,7 +23,7 @@ final class TenantSchema extends DataSourceView {
     private final String name;
     private final Map<Thread, Statement> running = new ConcurrentHashMap<>();
 
-    /** With a name that needs no quotation marks. */
+    /** The name must be a valid unquoted SQL identifier. */
     TenantSchema(DataSource database, String name) {
         super(database);
         this.name = name;
@@ -86,7 +86,7 @@ final class TenantSchema extends DataSourceView {
         return (Connection) Proxy.newProxyInstance(TenantSchema.class.getClassLoader(), types, binding);
     }
 
-    /** Selects the schema before a statement is made or run. For one thread at a time, as a connection is. */
+    /** Connection proxy that selects the schema before a statement is created or executed. Not thread-safe. */
     private final class Binding implements InvocationHandler {
         private final Connection connection;
         private final boolean selects; // false while the schema may be missing

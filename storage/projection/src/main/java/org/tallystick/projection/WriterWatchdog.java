@@ -28,7 +28,7 @@ final class WriterWatchdog implements AutoCloseable {
     private final Executor preemptionExecutor;
     private final BooleanSupplier mustYield;
     private final PreemptionActions actions;
-    private volatile long stepBegan;
+    private volatile long stepStartNanos;
     private volatile int attempts; // preemption attempts; written by one check at a time
     private volatile boolean closed;
     private volatile NodeRuntime.Scheduled timer;
@@ -43,12 +43,12 @@ final class WriterWatchdog implements AutoCloseable {
 
     /** Starts watching the first step. */
     void start() {
-        beginStep();
+        startStep();
         scheduleCheck(STEP_TIMEOUT);
     }
 
-    void beginStep() {
-        stepBegan = runtime.nanoTime();
+    void startStep() {
+        stepStartNanos = runtime.nanoTime();
     }
 
     /** Whether the writer should release its slot immediately. */
@@ -64,7 +64,7 @@ final class WriterWatchdog implements AutoCloseable {
         if (closed) {
             return;
         }
-        boolean isOverdue = runtime.nanoTime() - stepBegan >= STEP_TIMEOUT.toNanos();
+        boolean isOverdue = runtime.nanoTime() - stepStartNanos >= STEP_TIMEOUT.toNanos();
         if (isPreempted() || (isOverdue && mustYield.getAsBoolean())) {
             preemptionExecutor.execute(this::preempt);
         } else {

@@ -134,7 +134,7 @@ class BlockedTenantsIT {
             awaitInStep(tenant("free"));
 
             assertThatThrownBy(() -> all.tenant("locked").dropSchema(ledger.chainId()))
-                    .hasMessageContaining("keeps a lock");
+                    .hasMessageContaining("holds a lock");
             locks.rollback();
         }
     }

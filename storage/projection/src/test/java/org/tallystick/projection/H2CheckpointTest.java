@@ -134,17 +134,17 @@ class H2CheckpointTest {
     }
 
     @Test
-    void aDamagedFileIsNotWholeAndStaysAsItIs() throws SQLException, IOException {
+    void aCorruptFileIsNotWholeAndStaysAsItIs() throws SQLException, IOException {
         checkpoint.take();
         crash();
         byte[] whole = Files.readAllBytes(file);
         int headers = 8 << 10;
 
-        for (byte[] damaged : List.of(new byte[0], new byte[whole.length], Arrays.copyOf(whole, headers))) {
-            Files.write(file, damaged);
+        for (byte[] corrupt : List.of(new byte[0], new byte[whole.length], Arrays.copyOf(whole, headers))) {
+            Files.write(file, corrupt);
 
             assertThat(checkpoint.isLastVersionOf(file)).isFalse();
-            assertThat(file).hasBinaryContent(damaged);
+            assertThat(file).hasBinaryContent(corrupt);
         }
     }
 }

@@ -104,7 +104,7 @@ class H2ProjectionTest extends ProjectionContract {
         try (Ledger other = Town.node(directory.resolve("other"), new Pets())
                 .service(SqlProjection.into(source()))
                 .open()) {
-            awaitHealth(other, "of another ledger");
+            awaitHealth(other, "belongs to another ledger");
         }
         assertThat(sql("select note from ledger_grants_given")).containsExactly("first");
         try (Ledger fork = Town.node(directory.resolve("fork")).open()) {
@@ -223,7 +223,7 @@ class H2ProjectionTest extends ProjectionContract {
     }
 
     @Test
-    void aDatabaseThatIgnoresCaseGivesTheSameAnswers() throws Exception {
+    void aDatabaseThatIgnoresCaseGivesTheSameResults() throws Exception {
         JdbcDataSource lenient = new JdbcDataSource();
         lenient.setURL("jdbc:h2:mem:lenient;IGNORECASE=TRUE;MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE");
 
@@ -321,6 +321,6 @@ class H2ProjectionTest extends ProjectionContract {
         assertThatThrownBy(() -> Town.node(directory)
                         .service(SqlProjection.into(source()))
                         .service(SqlProjection.into(source()).prefix("other_")))
-                .hasMessageContaining("one projection");
+                .hasMessageContaining("a projection is already configured");
     }
 }

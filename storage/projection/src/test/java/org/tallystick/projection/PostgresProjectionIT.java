@@ -114,7 +114,7 @@ class PostgresProjectionIT extends ProjectionContract {
     }
 
     @Test
-    void anEncodingThatCannotHoldEveryTextIsNamedAtOnce() throws Exception {
+    void anEncodingThatCannotHoldEveryTextIsReportedImmediately() throws Exception {
         Town.sql(postgres.source(), "create database latin template template0 encoding 'LATIN1'");
         Town.sql(postgres.source(), "create database ascii template template0 encoding 'SQL_ASCII'");
         try (Ledger ledger = Town.node(directory)

@@ -95,12 +95,12 @@ class ProjectionTrackerTest {
 
     /** A node on the same chain, whose head and health the test sets. */
     private Ledger slowNode() {
-        InvocationHandler answers = (proxy, method, arguments) -> switch (method.getName()) {
+        InvocationHandler responses = (proxy, method, arguments) -> switch (method.getName()) {
             case "head" -> headOfSlowNode;
             case "health" -> healthOfSlowNode;
             default -> method.invoke(ledger, arguments);
         };
-        return proxy(Ledger.class, answers);
+        return proxy(Ledger.class, responses);
     }
 
     /** A node on the same chain that prunes all blocks up to a height while its state is read. */
@@ -125,8 +125,8 @@ class ProjectionTrackerTest {
         });
     }
 
-    private static <T> T proxy(Class<T> type, InvocationHandler answers) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answers));
+    private static <T> T proxy(Class<T> type, InvocationHandler responses) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, responses));
     }
 
     private Status stepAfterACrash(Ledger node) throws SQLException {

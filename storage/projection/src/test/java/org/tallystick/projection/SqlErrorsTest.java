@@ -20,7 +20,7 @@ class SqlErrorsTest {
         "53100, 'disk, memory or connections used up'",
         "28P01, access denied",
         "42501, access denied: the user needs a schema",
-        "HYT00, a transaction of the host keeps a lock",
+        "HYT00, a transaction of the host holds a lock",
         "25006, the database is read-only",
         "42P05, a pooler mixes up prepared statements",
         "23505, a statement failed"

@@ -168,7 +168,7 @@ class SqlSelectTest extends ShelterTables {
     }
 
     @Test
-    void aPageEndsAfterOneMebibyteAndTheNextGoesOn() throws Exception {
+    void aPageEndsAfterOneMebibyteAndTheNextContinues() throws Exception {
         int dogs = 600;
         Dog famous = new Dog(List.of(), "x".repeat(2_000));
         for (int id = 0; id < dogs; id++) {

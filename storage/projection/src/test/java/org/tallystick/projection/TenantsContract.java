@@ -84,13 +84,13 @@ interface TenantsContract {
         DataSource direct = sourceOfTenants();
         List<Thread> readers = new CopyOnWriteArrayList<>();
         AtomicInteger connecting = new AtomicInteger();
-        CountDownLatch answers = new CountDownLatch(1);
+        CountDownLatch responses = new CountDownLatch(1);
         SqlProjection all = SqlProjection.into(proxy(DataSource.class, (self, method, arguments) -> {
             if (!readers.contains(Thread.currentThread())) {
                 return direct.getConnection();
             }
             connecting.incrementAndGet();
-            answers.await();
+            responses.await();
             throw new SQLException("made for the test");
         }));
         List<SqlProjection> tenants = List.of(all.tenant("assen"), all.tenant("breda"));
@@ -115,7 +115,7 @@ interface TenantsContract {
                             && readers.stream().noneMatch(reader -> reader.getState() == Thread.State.RUNNABLE));
             assertThat(connecting).hasValue(32);
         } finally {
-            answers.countDown();
+            responses.countDown();
             for (Thread reader : readers) {
                 reader.join();
             }

@@ -39,7 +39,7 @@ class WriterSchedulerTest {
     }
 
     @Test
-    void overdueWritersMakeWayOnlyWhileAnotherWaitsAndTwoMayGoOn() {
+    void overdueWritersYieldOnlyWhileAnotherWaitsAndTwoMayContinue() {
         List<Runnable> blocked = writers.subList(0, WriterScheduler.MAX_WRITERS);
         blocked.forEach(writer -> scheduler.request(writer, false));
         assertThat(blocked).noneMatch(scheduler::mustYield);

@@ -51,7 +51,7 @@ class WriterWatchdogTest {
     void aLongTurnOfShortStepsIsLeftAlone() {
         for (int step = 0; step < 10; step++) {
             passSeconds(WriterWatchdog.STEP_TIMEOUT.toSeconds() - 1);
-            watch.beginStep();
+            watch.startStep();
         }
 
         assertThat(watch.isPreempted()).isFalse();
@@ -59,7 +59,7 @@ class WriterWatchdogTest {
     }
 
     @Test
-    void anOverdueStepGoesOnUntilItMustMakeWayAndIsAbortedIfCancellingFails() {
+    void anOverdueStepContinuesUntilItMustYieldAndIsAbortedIfCancellingFails() {
         othersWait = false;
         passSeconds(60);
         assertThat(preemptions).isEmpty();

@@ -141,7 +141,7 @@ public final class FileAttachmentStore implements AttachmentStore {
         try (out) {
             String name = content.writeTo(out);
             if (name.startsWith(DATA_PREFIX) && directory.toFile().getUsableSpace() < RESERVE_BYTES) {
-                throw new IOException("attachments leave 256 MiB of the disk free");
+                throw new IOException("not enough disk space for attachments: 256 MiB must stay free");
             } else if (name.startsWith(DATA_PREFIX)) {
                 requireWithinLimit(0);
             }

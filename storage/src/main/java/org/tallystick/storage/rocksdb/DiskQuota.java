@@ -17,7 +17,7 @@ final class DiskQuota {
      * @param otherBytes the current size of the files outside the store
      */
     record Limit(long bytes, LongSupplier otherBytes) {
-        /** That of a store without a quota. */
+        /** The limit of a store without a quota. */
         static final Limit NONE = new Limit(Long.MAX_VALUE, () -> 0);
     }
 
@@ -28,7 +28,7 @@ final class DiskQuota {
     private final Limit limit;
     private long estimate; // guarded by this; an upper bound on the store's size
 
-    /** For the store in a directory. */
+    /** Creates the quota of the store in a directory. */
     DiskQuota(Path directory, Limit limit) {
         this.directory = directory;
         this.limit = limit;

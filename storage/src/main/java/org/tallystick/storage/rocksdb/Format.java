@@ -55,9 +55,10 @@ record Format(int layout, int schema, Hash chainId) {
             throw new StorageException(
                     StorageException.Kind.WRONG_CHAIN,
                     directory + " holds chain " + chainId + ", not " + expected.chainId
-                            + "; open it with the genesis it was created with, or use another directory: another genesis, also with"
-                            + " contracts that were edited or compiled otherwise, is another ledger. Keep a genesis in a file"
-                            + " (GenesisFile), and change contracts by a release");
+                            + "; open it with the genesis it was created with, or use another directory. A different"
+ + " genesis defines another ledger, even if only its contracts were edited or compiled"
+ + " differently. Keep the genesis in a file (GenesisFile), and upgrade contracts with a"
+ + " release");
         }
         if (schema != expected.schema) {
             throw new StorageException(

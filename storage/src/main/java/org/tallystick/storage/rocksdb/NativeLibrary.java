@@ -42,7 +42,7 @@ final class NativeLibrary {
         } catch (IOException | LinkageError e) {
             throw new StorageException(
                     StorageException.Kind.IO,
-                    "cannot load RocksDB's native library by way of " + System.getProperty("java.io.tmpdir")
+                    "cannot load RocksDB's native library from " + System.getProperty("java.io.tmpdir")
                             + ", which must be writable and allow execution: " + e.getMessage(),
                     e);
         }

@@ -151,14 +151,14 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
         }
         Segment last = segments.isEmpty() ? null : segments.get(segments.size() - 1);
         if (last == null || (!last.isEmpty() && (long) last.end() + Frame.size(payload) > sizes.segment())) {
-            last = beginSegment(last);
+            last = startSegment(last);
         }
         Segment target = last;
         int end = Interrupts.shield(() -> writer.append(target.end(), records));
         target.appended(records, end);
     }
 
-    private Segment beginSegment(Segment last) throws IOException {
+    private Segment startSegment(Segment last) throws IOException {
         long sequence = last == null ? 0 : last.header().sequence() + 1;
         long framesBefore = last == null ? 0 : last.framesThrough();
         int size = last == null ? Math.min(INITIAL_SIZE, sizes.chunk()) : sizes.chunk();
@@ -204,9 +204,9 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
     }
 
     private byte[] read(Segment segment) throws IOException {
-        long most = Math.max(
+        long maxBytes = Math.max(
                 sizes.segment(), (long) SegmentScan.FIRST_FRAME + Frame.size(Frame.MAX_PAYLOAD) + sizes.chunk());
-        return Interrupts.shield(() -> files.read(segment, most));
+        return Interrupts.shield(() -> files.read(segment, maxBytes));
     }
 
     /** The last record is in the last segment, or, when that was made but never written to, in the one before. */

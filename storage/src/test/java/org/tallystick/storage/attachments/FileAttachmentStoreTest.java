@@ -51,7 +51,7 @@ class FileAttachmentStoreTest extends AbstractAttachmentStoreContractTest {
     }
 
     @Test
-    void a_put_that_fails_removes_its_draft_at_once() throws IOException {
+    void a_put_that_fails_removes_its_draft_immediately() throws IOException {
         AttachmentStore store = opened();
 
         assertThatIllegalStateException()
@@ -71,7 +71,7 @@ class FileAttachmentStoreTest extends AbstractAttachmentStoreContractTest {
     }
 
     @Test
-    void at_its_limit_it_refuses_attachments_but_writes_keys_and_logs() throws IOException {
+    void at_its_limit_it_rejects_attachments_but_writes_keys_and_logs() throws IOException {
         FileAttachmentStore store = FileAttachmentStore.at(directory(), () -> 8_192);
         store.open();
         store.put(file("data-1", 4_097));

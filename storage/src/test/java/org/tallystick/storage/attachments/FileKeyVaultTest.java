@@ -57,7 +57,7 @@ class FileKeyVaultTest extends AbstractKeyVaultContractTest {
     }
 
     @Test
-    void a_file_that_is_cut_short_is_damaged_and_only_a_missing_one_is_empty() throws IOException {
+    void a_file_that_is_cut_short_is_corrupt_and_only_a_missing_one_is_empty() throws IOException {
         KeyVault vault = newVault();
         vault.replace(ROOT);
 

@@ -100,7 +100,7 @@ class CorruptBlockTest {
     }
 
     @Test
-    void mergingTheFileEndsTheStoreWithAnErrorThatSaysItIsDamaged() {
+    void mergingTheFileEndsTheStoreWithAnErrorThatSaysItIsCorrupt() {
         try (LedgerStore store = open()) {
             assertCorrupt(() -> {
                 for (int i = 0; i < MAX_COMMITS; i++) {

@@ -32,7 +32,7 @@ import org.tallystick.testkit.store.ChainWorkload;
  * rounds with {@code -Dtallystick.damages=1000}.
  */
 @Tag("slow")
-class DamagedFilesTest {
+class CorruptFilesTest {
     private static final int ROUNDS = Integer.getInteger("tallystick.damages", RunLength.of(6, 24));
     private static final Genesis GENESIS = ChainWorkload.genesis();
 
@@ -96,7 +96,7 @@ class DamagedFilesTest {
         }
     }
 
-    private Path damaged(int round, Path file, byte[] content) throws IOException {
+    private Path corrupted(int round, Path file, byte[] content) throws IOException {
         Path copy = directory.resolve("round" + round);
         copy(original, copy);
         Files.write(copy.resolve("db").resolve(file.getFileName()), content);
@@ -130,9 +130,9 @@ class DamagedFilesTest {
                 case 1 -> Arrays.copyOf(Arrays.copyOf(whole, cut), whole.length); // the size was, the rest was not
                 default -> sectorMissing(whole, cut);
             };
-            assertThat(requireSound(damaged(round, log, torn))).isBetween(0L, 121L);
+            assertThat(requireSound(corrupted(round, log, torn))).isBetween(0L, 121L);
         }
-        assertThat(requireSound(damaged(ROUNDS, log, whole))).isEqualTo(hashes.size() - 1);
+        assertThat(requireSound(corrupted(ROUNDS, log, whole))).isEqualTo(hashes.size() - 1);
     }
 
     /** The machine stopped while a write was under way of which later sectors were there before an earlier one. */
@@ -145,7 +145,7 @@ class DamagedFilesTest {
 
     @Test
     @LongRun
-    void a_flipped_bit_is_harmless_or_refused_or_named() throws IOException {
+    void a_flipped_bit_is_harmless_or_rejected_or_named() throws IOException {
         List<Path> all = new ArrayList<>(files(".sst"));
         all.addAll(files(".log"));
         all.addAll(files("CURRENT"));
@@ -160,7 +160,7 @@ class DamagedFilesTest {
             if (content.length > 0) {
                 content[random.nextInt(content.length)] ^= (byte) (1 << random.nextInt(8));
             }
-            Path place = damaged(round, file, content);
+            Path place = corrupted(round, file, content);
             try (LedgerStore store = open(place)) {
                 FinalChain chain = FinalChain.open(store, GENESIS);
                 StoreReport report = StoreVerifier.full(store, GENESIS);

@@ -81,7 +81,7 @@ class DirectoryLockIT {
     }
 
     @Test
-    void a_second_process_is_refused_after_the_owner_has_read_every_file() throws IOException {
+    void a_second_process_is_rejected_after_the_owner_has_read_every_file() throws IOException {
         try (LedgerStore store = open(directory)) {
             StoreOwner.readAll(directory);
             assertThat(openElsewhere(directory)).isEqualTo("LOCKED");
@@ -92,7 +92,7 @@ class DirectoryLockIT {
     }
 
     @Test
-    void a_second_process_is_refused_after_the_owner_was_asked_to_set_its_store_aside() throws IOException {
+    void a_second_process_is_rejected_after_the_owner_was_asked_to_quarantine_its_store() throws IOException {
         try (LedgerStore store = open(directory)) {
             assertKind(Kind.LOCKED, () -> RocksDbStorage.at(directory).quarantine(Hash.ZERO));
             assertKind(Kind.LOCKED, () -> open(directory));
@@ -174,7 +174,7 @@ class DirectoryLockIT {
     }
 
     @Test
-    void a_node_whose_lock_was_removed_stops_and_goes_on_with_a_new_one() throws Exception {
+    void a_node_whose_lock_was_removed_stops_and_continues_with_a_new_one() throws Exception {
         Path socket = directory.resolve("lock.socket");
         try (Ledger ledger =
                 new SoloLedger().storage(RocksDbStorage.at(directory)).openWithAutoRecovery()) {

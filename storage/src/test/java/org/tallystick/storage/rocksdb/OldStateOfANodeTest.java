@@ -29,7 +29,7 @@ import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.node.SoloLedger;
 
-/** A node over RocksDB is asked what balances were. */
+/** Queries historical balances on a node backed by RocksDB. */
 @Timeout(120)
 @Tag("slow")
 class OldStateOfANodeTest {

@@ -57,7 +57,7 @@ class RocksDbDirectoryTest {
     }
 
     @Test
-    void a_database_directory_with_files_of_others_is_refused_and_left_alone() throws IOException {
+    void a_database_directory_with_files_of_others_is_rejected_and_left_alone() throws IOException {
         Path db = Files.createDirectories(directory.resolve("db"));
         Files.writeString(db.resolve("000007.sst"), "mine");
         assertKind(StorageException.Kind.CORRUPT, this::open);
@@ -66,7 +66,7 @@ class RocksDbDirectoryTest {
     }
 
     @Test
-    void a_database_of_another_program_is_refused_and_left_alone() throws IOException, RocksDBException {
+    void a_database_of_another_program_is_rejected_and_left_alone() throws IOException, RocksDBException {
         String db = Files.createDirectories(directory.resolve("db")).toString();
         try (RocksDB other = RocksDB.open(db)) {
             other.put(KEY, KEY);
@@ -140,7 +140,7 @@ class RocksDbDirectoryTest {
     }
 
     @Test
-    void a_damaged_sorted_file_is_reported_as_corrupt() throws IOException {
+    void a_corrupt_sorted_file_is_reported_as_corrupt() throws IOException {
         fillUntilSortedFilesExist();
         for (Path file : sortedFiles()) {
             byte[] bytes = Files.readAllBytes(file);
@@ -171,7 +171,7 @@ class RocksDbDirectoryTest {
     }
 
     @Test
-    void votes_of_another_chain_are_refused_and_the_directory_is_free_again() throws IOException {
+    void votes_of_another_chain_are_rejected_and_the_directory_is_free_again() throws IOException {
         try (LedgerStore store = open()) {
             store.journal().append(List.of(new VoteJournal.Entry(1, KEY)));
         }
@@ -198,7 +198,7 @@ class RocksDbDirectoryTest {
 
     @Test
     @SuppressWarnings("try") // closing it by hand is the test
-    void closing_from_inside_a_scan_is_refused() {
+    void closing_from_inside_a_scan_is_rejected() {
         try (LedgerStore store = open()) {
             store.commit(new WriteBatch().put(ColumnFamily.STATE, KEY, KEY));
             assertThatThrownBy(() -> store.scan(ColumnFamily.STATE, KEY, null, (key, value) -> {
@@ -211,7 +211,7 @@ class RocksDbDirectoryTest {
     }
 
     @Test
-    void options_out_of_bounds_are_refused_by_name() {
+    void options_out_of_bounds_are_rejected_by_name() {
         RocksDbOptions defaults = RocksDbOptions.defaults();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> defaults.withBlockCacheBytes(0))

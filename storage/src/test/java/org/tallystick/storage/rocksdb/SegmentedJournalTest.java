@@ -46,7 +46,7 @@ class SegmentedJournalTest {
 
     @Test
     @Tag("slow")
-    void an_append_cut_short_at_any_byte_is_dropped_and_the_rest_is_kept_and_goes_on() throws IOException {
+    void an_append_cut_short_at_any_byte_is_dropped_and_the_rest_is_kept_and_continues() throws IOException {
         journal.append(List.of(entry(1, 100)));
         byte[] before = Files.readAllBytes(onlySegment());
         journal.append(List.of(entry(2, 150), entry(3, 290))); // over a sector's end
@@ -69,7 +69,7 @@ class SegmentedJournalTest {
     }
 
     @Test
-    void a_journal_begins_small_and_doubles_until_it_grows_by_whole_chunks() throws IOException {
+    void a_journal_starts_small_and_doubles_until_it_grows_by_whole_chunks() throws IOException {
         journal.close();
         journal = SegmentedJournal.open(directory, CHAIN, SegmentedJournal.Sizes.DEFAULT, () -> {});
         Set<Long> kibibytes = new LinkedHashSet<>();
@@ -130,7 +130,7 @@ class SegmentedJournalTest {
 
     @Test
     @Tag("slow")
-    void a_flipped_bit_anywhere_in_a_frame_is_damage_in_the_last_frame_too() throws IOException {
+    void a_flipped_bit_anywhere_in_a_frame_is_corruption_in_the_last_frame_too() throws IOException {
         journal.append(List.of(entry(1, 60)));
         journal.append(List.of(entry(2, 60), entry(3, 30)));
         journal.close();
@@ -153,7 +153,7 @@ class SegmentedJournalTest {
     }
 
     @Test
-    void a_zeroed_frame_before_a_sound_one_is_damage() throws IOException {
+    void a_zeroed_frame_before_a_sound_one_is_corruption() throws IOException {
         journal.append(List.of(entry(1, 600)));
         int start = lastNonZero(Files.readAllBytes(onlySegment())) + 1;
         journal.append(List.of(entry(2, 600)));
@@ -168,7 +168,7 @@ class SegmentedJournalTest {
     }
 
     @Test
-    void a_flipped_bit_in_a_header_is_damage() throws IOException {
+    void a_flipped_bit_in_a_header_is_corruption() throws IOException {
         journal.append(List.of(entry(1, 60)));
         journal.close();
         byte[] whole = Files.readAllBytes(onlySegment());
@@ -194,7 +194,7 @@ class SegmentedJournalTest {
     }
 
     @Test
-    void a_segment_that_is_missing_cut_or_of_another_chain_is_refused() throws IOException {
+    void a_segment_that_is_missing_cut_or_of_another_chain_is_rejected() throws IOException {
         fill(0, 60);
         List<Path> segments = segments();
         assertThat(segments).hasSizeGreaterThan(3);
@@ -308,7 +308,7 @@ class SegmentedJournalTest {
     }
 
     @Test
-    void after_a_failed_write_everything_is_refused_until_opened_again() throws IOException {
+    void after_a_failed_write_everything_is_rejected_until_opened_again() throws IOException {
         fill(0, 3);
         Path hidden = directory.resolveSibling("hidden");
         Files.move(directory, hidden);

@@ -79,7 +79,7 @@ class SharedStoresTest {
     }
 
     @Test
-    void otherFilesCountTowardsTheQuotaAtOnce() {
+    void otherFilesCountTowardsTheQuotaImmediately() {
         AtomicLong others = new AtomicLong();
         RocksDbStorage storage = storage("small").quota(64 * MIB, others::get);
         try (LedgerStore store = open(storage)) {

@@ -31,8 +31,8 @@ class StoreMarkerTest {
         Files.createDirectory(home.resolve("store"));
     }
 
-    private String refusedWithCode(String... declared) {
-        String code = codeOfRefusal(declared);
+    private String rejectedWithCode(String... declared) {
+        String code = rejectionCode(declared);
         assertThat(home.resolve("store")).isEmptyDirectory();
         return code;
     }
@@ -51,22 +51,22 @@ class StoreMarkerTest {
         }
     }
 
-    private String codeOfRefusal(String... declared) {
-        StorageException refusal = catchThrowableOfType(
+    private String rejectionCode(String... declared) {
+        StorageException rejection = catchThrowableOfType(
                 StorageException.class, () -> storage(declared).open(Hash.ZERO, 1));
-        assertThat(refusal.kind()).isEqualTo(StorageException.Kind.LOST);
-        return refusal.getMessage().replaceFirst(".*declare-loss=(\\w+).*", "$1");
+        assertThat(rejection.kind()).isEqualTo(StorageException.Kind.LOST);
+        return rejection.getMessage().replaceFirst(".*declare-loss=(\\w+).*", "$1");
     }
 
     @Test
     void aStoreThatHasDisappearedIsMadeAgainOnlyOnceForItsCode() throws IOException {
         storage().open(Hash.ZERO, 1).close();
         unmount("first");
-        String code = refusedWithCode();
+        String code = rejectedWithCode();
         storage(code).open(Hash.ZERO, 1).close();
         storage(code).open(Hash.ZERO, 1).close();
         unmount("second");
-        assertThat(refusedWithCode(code)).isNotEqualTo(code);
+        assertThat(rejectedWithCode(code)).isNotEqualTo(code);
     }
 
     @Test
@@ -77,12 +77,12 @@ class StoreMarkerTest {
         storage().open(Hash.ZERO, 1).close();
 
         mount("hidden by volume");
-        String code = codeOfRefusal();
+        String code = rejectionCode();
 
         storage(code).open(Hash.ZERO, 1).close();
         storage().open(Hash.ZERO, 1).close();
         mount("hidden by hidden by volume");
-        assertThat(codeOfRefusal(code)).isNotEqualTo(code);
+        assertThat(rejectionCode(code)).isNotEqualTo(code);
     }
 
     @Test
@@ -107,7 +107,7 @@ class StoreMarkerTest {
         unmount("real");
         RocksDbStorage.at(home.resolve("store")).open(Hash.ZERO, 1).close();
 
-        storage(codeOfRefusal()).open(Hash.ZERO, 1).close();
+        storage(rejectionCode()).open(Hash.ZERO, 1).close();
 
         assertThatCode(() -> storage().open(Hash.ZERO, 1).close()).doesNotThrowAnyException();
     }
@@ -129,12 +129,12 @@ class StoreMarkerTest {
 
         Files.move(home.resolve("store/db"), home.resolve("replacement"));
 
-        storage(codeOfRefusal()).open(Hash.ZERO, 1).close();
+        storage(rejectionCode()).open(Hash.ZERO, 1).close();
         assertThatCode(() -> storage().open(Hash.ZERO, 1).close()).doesNotThrowAnyException();
     }
 
     @Test
-    void aDatabaseReplacesAQuarantinedOneAlsoIfTheCountOfThatIsDamaged() throws IOException {
+    void aDatabaseReplacesAQuarantinedOneAlsoIfTheCountOfThatIsCorrupt() throws IOException {
         storage().open(Hash.ZERO, 1).close();
         assertThat(storage().quarantine(Hash.ZERO)).isPresent();
 

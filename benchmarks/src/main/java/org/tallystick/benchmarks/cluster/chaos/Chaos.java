@@ -110,7 +110,7 @@ public final class Chaos {
         while (meter.lastFinalNanos() - from <= 0) {
             if (System.nanoTime() - from > SYNC_TIMEOUT_NANOS) {
                 throw new ClusterException(
-                        "no transfer became final within 60 s of a quorum's return; " + cluster.describe());
+                        "no transfer became final within 60 s after quorum was restored; " + cluster.describe());
             }
             TimeUnit.MILLISECONDS.sleep(5);
         }

@@ -165,7 +165,7 @@ public final class ClusterCheck {
         }
     }
 
-    /** Checks the reads that were answered at the height that the replay has reached. */
+    /** Checks the reads that were served at the current replay height. */
     private void checkReads(long height) throws ClusterException {
         while (!reads.isEmpty() && reads.peek().height() == height) {
             replay.compare(reads.remove(), this::problem);

@@ -53,10 +53,10 @@ public final class Replay {
         return model.missing();
     }
 
-    /** Executes a transaction of a block, if it is the load's. */
+    /** Executes a block's transaction if the load generator sent it. */
     void execute(BlockSummary.Entry entry, RequestHistory history, Consumer<String> problems) throws ClusterException {
-        boolean answered = history.finalIds().contains(entry.id());
-        if (!answered && !history.indeterminateIds().contains(entry.id())) {
+        boolean responded = history.finalIds().contains(entry.id());
+        if (!responded && !history.indeterminateIds().contains(entry.id())) {
             return;
         }
         BlockSummary.Content content = entry.content().orElseThrow();
@@ -65,8 +65,8 @@ public final class Replay {
             if (model.execute(content.sender(), call) != entry.succeeded()) {
                 problems.accept(abbreviate(call) + " should have " + (entry.succeeded() ? "reverted" : "succeeded"));
             }
-            if (answered && history.revertedIds().contains(entry.id()) == entry.succeeded()) {
-                problems.accept("the client of " + abbreviate(call) + " was told another outcome than the block has");
+            if (responded && history.revertedIds().contains(entry.id()) == entry.succeeded()) {
+                problems.accept("the client of " + abbreviate(call) + " received an outcome that differs from the block");
             }
         } catch (MalformedException e) {
             throw new ClusterException("transaction " + entry.id() + " is not the call that was sent", e);
@@ -85,12 +85,12 @@ public final class Replay {
     /** Compares a node's entire state and total balance with the model, which must be at the given height. */
     void audit(NodeView node, long height, Consumer<String> problems) throws ClusterException, InterruptedException {
         LongAdder money = new LongAdder();
-        scanState(node, (index, answeredAt, response) -> {
+        scanState(node, (index, responseHeight, response) -> {
             money.add(model.moneyIn(response));
             Query<?> query = model.scanQuery(index);
             Object expected = model.expectedResult(query);
-            if (answeredAt != height) {
-                problems.accept(node.name() + " answers at height " + answeredAt + ", and not at " + height);
+            if (responseHeight != height) {
+                problems.accept(node.name() + " answers at height " + responseHeight + ", and not at " + height);
             } else if (!response.equals(expected)) {
                 problems.accept(node.name() + ": " + difference(query, response, expected));
             }
@@ -117,7 +117,7 @@ public final class Replay {
         try {
             return codec.decodeResult(query, response);
         } catch (MalformedException e) {
-            throw new ClusterException("the answer to " + abbreviate(query) + " cannot be read: " + e.getMessage(), e);
+            throw new ClusterException("the response to " + abbreviate(query) + " cannot be read: " + e.getMessage(), e);
         }
     }
 

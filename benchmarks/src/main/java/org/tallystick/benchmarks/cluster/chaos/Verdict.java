@@ -13,7 +13,7 @@ import java.util.List;
  * @param rejectedButFinal transactions that were reported as rejected and are in a block nevertheless
  * @param stateAsModelled whether the outcomes, and the state of every node, are those that follow from the load's final
  *     calls, and all money is accounted for
- * @param readsChecked reads whose answers were compared with the state at their height
+ * @param readsChecked reads whose responses were compared with the state at their height
  * @param problems descriptions of the violations
  */
 public record Verdict(

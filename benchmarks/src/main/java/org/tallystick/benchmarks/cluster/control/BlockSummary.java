@@ -20,8 +20,8 @@ public record BlockSummary(long height, Hash hash, Hash parent, Hash stateRoot, 
      * A transaction in a block.
      *
      * @param id its id, computed from the transaction itself
-     * @param succeeded whether its contract did what was asked
-     * @param content present if it was asked for
+     * @param succeeded whether the call succeeded
+     * @param content present if requested
      */
     public record Entry(Hash id, boolean succeeded, Optional<Content> content) {}
 

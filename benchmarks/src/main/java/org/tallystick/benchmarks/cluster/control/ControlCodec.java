@@ -36,8 +36,8 @@ public final class ControlCodec {
         CanonicalWriter out = new CanonicalWriter(64);
         if (response instanceof ControlResponse.Final done) {
             out.u8(0).u8(done.succeeded() ? 1 : 0).u64(done.height()).text(truncate(done.detail()));
-        } else if (response instanceof ControlResponse.Rejected refused) {
-            out.u8(1).text(refused.reason().name()).text(truncate(refused.message()));
+        } else if (response instanceof ControlResponse.Rejected rejection) {
+            out.u8(1).text(rejection.reason().name()).text(truncate(rejection.message()));
         } else if (response instanceof ControlResponse.Indeterminate unclear) {
             out.u8(2).text(truncate(unclear.reason()));
         } else if (response instanceof ControlResponse.Pending) {

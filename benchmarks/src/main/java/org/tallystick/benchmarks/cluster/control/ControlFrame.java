@@ -28,7 +28,7 @@ record ControlFrame(ControlKind kind, long number, byte[] payload) {
         }
         int length = first << 24 | in.readUnsignedByte() << 16 | in.readUnsignedShort();
         if (length < HEADER - 4 || length > MAX_PAYLOAD + HEADER - 4) {
-            throw new IOException("a control frame of " + Integer.toUnsignedString(length) + " bytes");
+            throw new IOException("invalid control frame length: " + Integer.toUnsignedString(length) + " bytes");
         }
         int tag = in.readUnsignedByte();
         long number = in.readLong();

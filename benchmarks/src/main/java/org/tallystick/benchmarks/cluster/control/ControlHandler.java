@@ -20,7 +20,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.QueryResult;
 import org.tallystick.api.Rejection;
-import org.tallystick.api.StoreDamage;
+import org.tallystick.api.StoreCorruption;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.codec.CanonicalWriter;
@@ -77,13 +77,13 @@ public final class ControlHandler {
     }
 
     private void handle(ControlFrame frame) {
-        CompletableFuture<byte[]> answer;
+        CompletableFuture<byte[]> queryResponse;
         try {
-            answer = respond(frame);
+            queryResponse = respond(frame);
         } catch (MalformedException | RuntimeException e) {
-            answer = CompletableFuture.failedFuture(e);
+            queryResponse = CompletableFuture.failedFuture(e);
         }
-        answer.whenComplete((payload, error) -> {
+        queryResponse.whenComplete((payload, error) -> {
             if (error == null) {
                 responses.add(frame.kind(), frame.number(), payload);
             } else {
@@ -125,9 +125,9 @@ public final class ControlHandler {
         if (result instanceof SubmitResult.Final done) {
             return toResponse(done.receipt());
         }
-        if (result instanceof SubmitResult.Rejected refused) {
+        if (result instanceof SubmitResult.Rejected reverted) {
             return new ControlResponse.Rejected(
-                    refused.rejection().reason(), refused.rejection().message());
+                    reverted.rejection().reason(), reverted.rejection().message());
         }
         if (result instanceof SubmitResult.Dropped dropped) {
             return new ControlResponse.Dropped(dropped.reason());
@@ -140,8 +140,8 @@ public final class ControlHandler {
     }
 
     private static String describe(Outcome outcome) {
-        if (outcome instanceof Outcome.Reverted refused) {
-            return refused.code();
+        if (outcome instanceof Outcome.Reverted reverted) {
+            return reverted.code();
         }
         return outcome instanceof Outcome.Failed failed ? failed.cause().name() : "";
     }
@@ -180,7 +180,7 @@ public final class ControlHandler {
 
     private static String describe(Health health) {
         if (health instanceof Health.Running running
-                && running.warningsOf(StoreDamage.class).isEmpty()) {
+                && running.warningsOf(StoreCorruption.class).isEmpty()) {
             return running.role().toString();
         }
         return health instanceof Health.Stalled stalled
@@ -236,8 +236,8 @@ public final class ControlHandler {
     }
 
     private static ControlResponse toResponse(QueryResult result) {
-        return result instanceof QueryResult.Answer answer
-                ? new ControlResponse.Value(answer.at().height(), answer.value())
+        return result instanceof QueryResult.Answer queryResponse
+                ? new ControlResponse.Value(queryResponse.at().height(), queryResponse.value())
                 : new ControlResponse.Rejected(Rejection.Reason.BAD_CALL, result.toString());
     }
 

@@ -42,6 +42,6 @@ public enum ControlKind {
                 return kind;
             }
         }
-        throw new IOException("no control message has the tag " + tag);
+        throw new IOException("unknown control message tag " + tag);
     }
 }

@@ -13,7 +13,7 @@ final class FrameBuffer {
     private int size;
     private boolean closed;
 
-    /** Holds at most {@code limit} bytes; a reader that lets more pile up has stopped reading. */
+    /** Buffers at most {@code limit} bytes. A larger backlog means that the reader has stalled. */
     FrameBuffer(int limit) {
         this.limit = limit;
     }

@@ -60,7 +60,7 @@ public final class NodeLink implements AutoCloseable {
     private final AtomicLong nextControlId = new AtomicLong(FIRST_CONTROL_ID);
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** Starts to read what the process prints. */
+    /** Starts reading the standard output of the process. */
     public NodeLink(int node, Process process, Listener listener) {
         this.node = node;
         this.responses = process.getInputStream();
@@ -81,7 +81,7 @@ public final class NodeLink implements AutoCloseable {
         return requests.add(kind, number, payload);
     }
 
-    /** Writes what has been added. */
+    /** Flushes the buffered requests. */
     public void flush() {
         try {
             requests.writeTo(out);

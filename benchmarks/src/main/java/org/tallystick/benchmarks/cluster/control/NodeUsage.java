@@ -37,7 +37,7 @@ public record NodeUsage(Duration cpu, long residentKibibytes, long diskBytes) {
     public static NodeUsage decode(byte[] payload) throws MalformedException {
         List<Long> numbers = ControlCodec.numbers(payload);
         if (numbers.size() != 3) {
-            throw new MalformedException("a usage has 3 numbers, not " + numbers.size());
+            throw new MalformedException("a usage report must have 3 numbers, not " + numbers.size());
         }
         return new NodeUsage(Duration.ofNanos(numbers.get(0)), numbers.get(1), numbers.get(2));
     }

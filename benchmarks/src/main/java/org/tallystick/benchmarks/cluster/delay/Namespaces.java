@@ -17,7 +17,7 @@ import org.tallystick.benchmarks.cluster.host.Host;
 import org.tallystick.benchmarks.cluster.host.HostShell;
 
 /**
- * Linux network namespaces that stand in for machines: one for each node, and one for a {@link DelayRouter} between them.
+ * Linux network namespaces that emulate machines: one for each node, and one for a {@link DelayRouter} between them.
  *
  * <p>A node's address belongs to a VXLAN device, which hands each packet to the router over a veth pair. This needs neither
  * netem nor native code. No namespace has a name or a link to the machine's own network. Each is held by a process that ends with
@@ -186,7 +186,7 @@ public final class Namespaces implements AutoCloseable {
         input.flush();
         String response = router.inputReader(StandardCharsets.UTF_8).readLine();
         if (response == null) {
-            throw new IOException("the router has ended: " + hub.lastError());
+            throw new IOException("the router exited: " + hub.lastError());
         }
         List<Long> numbers = Stream.of(response.split(" ", -1)).map(Long::valueOf).toList();
         Map<String, Object> fields = new LinkedHashMap<>();

@@ -22,7 +22,7 @@ public record Host(InetSocketAddress address, String command) {
     private static final Pattern ADDRESS = Pattern.compile("(?:([\\w.-]+)|\\[([0-9a-fA-F:.]+)])(?::(\\d{1,5}))?");
 
     /**
-     * Reads a file of hosts. A line has an address and a command. Empty lines, and those that begin with #, are skipped.
+     * Reads a file of hosts. A line has an address and a command. Empty lines, and those that start with #, are skipped.
      *
      * @throws IllegalArgumentException with the number of the line that is wrong
      */

@@ -46,10 +46,10 @@ public final class HostShell implements AutoCloseable {
     }
 
     /**
-     * Starts a shell, and blocks until it answers.
+     * Starts a shell, and blocks until it responds.
      *
      * @param errors where the standard error of the command goes, and later that of {@link #exec}
-     * @throws IOException with the last error of the command, if it ends or does not answer within two minutes
+     * @throws IOException with the last error of the command, if it exits or does not respond within two minutes
      */
     public static HostShell open(String command, Redirect errors) throws IOException {
         HostShell shell = new HostShell(command, errors);
@@ -142,7 +142,7 @@ public final class HostShell implements AutoCloseable {
             }
         } catch (IOException e) {
             close();
-            String what = responded.isDone() ? " has not answered for " + limit.toSeconds() + " s" : " has ended";
+            String what = responded.isDone() ? " has not responded for " + limit.toSeconds() + " s" : " has ended";
             throw new IOException("the shell of `" + command + "`" + what + ": " + lastError(), e);
         } finally {
             responded.complete(null);

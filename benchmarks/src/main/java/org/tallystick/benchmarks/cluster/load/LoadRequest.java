@@ -71,7 +71,7 @@ final class LoadRequest {
     }
 
     /** Records the intended start time. The request is measured if {@code inWindow}. */
-    synchronized void begin(long nanos, boolean inWindow) {
+    synchronized void markStarted(long nanos, boolean inWindow) {
         startNanos = nanos;
         counted = inWindow;
     }

@@ -90,10 +90,10 @@ public final class Meter {
     }
 
     /** Records a request's intended start time, which may be in the past. */
-    void begin(LoadRequest request, long nanos) {
+    void onStart(LoadRequest request, long nanos) {
         boolean begun = windowOpen || windowClosed;
         boolean counted = begun && nanos - windowStart >= 0 && !(windowClosed && nanos - windowEnd >= 0);
-        request.begin(nanos, counted);
+        request.markStarted(nanos, counted);
         if (counted) {
             tallyOf(request).submitted.increment();
         }
@@ -128,7 +128,7 @@ public final class Meter {
         }
     }
 
-    /** A node was too busy to take it. */
+    /** Records a request that a busy node shed. */
     void refused(LoadRequest request) {
         if (request.counted()) {
             tallyOf(request).refused.increment();
@@ -146,7 +146,7 @@ public final class Meter {
         return writes.takeCounts();
     }
 
-    /** The same for its reads. */
+    /** Returns the read statistics of the window. */
     public Counts reads() {
         return reads.takeCounts();
     }

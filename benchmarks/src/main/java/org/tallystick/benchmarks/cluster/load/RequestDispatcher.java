@@ -80,12 +80,12 @@ public final class RequestDispatcher implements NodeLink.Listener, AutoCloseable
      * @param scheduledNanos the moment from which its time to finality counts
      */
     void submit(LoadRequest request, int preferredNode, long scheduledNanos) {
-        meter.begin(request, scheduledNanos);
+        meter.onStart(request, scheduledNanos);
         inFlight.put(request.number(), request);
         send(request, preferredNode);
     }
 
-    /** Writes what has been submitted. */
+    /** Flushes the submitted requests. */
     void flush() {
         for (NodeHandle node : cluster.nodes()) {
             NodeLink link = node.link();
@@ -158,8 +158,8 @@ public final class RequestDispatcher implements NodeLink.Listener, AutoCloseable
             complete(request, done);
         } else if (response instanceof ControlResponse.Value value) {
             complete(request, value);
-        } else if (response instanceof ControlResponse.Rejected refused) {
-            onRefused(link, request, refused);
+        } else if (response instanceof ControlResponse.Rejected rejection) {
+            onRejection(link, request, rejection);
         } else if (response instanceof ControlResponse.Indeterminate) {
             history.note("indeterminate, sent to another node");
             request.markAmbiguous();
@@ -177,11 +177,11 @@ public final class RequestDispatcher implements NodeLink.Listener, AutoCloseable
         }
     }
 
-    private void onRefused(NodeLink link, LoadRequest request, ControlResponse.Rejected refused) {
-        if (refused.isBusy() && !request.ambiguous() && completionListener.handlesBusy()) {
-            release(request, refused.reason() + ": " + refused.message());
-        } else if (refused.isTransient()) {
-            history.note("retried after a transient rejection: " + refused.reason());
+    private void onRejection(NodeLink link, LoadRequest request, ControlResponse.Rejected rejection) {
+        if (rejection.isBusy() && !request.ambiguous() && completionListener.handlesBusy()) {
+            release(request, rejection.reason() + ": " + rejection.message());
+        } else if (rejection.isTransient()) {
+            history.note("retried after a transient rejection: " + rejection.reason());
             retry(request, link.node() + 1);
         } else if (request.ambiguous()) {
             link.request(ControlKind.STATUS, request.id().toArray()).whenComplete((payload, error) -> {
@@ -192,7 +192,7 @@ public final class RequestDispatcher implements NodeLink.Listener, AutoCloseable
                 }
             });
         } else {
-            reject(request, refused.reason() + ": " + refused.message());
+            reject(request, rejection.reason() + ": " + rejection.message());
         }
     }
 

@@ -28,7 +28,7 @@ public final class RequestFactory {
     private final Random random;
     private final AtomicLong numbers = new AtomicLong();
 
-    /** With the share of requests that are reads, from 0 to 1. */
+    /** Creates a factory; {@code readFraction} is from 0 to 1. */
     public RequestFactory(Hash chainId, Optional<Fee> fee, Workload workload, double readFraction, Random random) {
         this.chainId = chainId;
         this.fee = fee;
@@ -58,9 +58,9 @@ public final class RequestFactory {
     }
 
     /** Reuses a transiently rejected write whose sequence number is still free. */
-    LoadRequest reuse(LoadRequest refused) {
+    LoadRequest reuse(LoadRequest rejected) {
         return LoadRequest.write(
-                numbers.incrementAndGet(), refused.id(), refused.encoded(), refused.slot(), refused.validUntil());
+                numbers.incrementAndGet(), rejected.id(), rejected.encoded(), rejected.slot(), rejected.validUntil());
     }
 
     /** Whether a write is in the first half of its lifetime, and may be resent. */

@@ -64,13 +64,13 @@ public final class WorkloadInitializer implements RequestDispatcher.CompletionLi
                 long left = end - System.nanoTime();
                 if (left <= 0) {
                     throw new ClusterException("waited " + timeout.toSeconds() + " s for " + (submitted - completed)
-                            + " calls that prepare the load");
+                            + " workload setup calls");
                 }
                 TimeUnit.NANOSECONDS.timedWait(this, left);
             }
         }
         if (failed > 0) {
-            throw new ClusterException(failed + " calls that prepare the load were rejected: " + dispatcher.notes());
+            throw new ClusterException(failed + " workload setup calls were rejected: " + dispatcher.notes());
         }
     }
 

@@ -64,7 +64,7 @@ public final class Cluster implements AutoCloseable {
         return nodes;
     }
 
-    /** How many nodes must agree. */
+    /** Returns the quorum size. */
     public int quorum() {
         return nodes.size() - (nodes.size() - 1) / 3;
     }
@@ -138,7 +138,7 @@ public final class Cluster implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException | ExecutionException e) {
-            // A node that does not answer keeps its earlier report until the next round.
+            // An unresponsive node keeps its previous report until the next poll.
             return;
         }
     }

@@ -104,7 +104,7 @@ public final class ClusterSetup {
     private static void requireEmpty(Path directory) throws IOException, ClusterException {
         try (Stream<Path> entries = Files.list(Files.createDirectories(directory))) {
             if (entries.findAny().isPresent()) {
-                throw new ClusterException(directory + " holds something else than a cluster; give an empty directory");
+                throw new ClusterException(directory + " contains files that are not a cluster; give an empty directory");
             }
         }
     }

@@ -94,7 +94,7 @@ final class HostedCluster implements AutoCloseable {
         return sites.get(node);
     }
 
-    /** As named fields; the router's are those since the last call. */
+    /** Returns metrics by name. The router's metrics cover the time since the last call. */
     Map<String, Object> observe() throws IOException {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("hosts", hosts.stream().map(Host::toString).toList());

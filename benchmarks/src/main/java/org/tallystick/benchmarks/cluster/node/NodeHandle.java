@@ -68,14 +68,14 @@ public final class NodeHandle {
     public void start() throws IOException {
         synchronized (startLock) {
             if (!retired) {
-                long began = System.nanoTime();
-                started(site.start(), began);
+                long startTime = System.nanoTime();
+                started(site.start(), startTime);
             }
         }
     }
 
-    private synchronized void started(Process started, long began) {
-        startedNanos = began;
+    private synchronized void started(Process started, long startTime) {
+        startedNanos = startTime;
         process = started;
         state = State.STARTING;
         report = null;
@@ -110,7 +110,7 @@ public final class NodeHandle {
         site.kill();
     }
 
-    /** Announces that the cluster closes: the end of the process is expected, and no other is started. */
+    /** Marks the node as shutting down: its process is expected to exit, and is not restarted. */
     void retire() {
         synchronized (startLock) {
             retired = true;

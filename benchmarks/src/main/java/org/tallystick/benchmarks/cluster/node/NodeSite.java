@@ -5,8 +5,8 @@ import java.time.Duration;
 import org.tallystick.benchmarks.cluster.control.NodeLink;
 
 /**
- * Where the processes of one node run, one after another. Methods may block. Those that measure get the link to the node, or
- * null while it is not open.
+ * Runs the successive processes of one node. Methods may block. The measuring methods take the link to the node, or null while
+ * it is not open.
  */
 interface NodeSite {
     /** Starts a process whose standard input and output lead to a {@link ClusterNode}; does not wait until that is open. */

@@ -16,7 +16,7 @@ public interface NodeView {
     Optional<String> whyNotAt(long height);
 
     /**
-     * A run of final blocks; fewer than asked for when the node has fewer, or they are large.
+     * A run of final blocks; fewer than requested when the node has fewer, or they are large.
      *
      * @param withContent whether the entries have their senders and calls
      */

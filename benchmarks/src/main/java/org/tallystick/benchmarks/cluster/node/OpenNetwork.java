@@ -58,7 +58,7 @@ public record OpenNetwork(Bytes secret) {
     /** A closed loop offers all that the nodes can take, so without a ceiling the price would rise until it stops. */
     private static final Economy.FeeTerms FEES = new Economy.FeeTerms(1, 8, 4, 2_000_000, 10_000);
 
-    /** Short rounds, so that rewards show at once; and many of them before a node that was killed is suspended. */
+    /** Short rounds, so that rewards appear quickly. A killed node is suspended only after many of them. */
     private static final StakingTerms TERMS = new StakingTerms(
             31, Amount.of(1_000_000_000), Duration.ofHours(8), Duration.ofMinutes(1), Duration.ofSeconds(2), 100, 10);
 

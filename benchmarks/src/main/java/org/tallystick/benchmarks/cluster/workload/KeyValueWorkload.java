@@ -94,8 +94,8 @@ final class KeyValueWorkload implements Workload {
         }
 
         @Override
-        public void restore(int index, Object answer) {
-            ((Optional<?>) answer).ifPresent(row -> insert(index, (Row) row));
+        public void restore(int index, Object response) {
+            ((Optional<?>) response).ifPresent(row -> insert(index, (Row) row));
         }
 
         @Override

@@ -44,8 +44,8 @@ final class SmallbankModel implements Workload.Model {
     }
 
     @Override
-    public void restore(int index, Object answer) {
-        ((Optional<?>) answer).ifPresent(funds -> open(index, (Funds) funds));
+    public void restore(int index, Object response) {
+        ((Optional<?>) response).ifPresent(funds -> open(index, (Funds) funds));
     }
 
     @Override
@@ -131,8 +131,8 @@ final class SmallbankModel implements Workload.Model {
     }
 
     @Override
-    public long moneyIn(Object answer) {
-        return ((Optional<?>) answer)
+    public long moneyIn(Object response) {
+        return ((Optional<?>) response)
                 .map(Funds.class::cast)
                 .map(funds -> funds.savings() + funds.checking())
                 .orElse(0L);

@@ -20,12 +20,12 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Each write moves one unit of a token from its sender to another account; each read asks for a balance. */
+/** Token workload: each write transfers one unit to another account, and each read queries a balance. */
 final class TransferWorkload implements Workload {
     private static final String SYMBOL = "LOAD";
     private static final Amount ONE = Amount.of(1);
 
-    /** What the treasury issues to an account that has less than {@link #MIN_BALANCE}. */
+    /** The amount issued to an account whose balance is below {@link #MIN_BALANCE}. */
     private static final Amount FUNDS = Amount.of(1_000_000);
 
     private static final long MIN_BALANCE = 100_000;
@@ -89,8 +89,8 @@ final class TransferWorkload implements Workload {
         }
 
         @Override
-        public void restore(int index, Object answer) {
-            if (answer instanceof Amount balance) {
+        public void restore(int index, Object response) {
+            if (response instanceof Amount balance) {
                 balances.put(accounts.get(index), balance.units());
                 supply += balance.units();
             }
@@ -139,8 +139,8 @@ final class TransferWorkload implements Workload {
         }
 
         @Override
-        public long moneyIn(Object answer) {
-            return answer instanceof Amount balance ? balance.units() : 0;
+        public long moneyIn(Object response) {
+            return response instanceof Amount balance ? balance.units() : 0;
         }
     }
 }

@@ -25,7 +25,7 @@ public interface Workload {
      */
     Call<?> write(int sender, RandomGenerator random);
 
-    /** Draws a query, which the contract answers in any state. */
+    /** Returns a random query that is valid in any state. */
     Query<?> read(RandomGenerator random);
 
     /** A new model of a ledger on which the contract has no state yet. */

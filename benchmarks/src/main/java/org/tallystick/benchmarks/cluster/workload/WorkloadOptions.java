@@ -8,7 +8,7 @@ public final class WorkloadOptions {
     @Option(
             names = "--workload",
             paramLabel = "NAME",
-            description = "What clients do: transfer, smallbank, or kv (the key-value mix of YCSB). Default: transfer.")
+            description = "The workload: transfer, smallbank, or kv (the key-value mix of YCSB). Default: transfer.")
     private WorkloadKind kind = WorkloadKind.TRANSFER;
 
     @Option(
@@ -38,7 +38,7 @@ public final class WorkloadOptions {
     private Integer payload;
 
     /**
-     * What was chosen.
+     * Returns the selected workload.
      *
      * @throws IllegalArgumentException if a value is out of bounds, or an option belongs to another workload
      */

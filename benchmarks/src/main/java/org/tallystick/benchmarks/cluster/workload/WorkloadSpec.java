@@ -40,7 +40,7 @@ public record WorkloadSpec(WorkloadKind kind, int size, double skew, double read
         }
     }
 
-    /** Makes the workload for the accounts that send it, and the treasury that prepares its state. */
+    /** Creates the workload for the accounts that send it, and the treasury that prepares its state. */
     public Workload create(AccountId treasury, List<AccountId> accounts) {
         return switch (kind) {
             case TRANSFER -> new TransferWorkload(treasury, accounts, size, skew);

@@ -13,7 +13,7 @@ final class Zipf {
     /** The weights of all items up to each; empty without skew. */
     private final double[] cumulative;
 
-    /** Of at least two items; a skew of 0 is the uniform distribution. */
+    /** Requires at least two items. A skew of 0 gives the uniform distribution. */
     Zipf(int items, double skew) {
         this.items = items;
         this.cumulative = new double[skew == 0 ? 0 : items];

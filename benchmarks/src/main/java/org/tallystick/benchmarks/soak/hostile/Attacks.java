@@ -317,11 +317,11 @@ final class Attacks implements AutoCloseable {
 
     /** An attack that has fallen behind catches up. */
     private void runAtRate(Attack attack, Step step) throws IOException, InterruptedException {
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         while (threads.isRunning()) {
             step.take(attack.executed().get());
             double nextDueSeconds = attack.executed().incrementAndGet() / attack.perSecond();
-            threads.pauseUntil(began + (long) (nextDueSeconds * 1e9));
+            threads.pauseUntil(startTime + (long) (nextDueSeconds * 1e9));
         }
     }
 

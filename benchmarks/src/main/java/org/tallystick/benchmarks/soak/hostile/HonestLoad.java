@@ -64,11 +64,11 @@ final class HonestLoad implements AutoCloseable {
     Window measure(double seconds) throws InterruptedException {
         latencyMicros.reset();
         retries.clear();
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         long before = finals.get();
         long beforeOfVictim = finalsOfVictim.get();
         TimeUnit.MILLISECONDS.sleep((long) (1_000 * seconds));
-        double elapsed = (System.nanoTime() - began) / 1e9;
+        double elapsed = (System.nanoTime() - startTime) / 1e9;
         var latencies = latencyMicros.getIntervalHistogram();
         return new Window(
                 (finals.get() - before) / elapsed,
@@ -109,7 +109,7 @@ final class HonestLoad implements AutoCloseable {
         }
 
         private void callOnce(HttpLink link) throws IOException, InterruptedException {
-            long began = System.nanoTime();
+            long startTime = System.nanoTime();
             if (transaction == null) {
                 transaction = Consortium.json(consortium.sign(account, key, 0, sequence++, call));
             }
@@ -121,9 +121,9 @@ final class HonestLoad implements AutoCloseable {
             transaction = null;
             finals.incrementAndGet();
             finalsOfVictim.addAndGet(member.equals(consortium.victim) ? 1 : 0);
-            latencyMicros.recordValue((System.nanoTime() - began) / 1_000);
+            latencyMicros.recordValue((System.nanoTime() - startTime) / 1_000);
             double jitter = ThreadLocalRandom.current().nextDouble(0.9, 1.1); // desynchronises the clients
-            workers.pauseUntil(began + (long) (jitter * periodNanos));
+            workers.pauseUntil(startTime + (long) (jitter * periodNanos));
         }
 
         /** Backs off for the gateway's Retry-After period. */

@@ -116,7 +116,7 @@ public final class HostileSoak implements Callable<Integer> {
     private AttackResult runAttacks(Consortium consortium, HonestLoad honest, double rate, AttackScale scale) throws InterruptedException {
         Attacks attacks = new Attacks(consortium, scale.factor());
         PriorityCallers urgent = new PriorityCallers(consortium);
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         Window paced;
         Window peak;
         double elapsed;
@@ -126,15 +126,15 @@ public final class HostileSoak implements Callable<Integer> {
             urgent.start();
             paced = phase(honest, "under attack", rate, 95);
             peak = phase(honest, "peak under attack", UNTHROTTLED, 15);
-            elapsed = (System.nanoTime() - began) / 1e9;
+            elapsed = (System.nanoTime() - startTime) / 1e9;
         }
         for (Attacks.Attack attack : attacks.all) {
             printLine("  %,7d times  %s", attack.executed().get(), attack.name());
             require(attack.executed().get() >= MIN_ATTACK_COMPLETION * attack.perSecond() * elapsed, "attack too weak");
         }
         printLine(
-                "  The attackers' threads took %.2f of a processor. The gateway refused %,d requests, and closed %,d"
-                        + " connections to make room.",
+                "  The attacker threads used %.2f of a CPU. The gateway rejected %,d requests and evicted"
+ + " %,d connections.",
                 attacks.threads.cpuSeconds() / elapsed,
                 consortium.gatewayMetric("refusals_total"),
                 consortium.gatewayMetric("displaced_total"));
@@ -152,7 +152,7 @@ public final class HostileSoak implements Callable<Integer> {
                 window.rate(),
                 window.p50Millis(),
                 window.p99Millis(),
-                window.retries().isEmpty() ? "" : "; tried again after " + window.retries());
+                window.retries().isEmpty() ? "" : "; retried after " + window.retries());
         return window;
     }
 
@@ -180,7 +180,7 @@ public final class HostileSoak implements Callable<Integer> {
                 Locale.ROOT,
                 "at attack scale %.2f honest calls kept %.2f of %.0f/s, %.2f at the attacked gateway (at least %.1f; of the peak %.2f, not judged);"
                         + " slowest of %d stops %.2f s (at most %.0f); %d urgent requests failed; disk grew %.1f MiB (at most"
-                        + " %.1f), hostile calls in blocks %.1f MiB (at most %.1f); %d places lost",
+                        + " %.1f), hostile calls in blocks %.1f MiB (at most %.1f); %d permits leaked",
                 underAttack.scale().factor(),
                 kept,
                 calmRate,

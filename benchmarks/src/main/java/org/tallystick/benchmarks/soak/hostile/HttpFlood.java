@@ -39,7 +39,7 @@ final class HttpFlood implements Closeable {
         this.requests = requests;
     }
 
-    /** Keeps this many connections open, and then hangs up the oldest for each new one. The default is none. */
+    /** Sets the maximum number of open connections; each further one closes the oldest. The default is 0. */
     HttpFlood holding(int connections) {
         maxOpen = connections;
         return this;

@@ -41,12 +41,12 @@ final class PriorityCallers implements AutoCloseable {
     private void stopAndResume(Participant member) throws InterruptedException {
         AccessContract.Veto veto = new AccessContract.Veto(TokenContract.ID.name(), member.name());
         for (int lane = 0; workers.isRunning(); lane += 2) {
-            long began = System.nanoTime();
+            long startTime = System.nanoTime();
             Instant end = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(3_600);
             submit(member.stopper(), lane, new AccessContract.Stop(veto, new AccessContract.Halt("", "drill", end)));
-            stopSeconds.add((System.nanoTime() - began) / 1e9);
+            stopSeconds.add((System.nanoTime() - startTime) / 1e9);
             submit(member.stopper(), lane + 1, new AccessContract.Resume(veto));
-            workers.pauseUntil(began + TimeUnit.SECONDS.toNanos(2));
+            workers.pauseUntil(startTime + TimeUnit.SECONDS.toNanos(2));
         }
     }
 

@@ -112,7 +112,7 @@ class ClusterCheckTest {
         book.rejected(node.commit(SENDER, workload.firstWrite()).id());
 
         Verdict verdict = check(node);
-        assertThat(verdict.problems()).anyMatch(problem -> problem.contains("was told another outcome"));
+        assertThat(verdict.problems()).anyMatch(problem -> problem.contains("received an outcome that differs"));
         assertThat(verdict.rejectedButFinal()).isEqualTo(1);
     }
 

@@ -87,7 +87,7 @@ class ControlCodecTest {
     }
 
     @Test
-    void aFrameThatIsTooLargeCutOffOrOfNoKindIsRefused() {
+    void rejectsOversizedTruncatedAndUnknownFrames() {
         for (String bad :
                 List.of("7fffffff", "00000001aa", "0000000a000000000000000001", "0000000977" + "0".repeat(16))) {
             DataInputStream in = new DataInputStream(

@@ -31,7 +31,7 @@ class HostShellTest {
     }
 
     @Test
-    void aScriptThatFailsGivesItsOutputAndTheShellGoesOn() throws Exception {
+    void aFailedScriptReportsItsOutputAndTheShellContinues() throws Exception {
         try (HostShell shell = open("env")) {
             assertThatIOException()
                     .isThrownBy(() -> shell.run("echo no room >&2; false"))

@@ -42,7 +42,7 @@ class MeterTest {
     void readsAndRevertsAreCountedApartAndAReadIsNoSignOfFinality() {
         meter.openWindow();
         LoadRequest read = LoadRequest.read(2, new Smallbank.Balance(0), new byte[0], null);
-        meter.begin(read, System.nanoTime());
+        meter.onStart(read, System.nanoTime());
         meter.completed(read, true);
         assertThat(meter.lastFinalNanos()).isZero();
         meter.completed(begin(), false);
@@ -63,7 +63,7 @@ class MeterTest {
 
     private LoadRequest begin() {
         LoadRequest request = LoadRequest.write(1, Hash.ZERO, new byte[0], null, 0);
-        meter.begin(request, System.nanoTime());
+        meter.onStart(request, System.nanoTime());
         return request;
     }
 }

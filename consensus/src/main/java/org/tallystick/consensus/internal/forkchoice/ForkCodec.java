@@ -23,7 +23,7 @@ public final class ForkCodec {
     private final Hash chainId;
     private final long epoch;
 
-    /** For one chain and epoch; messages of others are rejected. */
+    /** Creates a codec for one chain and epoch; it rejects messages of any other. */
     public ForkCodec(Hash chainId, long epoch) {
         this.chainId = chainId;
         this.epoch = epoch;
@@ -83,7 +83,7 @@ public final class ForkCodec {
                 case HEAD -> {
                     int ask = in.u8("ask");
                     if (ask >= ForkMessage.Head.ReplyMode.values().length) {
-                        throw new MalformedException("ask is 0, 1 or 2, not " + ask);
+                        throw new MalformedException("the reply mode must be 0, 1 or 2, not " + ask);
                     }
                     return new ForkMessage.Head(
                             ForkMessage.Head.ReplyMode.values()[ask],
@@ -94,7 +94,7 @@ public final class ForkCodec {
                 case REQUEST -> {
                     return new ForkMessage.Request(in.hash("block"), in.u64("above"));
                 }
-                default -> throw new MalformedException("no message has kind " + kind);
+                default -> throw new MalformedException("unknown message kind " + kind);
             }
         } catch (IllegalArgumentException e) {
             throw new MalformedException(e.getMessage(), e);

@@ -16,7 +16,7 @@ public final class ForkContext {
     private final ForkBlockExchange exchange;
     private int readyTransactions;
 
-    /** For one node with an engine's rules. */
+    /** Creates the context of one node. */
     public ForkContext(EngineContext context, ForkRules rules) {
         this.context = context;
         this.rules = rules;

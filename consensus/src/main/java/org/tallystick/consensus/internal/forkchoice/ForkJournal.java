@@ -55,7 +55,7 @@ public final class ForkJournal {
         long of = in.u64("epoch");
         long upTo = in.u64("highest");
         if (kind < CONFIRMED || kind > ADOPTED_UNCONFIRMED) {
-            throw new MalformedException("no record has kind " + kind);
+            throw new MalformedException("unknown record kind " + kind);
         }
         SealedBlock block = kind == CONFIRMED ? null : ForkCodec.readBlock(in);
         in.end("journal record");
@@ -95,7 +95,7 @@ public final class ForkJournal {
         highest = Math.max(highest, height);
     }
 
-    /** Those above the last final block, as far as is known. */
+    /** The recorded blocks that are not known to be final. */
     List<SealedBlock> unfinal() {
         return unfinal;
     }

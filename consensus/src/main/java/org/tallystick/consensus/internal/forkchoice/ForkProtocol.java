@@ -120,9 +120,9 @@ public final class ForkProtocol implements ConsensusProtocol {
             blocks.blocks().forEach(block -> offered(block, from));
         } else if (received.relayed()) {
             return;
-        } else if (decoded instanceof ForkMessage.Head told) {
-            producer.onPeerHead(from, told.hash(), told.height());
-            exchange.head(told, from);
+        } else if (decoded instanceof ForkMessage.Head peerHead) {
+            producer.onPeerHead(from, peerHead.hash(), peerHead.height());
+            exchange.head(peerHead, from);
         } else if (decoded instanceof ForkMessage.Request request) {
             exchange.request(request, from);
         }

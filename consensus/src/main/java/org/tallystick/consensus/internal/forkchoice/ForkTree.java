@@ -70,12 +70,12 @@ public final class ForkTree {
         return best == null ? rootHash : best.sealed().hash();
     }
 
-    /** Its header. */
+    /** The header of the head block. */
     public BlockHeader headHeader() {
         return best == null ? rootHeader : best.sealed().header();
     }
 
-    /** Its height. */
+    /** The height of the head block. */
     public long headHeight() {
         return headHeader().height();
     }

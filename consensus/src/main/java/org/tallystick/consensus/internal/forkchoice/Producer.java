@@ -14,7 +14,7 @@ public interface Producer {
     /** Starts what is due. Called after every event. */
     void update();
 
-    /** Transactions came, or all are ordered. */
+    /** Signals that transactions have arrived, or that none are left. */
     void workChanged();
 
     /** Handles the result of a build request. */

@@ -12,7 +12,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.Effect;
 
-/** Has seals checked before blocks are kept, with a limit for each sender; blocks beyond it are dropped. */
+/** Verifies seals before blocks are stored. Pending checks are limited per sender; excess blocks are dropped. */
 final class SealVerifier {
     private record Open(SealedBlock block, NodeId from, Consumer<Boolean> done) {}
 
@@ -52,11 +52,11 @@ final class SealVerifier {
     }
 
     void onResult(long request, boolean valid) {
-        Open answered = open.remove(request);
-        if (answered != null) {
-            inFlight.remove(List.of(answered.block().hash(), answered.block().seal(), answered.from()));
-            running.computeIfPresent(answered.from(), (node, count) -> count == 1 ? null : count - 1);
-            answered.done().accept(valid);
+        Open completed = open.remove(request);
+        if (completed != null) {
+            inFlight.remove(List.of(completed.block().hash(), completed.block().seal(), completed.from()));
+            running.computeIfPresent(completed.from(), (node, count) -> count == 1 ? null : count - 1);
+            completed.done().accept(valid);
         }
     }
 }

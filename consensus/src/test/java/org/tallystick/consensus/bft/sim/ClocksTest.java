@@ -145,7 +145,7 @@ class ClocksTest {
     }
 
     @Test
-    void callsGoOnWhenAllClocksWereAheadForLong() {
+    void callsContinueWhenAllClocksWereAheadForLong() {
         make(Parameters.DEFAULT);
         start();
         setClocks(HOURS);
@@ -191,7 +191,7 @@ class ClocksTest {
     }
 
     @Test
-    void heartbeatsGoOnWhileTheLastBlockIsAheadOfAllClocks() {
+    void heartbeatsContinueWhileTheLastBlockIsAheadOfAllClocks() {
         make(Parameters.DEFAULT.toBuilder().heartbeat(Duration.ofSeconds(20)).build());
         setClocks(HOURS);
         start();
@@ -203,7 +203,7 @@ class ClocksTest {
     }
 
     @Test
-    void aLedgerWhoseGenesisIsDatedAheadBeginsAtOnce() {
+    void aLedgerWhoseGenesisIsDatedAheadStartsImmediately() {
         make(Parameters.DEFAULT);
         setClocks(-HOURS);
         start();

@@ -67,7 +67,7 @@ class CompactBlocksTest {
 
     /** A restarted node has an empty mempool and requests the transactions; some requests and responses are lost. */
     @Test
-    void whoLacksThemAndLosesMessagesGoesOn() {
+    void whoLacksThemAndLosesMessagesContinues() {
         List<SimFault> faults = new ArrayList<>();
         for (FaultType type : FaultCatalogue.types()) {
             if (List.of("crash", "loss", "duplication", "reordering").contains(type.name())) {

@@ -76,7 +76,7 @@ class FaultsTest {
     }
 
     @Test
-    void afterAnOutageOfAnyKindTheLedgerGoesOnWithoutThoseWhoDiedInIt() {
+    void afterAnOutageOfAnyKindTheLedgerContinuesWithoutThoseWhoDiedInIt() {
         for (SimOutage.Kind kind : SimOutage.Kind.values()) {
             long number = kind == SimOutage.Kind.PARTED ? 0 : 12 * SECOND;
             SimOutage outage = new SimOutage(kind, number, 300 * SECOND, List.of(1), 3);

@@ -170,7 +170,7 @@ class HealthTest {
     }
 
     @Test
-    void aQuorumThatLeavesRightAfterABlockIsMissedAtOnce() {
+    void aQuorumThatLeavesRightAfterABlockIsMissedImmediately() {
         open(0);
         workload.start();
         cluster.run(SECOND);
@@ -181,7 +181,7 @@ class HealthTest {
     }
 
     @Test
-    void aValidatorThatNeverCameIsNamedAtTheFounding() {
+    void aValidatorThatNeverCameIsNamedAtNetworkCreation() {
         make(SimRuns.nodes(), 0);
         for (int machine = 0; machine < 3; machine++) {
             cluster.start(machine);

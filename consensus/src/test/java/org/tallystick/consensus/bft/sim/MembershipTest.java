@@ -59,10 +59,10 @@ class MembershipTest {
         workload.start();
     }
 
-    private static Parameters parameters(int timeout, int most) {
+    private static Parameters parameters(int timeout, int max) {
         Parameters base = Parameters.DEFAULT;
         return base.toBuilder()
-                .maxBlockTransactions(most)
+                .maxBlockTransactions(max)
                 .viewTimeout(Duration.ofMillis(timeout), Duration.ofMillis(4 * timeout))
                 .heartbeat(Duration.ZERO)
                 .build();
@@ -211,7 +211,7 @@ class MembershipTest {
     }
 
     @Test
-    void theNewcomerCountsAtOnceWhileAnotherIsDown() {
+    void theNewcomerCountsImmediatelyWhileAnotherIsDown() {
         open(4, 1, 3);
         runOn(5);
         cluster.crash(3);
@@ -263,7 +263,7 @@ class MembershipTest {
     }
 
     @Test
-    void theLedgerGoesOnAfterMoreValidatorsAreGoneThanItBears() {
+    void theLedgerContinuesAfterMoreValidatorsAreGoneThanItBears() {
         open(4, 2, 6);
         runOn(10);
         workload.stop(); // what only those would know that go would be lost
@@ -314,14 +314,14 @@ class MembershipTest {
     }
 
     @Test
-    void aRecoveryWhoseTimeLiesAheadIsRefusedAsNothingCouldFollowIt() {
+    void aRecoveryWhoseTimeLiesAheadIsRejectedAsNothingCouldFollowIt() {
         open(4, 0, 7);
         runOn(3);
         RecoveryCertificate good =
                 governors.recovery(0, cluster.genesis().validators().validators());
-        RecoveryStatement said = good.statement();
+        RecoveryStatement statement = good.statement();
         RecoveryStatement ahead =
-                new RecoveryStatement(said.height(), said.block(), said.timestamp() + 3_600_000, said.config());
+                new RecoveryStatement(statement.height(), statement.block(), statement.timestamp() + 3_600_000, statement.config());
         List<RecoveryResult> results = new ArrayList<>();
         cluster.machine(0).ledger().governance().recover(governors.sign(ahead)).thenAccept(results::add);
         cluster.run(SECOND);
@@ -345,7 +345,7 @@ class MembershipTest {
             governors.decide(new Change.SetParameters(parameters(200, 50)));
             governors.decide(remove(1));
             for (int round = 0; round < 40; round++) {
-                trouble(random);
+                injectFault(random);
                 cluster.run(random.nextLong(2 * SECOND));
                 cluster.healNetwork();
                 cluster.startAll();
@@ -362,7 +362,7 @@ class MembershipTest {
         }
     }
 
-    private void trouble(SplittableRandom random) {
+    private void injectFault(SplittableRandom random) {
         List<SimMachine> machines = cluster.machines();
         switch (random.nextInt(4)) {
             case 0 -> cluster.crash(random.nextInt(machines.size()));

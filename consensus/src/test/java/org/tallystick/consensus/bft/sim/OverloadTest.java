@@ -24,7 +24,7 @@ class OverloadTest {
     private static final int ACCOUNTS = 128;
 
     @Test
-    void ofTwiceTheCapacityTheExcessIsRefusedAndTheRestIsFinalWithinASecond() {
+    void ofTwiceTheCapacityTheExcessIsRejectedAndTheRestIsFinalWithinASecond() {
         SimCluster cluster = cluster(new BftSimEngine(), 120, 1);
         SimFlood flood = new SimFlood(cluster, 0, ACCOUNTS);
         cluster.run(SECOND);
@@ -66,7 +66,7 @@ class OverloadTest {
 
     /** Some 2.5 s times 800 are always on their way, which is no overload. */
     @Test
-    void anEngineThatTakesItsTimeRefusesHardlyAnythingThatItCanDo() {
+    void anEngineThatTakesItsTimeRejectsHardlyAnythingThatItCanDo() {
         SimCluster cluster = cluster(new PowSimEngine(), 2_000, 1);
         SimFlood flood = new SimFlood(cluster, 0, ACCOUNTS);
         flood.start(800, 7 * SECOND);

@@ -273,7 +273,7 @@ class SimulationTest {
     @Test
     @LongRun
     @Tag("slow")
-    void tooManyTraitorsMayForkTheLedgerAndAreNamedThenAndNobodyElse() {
+    void tooManyByzantineValidatorsMayForkTheLedgerAndAreNamedThenAndNobodyElse() {
         int forks = 0;
         for (long seed = 1; seed <= Integer.getInteger("sim.beyond", RunLength.of(15, 40)); seed++) {
             BftSimEngine engine = new BftSimEngine();
@@ -299,7 +299,7 @@ class SimulationTest {
 
     /** Were this to pass unnoticed, the checks would be worth nothing: more validators betray than the protocol bears. */
     @Test
-    void moreTraitorsThanAllowedAreNoticed() {
+    void moreByzantineValidatorsThanAllowedAreNoticed() {
         List<String> found = new ArrayList<>();
         for (long seed = 1; seed <= 200 && found.isEmpty(); seed++) {
             Scenario usual = Scenario.random(seed, new BftSimEngine());

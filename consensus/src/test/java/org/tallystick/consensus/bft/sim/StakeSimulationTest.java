@@ -54,7 +54,7 @@ class StakeSimulationTest {
     @Test
     @LongRun
     @Tag("slow")
-    void electionsGoOnWhenStakeIsDelegatedToAValidatorThatLeaves() {
+    void electionsContinueWhenStakeIsDelegatedToAValidatorThatLeaves() {
         for (long seed : new long[] {165, 283, 326}) {
             StakeScenario scenario = StakeScenario.random(seed, BFT);
             assertThat(machinesOf(scenario.moves(), Kind.DELEGATE))

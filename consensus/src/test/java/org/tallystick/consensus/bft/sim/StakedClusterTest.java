@@ -118,7 +118,7 @@ class StakedClusterTest {
     }
 
     @Test
-    void aNewcomerIsElectedVotesAtOnceAndGetsItsFullPowerLater() {
+    void aNewcomerIsElectedVotesImmediatelyAndGetsItsFullPowerLater() {
         start(1);
         asOperator(4, SimStaking.register(cluster, 4, 3 * STAKE));
 

@@ -40,7 +40,7 @@ import org.tallystick.testkit.MockVerifier;
  */
 public final class ForkProbe {
     public static final Hash CHAIN = Sha256.hash(Bytes.utf8("fork probe"));
-    public static final long BEGIN = 1_000_000;
+    public static final long START_TIME = 1_000_000;
     /** What follows every block here: more of the same. */
     public static final EpochInfo EPOCH_INFO = new EpochInfo(new LedgerConfig(validators(4), Parameters.DEFAULT), 0);
 
@@ -52,7 +52,7 @@ public final class ForkProbe {
     public boolean finalizes = true;
     public int buildsTransactions = 1;
     public EngineEvent meanwhile; // comes once while the next block is being built; or null
-    public long now = BEGIN;
+    public long now = START_TIME;
     private final ConsensusEngine engine;
     private final int self;
     private final Parameters parameters;
@@ -88,7 +88,7 @@ public final class ForkProbe {
 
     public static BlockHeader genesis() {
         PublicKey nobody = new PublicKey(SignatureScheme.ED25519, Bytes.wrap(new byte[32]));
-        return header(0, Hash.ZERO, BEGIN, nobody, 0, Bytes.EMPTY);
+        return header(0, Hash.ZERO, START_TIME, nobody, 0, Bytes.EMPTY);
     }
 
     /** A block's header as the ledger would make it. */
@@ -179,7 +179,7 @@ public final class ForkProbe {
         send(from, new ForkMessage.Blocks(Arrays.asList(blocks)));
     }
 
-    public void tellHead(int from, Hash hash, long height, long finalHeight) {
+    public void announceHead(int from, Hash hash, long height, long finalHeight) {
         send(from, new ForkMessage.Head(ForkMessage.Head.ReplyMode.NONE, hash, height, finalHeight));
     }
 
@@ -215,7 +215,7 @@ public final class ForkProbe {
         return effects.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    /** The blocks that were told to everybody. */
+    /** The blocks that were broadcast. */
     public List<SealedBlock> published() {
         List<SealedBlock> blocks = new ArrayList<>();
         for (Effect.Broadcast broadcast : emitted(Effect.Broadcast.class)) {

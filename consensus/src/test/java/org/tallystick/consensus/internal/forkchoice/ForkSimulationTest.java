@@ -56,7 +56,7 @@ class ForkSimulationTest {
 
     /** Regression: a read error became a call's outcome, so the node rejected a valid block and mined on a fork. */
     @Test
-    void aMinerWithADamagedDiskStops() {
+    void aMinerWithACorruptDiskStops() {
         assertThat(play(200_443, new PowSimEngine()).violations()).isEmpty();
     }
 

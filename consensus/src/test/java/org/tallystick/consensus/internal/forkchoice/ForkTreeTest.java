@@ -90,7 +90,7 @@ class ForkTreeTest {
         return blocks;
     }
 
-    private Set<Hash> asked() {
+    private Set<Hash> requested() {
         tree.advance();
         Set<Hash> hashes = new TreeSet<>();
         for (Effect effect : effects) {
@@ -104,7 +104,7 @@ class ForkTreeTest {
     private void allValid(List<SealedBlock> blocks) {
         for (SealedBlock block : blocks) {
             assertThat(tree.offer(block, PEER)).isEqualTo(Offer.ADDED);
-            assertThat(asked()).contains(block.hash());
+            assertThat(requested()).contains(block.hash());
             tree.checked(block.hash(), new CheckResult.Valid(ForkProbe.EPOCH_INFO));
         }
     }
@@ -114,15 +114,15 @@ class ForkTreeTest {
         allValid(chain(genesis, 2, 1));
         List<SealedBlock> light = chain(genesis, 2, 2);
         light.forEach(block -> tree.offer(block, PEER));
-        assertThat(asked()).doesNotContain(light.get(0).hash(), light.get(1).hash());
+        assertThat(requested()).doesNotContain(light.get(0).hash(), light.get(1).hash());
         SealedBlock third = on(light.get(1).header(), 2);
         tree.offer(third, PEER);
-        assertThat(asked()).contains(light.get(0).hash()).doesNotContain(third.hash());
+        assertThat(requested()).contains(light.get(0).hash()).doesNotContain(third.hash());
         light.forEach(block -> {
-            asked();
+            requested();
             tree.checked(block.hash(), new CheckResult.Valid(ForkProbe.EPOCH_INFO));
         });
-        assertThat(asked()).contains(third.hash());
+        assertThat(requested()).contains(third.hash());
         tree.checked(third.hash(), new CheckResult.Valid(ForkProbe.EPOCH_INFO));
         assertThat(tree.headHash()).isEqualTo(third.hash());
     }
@@ -131,7 +131,7 @@ class ForkTreeTest {
     void aWrongBodyCountsAgainstItsDelivererOnly() {
         SealedBlock block = on(genesis, 1);
         tree.offer(block, PEER);
-        asked();
+        requested();
         tree.checked(block.hash(), new CheckResult.Invalid("another body"));
         assertThat(tree.knows(block.hash())).isFalse();
         assertThat(tree.wasRejected(block.hash(), PEER)).isTrue();
@@ -143,7 +143,7 @@ class ForkTreeTest {
     void anInvalidBlockTakesItsDescendantsWithIt() {
         List<SealedBlock> blocks = chain(genesis, 4, 1);
         blocks.forEach(block -> tree.offer(block, PEER));
-        asked();
+        requested();
         tree.checked(blocks.get(0).hash(), new CheckResult.Invalid("no"));
         assertThat(tree.size()).isZero();
         assertThat(tree.headHash()).isEqualTo(tree.rootHash());
@@ -180,7 +180,7 @@ class ForkTreeTest {
             if (parent.height() < DEPTH) {
                 SealedBlock block = on(parent, 10 + i);
                 tree.offer(block, PEER);
-                asked();
+                requested();
                 if (random.nextInt(10) == 0) {
                     parents.add(block.header());
                 }
@@ -198,7 +198,7 @@ class ForkTreeTest {
         List<SealedBlock> second = chain(genesis, 2, 2);
         second.forEach(block -> tree.offer(block, PEER));
         for (SealedBlock block : second) {
-            assertThat(asked()).contains(block.hash());
+            assertThat(requested()).contains(block.hash());
             tree.checked(block.hash(), new CheckResult.Valid(ForkProbe.EPOCH_INFO));
         }
         assertThat(tree.headHash()).isEqualTo(second.get(1).hash()); // the first is a valid tip beside it now

@@ -38,7 +38,7 @@ class MissingBlocksTest {
     }
 
     @Test
-    void eachPeerThatNamesABlockIsAskedForIt() {
+    void eachPeerThatNamesABlockIsQueried() {
         for (int i = 0; i <= LIARS; i++) {
             missing.add(BLOCK, 1, peer(i));
         }

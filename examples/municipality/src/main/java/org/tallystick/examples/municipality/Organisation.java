@@ -28,13 +28,13 @@ public final class Organisation {
     /** The role that signs terms, with four-eyes approval. Terms can give it a mandate for work statements. */
     public static final String BUDGET_HOLDER = Agreement.BUDGET_HOLDER;
 
-    /** The second role to which terms can give a mandate for statements of work. */
+    /** The second role that terms can authorise to approve work statements. */
     public static final String MANAGER = Agreement.MANAGER;
 
-    /** The role that only prepares statements of work. */
+    /** The role that only prepares work statements. */
     public static final String TEAM_LEAD = Agreement.TEAM_LEAD;
 
-    /** All three. */
+    /** All three staff roles. */
     public static final List<String> STAFF_ROLES = List.of(BUDGET_HOLDER, MANAGER, TEAM_LEAD);
 
     /** Budget holders. */

@@ -31,7 +31,7 @@ import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.examples.municipality.certificates.CertificatesPart;
 import org.tallystick.examples.municipality.check.CheckPart;
 import org.tallystick.examples.municipality.families.FamiliesPart;
-import org.tallystick.examples.municipality.figures.FiguresPart;
+import org.tallystick.examples.municipality.figures.StatisticsPart;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryPart;
 import org.tallystick.examples.municipality.invoices.InvoicesPart;
 import org.tallystick.examples.municipality.letters.LettersPart;
@@ -76,7 +76,7 @@ public final class TownApplication extends Application {
             PaperPart::install,
             PayoutsPart::install,
             AuditPart::install,
-            FiguresPart::install);
+            StatisticsPart::install);
 
     /** Installers for agreements. */
     private static final List<BiConsumer<Organisation, Definition>> AGREEMENT_PARTS = List.of(

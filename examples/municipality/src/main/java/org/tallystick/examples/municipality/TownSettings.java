@@ -42,7 +42,7 @@ public record TownSettings(
     private static final Option REGULATION =
             new Option("town.regulation", "", "The regulation cited in letters as the legal basis for decisions");
     private static final Option IBAN = new Option("town.iban", "", "The account from which the town pays");
-    private static final Option BIC = new Option("town.bic", "", "The BIC of that account, if the bank asks for it");
+    private static final Option BIC = new Option("town.bic", "", "The BIC of that account, if the bank requires it");
 
     static final List<Option> OPTIONS = List.of(OWN_NAME, NAME, ADDRESS, HELP, OBJECTIONS, REGULATION, IBAN, BIC);
 

@@ -13,7 +13,7 @@ import org.tallystick.node.NodeApplication.Values;
 public enum TownSubject {
     /** Kindpakket, Stadjerspas and school costs. */
     BENEFITS,
-    /** Agreements, statements of work and invoices. */
+    /** Agreements, work statements and invoices. */
     AGREEMENTS,
     /** The care log. It needs {@link #AGREEMENTS}, under which care is billed. */
     CARE,

@@ -7,7 +7,7 @@ import org.tallystick.application.Kit;
 import org.tallystick.model.AccountId;
 
 /** Tests the harness used by the agreement and care tests. */
-class BenchRegionTest {
+class HarnessRegionTest {
     private final HarnessRegion region = new HarnessRegion();
     private final HarnessOrganisation town = region.organisation("town");
     private final HarnessOrganisation village = region.organisation("village");

@@ -100,9 +100,9 @@ public final class HarnessOrganisation {
         return service.callFrom(address, caller, operation);
     }
 
-    /** Asserts that an operation is refused for a reason. Returns the values of the refusal. */
-    public Map<String, Object> refuses(String reason, AccountId caller, Operation<?> operation) {
-        return HarnessTown.assertRefused(reason, () -> call(caller, operation));
+    /** Asserts that an operation is rejected with the given reason. Returns the rejection's values. */
+    public Map<String, Object> rejects(String reason, AccountId caller, Operation<?> operation) {
+        return HarnessTown.assertRejected(reason, () -> call(caller, operation));
     }
 
     /** The second budget holder approves an order. Returns the reasons of the steps that have failed. */
@@ -131,7 +131,7 @@ public final class HarnessOrganisation {
         service.reject(budgetHolder(1), order);
     }
 
-    /** An order as it stands now. */
+    /** Returns the current state of an order. */
     public Content content(Draft order) {
         return service.content(order);
     }

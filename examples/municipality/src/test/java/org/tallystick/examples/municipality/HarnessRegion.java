@@ -18,8 +18,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.testkit.ContractTestHarness;
 
 /**
- * Organisations with agreements and care on one new, empty ledger, for one unit test. It begins on 1 March 2027, and its clock moves
- * a second with each transaction. {@link HarnessTown#assertRefused} checks refusals. For one thread.
+ * Test harness with organisations that run agreements and care on one new, empty ledger. Its clock starts on 1 March 2027 and
+ * advances one second per transaction. {@link HarnessTown#assertRejected} checks rejections. Not thread-safe.
  */
 public final class HarnessRegion {
     private static final LocalDate FIRST_DAY = LocalDate.of(2027, 3, 1);
@@ -108,7 +108,7 @@ public final class HarnessRegion {
         ledger.harness().advanceTo(day.atTime(MORNING).atZone(Town.ZONE).toInstant());
     }
 
-    /** Runs each repeated task once, at each organisation that is not away, in the order of their founding. */
+    /** Runs each periodic task once at each online organisation, in creation order. */
     public void runTasks() {
         organisations.values().stream().filter(each -> !each.isAway()).forEach(HarnessOrganisation::runTasks);
     }

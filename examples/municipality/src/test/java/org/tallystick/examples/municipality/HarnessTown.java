@@ -35,8 +35,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.testkit.ContractTestHarness;
 
 /**
- * A new, empty town for one unit test, with two officers and an auditor. It begins on 1 March 2027, and its clock moves a second with
- * each transaction. {@link HarnessPeople} fills it. For one thread.
+ * Test harness with a new, empty town, two officers and an auditor. Its clock starts on 1 March 2027 and advances one second
+ * per transaction. {@link HarnessPeople} populates it. Not thread-safe.
  */
 public final class HarnessTown {
     private static final Instant START = Instant.parse("2027-03-01T09:00:00Z");
@@ -83,8 +83,8 @@ public final class HarnessTown {
         return auditorsService;
     }
 
-    /** Asserts that something is refused, or reverts, for a reason. Returns the values of a refusal. */
-    public static Map<String, Object> assertRefused(String reason, ThrowingCallable attempt) {
+    /** Asserts that an attempt is rejected, or reverts, with the given reason. Returns the rejection's values. */
+    public static Map<String, Object> assertRejected(String reason, ThrowingCallable attempt) {
         Throwable thrown = catchThrowable(attempt);
         if (thrown instanceof RevertedException reverted) {
             assertThat(reverted.code()).isEqualTo(reason);
@@ -98,8 +98,8 @@ public final class HarnessTown {
     }
 
     /** The same for an operation of the first officer. */
-    public Map<String, Object> refuses(String reason, Operation<?> operation) {
-        return assertRefused(reason, () -> officer(operation));
+    public Map<String, Object> rejects(String reason, Operation<?> operation) {
+        return assertRejected(reason, () -> officer(operation));
     }
 
     /** What the parts of the town's own node share. */
@@ -158,7 +158,7 @@ public final class HarnessTown {
         service.reject(approver, order);
     }
 
-    /** An order as it stands now. */
+    /** Returns the current state of an order. */
     public Content content(Draft order) {
         return service.content(order);
     }
@@ -233,12 +233,12 @@ public final class HarnessTown {
         send(kit.service(), new Expire(HarnessKit.TOWN));
     }
 
-    /** The service goes on with a new key, and without the old one. */
+    /** The service continues with a new key, and without the old one. */
     public void loseSecrets() {
         kit.loseSecrets();
     }
 
-    /** Takes all events so far from the lists, as at a node that begins with a snapshot. */
+    /** Removes all events so far from the SQL tables, as on a node bootstrapped from a snapshot. */
     public void skipEvents() {
         ledger.skipEvents();
     }

@@ -46,7 +46,7 @@ class PendingDraftLimiterTest {
         limiter.take(dossier, new AnonymousRequest(List.of(address)), () -> waiting, drafting);
     }
 
-    /** Makes drafts until one is refused, and counts them. */
+    /** Creates drafts until one is rejected, and counts them. */
     private int draftAll(String address) {
         for (int made = 0; made <= SLOTS; made++) {
             Hash dossier = newDossier();

@@ -9,20 +9,20 @@ import org.tallystick.application.Clerk;
 import org.tallystick.application.Operation;
 
 /** Shows how far a task gets when each of its writes fails. */
-public final class RefusingClerk {
+public final class RejectingClerk {
     private static final String REASON = "AwaitsErasure";
 
-    private RefusingClerk() {}
+    private RejectingClerk() {}
 
-    /** Runs the task, which must pass the refusal on, and returns the number of writes that it has tried. */
+    /** Runs the task, which must propagate the rejection, and returns the number of attempted writes. */
     public static int attemptsOf(Consumer<Clerk> task) {
         AtomicInteger attempts = new AtomicInteger();
-        Clerk refusing = (Clerk) Proxy.newProxyInstance(
-                RefusingClerk.class.getClassLoader(), new Class<?>[] {Clerk.class}, (self, method, arguments) -> {
+        Clerk rejecting = (Clerk) Proxy.newProxyInstance(
+                RejectingClerk.class.getClassLoader(), new Class<?>[] {Clerk.class}, (self, method, arguments) -> {
                     attempts.incrementAndGet();
                     throw Operation.rejection(REASON);
                 });
-        assertThatThrownBy(() -> task.accept(refusing)).hasMessage(REASON);
+        assertThatThrownBy(() -> task.accept(rejecting)).hasMessage(REASON);
         return attempts.get();
     }
 }

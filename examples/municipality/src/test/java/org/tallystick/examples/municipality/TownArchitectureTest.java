@@ -22,8 +22,8 @@ class TownArchitectureTest {
     private static final Path KIT_PAGES =
             Path.of("../../p2p/application/src/main/resources/org/tallystick/application/pages");
 
-    /** The first text that is a name, in a call that refuses an operation. */
-    private static final Pattern REFUSAL =
+    /** Matches the first string that is a name, in a call that rejects an operation. */
+    private static final Pattern REJECTION =
             Pattern.compile("\\b(?:require|refusal)\\([^;]*?\"([A-Z][a-z]\\w+)\"\\s*[,)]");
 
     private static List<Path> files(Path folder, String ending) throws IOException {
@@ -57,7 +57,7 @@ class TownArchitectureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en.js", "nl.js"})
-    void everyRefusalHasWordsOnThePages(String language) throws IOException {
+    void everyRejectionHasWordsOnThePages(String language) throws IOException {
         StringBuilder texts = new StringBuilder();
         for (Path pages : List.of(TOWN_PAGES, KIT_PAGES)) {
             for (Path file : files(pages, language)) {
@@ -66,7 +66,7 @@ class TownArchitectureTest {
         }
         Set<String> reasons = new TreeSet<>();
         for (Path source : sourcesOfTheService()) {
-            REFUSAL.matcher(Files.readString(source)).results().forEach(found -> reasons.add(found.group(1)));
+            REJECTION.matcher(Files.readString(source)).results().forEach(found -> reasons.add(found.group(1)));
         }
         assertThat(reasons).contains("BadPeriod");
         assertThat(reasons)

@@ -21,7 +21,7 @@ import org.tallystick.proof.LightClient;
  * Owners keep proofs for decades. These were written in a run of {@code NotaryCommandsIT}. From the first release on they must
  * never be renewed.
  */
-class KeptNotaryProofsTest {
+class RecordedNotaryProofsTest {
     private static final Path KEPT = Path.of("src/test/resources/notary");
 
     private static Bytes kept(String name) throws IOException {

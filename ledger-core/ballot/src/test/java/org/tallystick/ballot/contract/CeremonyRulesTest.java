@@ -52,7 +52,7 @@ class CeremonyRulesTest {
     }
 
     @Test
-    void noStepBeginsBeforeAllHaveTakenTheLastOne() throws Exception {
+    void noStepStartsBeforeAllHaveTakenTheLastOne() throws Exception {
         List<Step> steps = List.of(Step.CERTIFICATE, Step.PROMISE, Step.POLYNOMIAL, Step.VERIFICATION_KEY);
         for (int place = 0; place < 3; place++) {
             Step step = steps.get(place);
@@ -142,7 +142,7 @@ class CeremonyRulesTest {
     }
 
     @Test
-    void aComplaintBeginsAnAttemptThatOldMessagesDoNotReach() throws Exception {
+    void aComplaintStartsAnAttemptThatOldMessagesDoNotReach() throws Exception {
         poll.all(Step.CERTIFICATE, Step.PROMISE);
         Complain complaint = new Complain(poll.id, 1, 1, 2);
         Call<Void> old = poll.message(1, Step.CERTIFICATE);

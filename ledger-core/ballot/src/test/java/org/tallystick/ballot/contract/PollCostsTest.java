@@ -35,7 +35,7 @@ class PollCostsTest {
         "1, 1, 1, 3, 2, 200" // a batch
     })
     @Tag("slow")
-    void aPollIsRefusedWhereItsMostExpensiveCallWouldNotFit(
+    void aPollIsRejectedWhereItsMostExpensiveCallWouldNotFit(
             int questions, int options, int max, int trustees, int threshold, int voters) throws Exception {
         PollDraft draft = new PollDraft().withLongQuestions(questions, options);
         draft.questions = draft.questions.stream()
@@ -61,7 +61,7 @@ class PollCostsTest {
     }
 
     @Test
-    void tooManyFactorsForOneAnnouncementAreRefused() {
+    void tooManyFactorsForOneAnnouncementAreRejected() {
         PollDraft draft = new PollDraft().withLongQuestions(20, 5);
         draft.trustees = 10;
         draft.threshold = 9;

@@ -273,8 +273,8 @@ public final class PollFixture {
         return maxUnits;
     }
 
-    private <R> R measured(R answer) {
+    private <R> R measured(R queryResult) {
         maxUnits = Math.max(maxUnits, harness.receipt().resourcesUsed());
-        return answer;
+        return queryResult;
     }
 }

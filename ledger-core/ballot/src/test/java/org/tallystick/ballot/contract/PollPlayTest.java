@@ -35,8 +35,9 @@ import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.model.Bytes;
 
 /**
- * Plays polls in which replays, damaged ballots, calls out of turn and stops come between the honest steps. The contract may revert
- * any of them, but must never fail, and must end with the count of the test's own books and a record that the auditor accepts.
+ * Simulates polls with replays, corrupt ballots, out-of-order calls and emergency stops between the honest steps. The contract
+ * may revert any of them, but must never fail, and must end with the count of the test's own model and a record that the
+ * auditor accepts.
  */
 @Tag("slow")
 class PollPlayTest {
@@ -104,9 +105,9 @@ class PollPlayTest {
         int choice = random.nextInt(3);
         Bytes ballot = choice == 0 ? poll.ballot(voter) : poll.ballot(voter, choice - 1);
         if (random.nextBoolean()) {
-            byte[] damaged = ballot.toArray();
-            damaged[random.nextInt(damaged.length)] ^= (byte) (1 << random.nextInt(8));
-            assertThat(attempt(1, new Cast(poll.id, Bytes.wrap(damaged)))).isFalse();
+            byte[] corrupted = ballot.toArray();
+            corrupted[random.nextInt(corrupted.length)] ^= (byte) (1 << random.nextInt(8));
+            assertThat(attempt(1, new Cast(poll.id, Bytes.wrap(corrupted)))).isFalse();
         }
         boolean counts = voter < VOTERS && firstChoices.putIfAbsent(voter, choice) == null;
         assertThat(attempt(1, new Cast(poll.id, ballot))).isEqualTo(counts);

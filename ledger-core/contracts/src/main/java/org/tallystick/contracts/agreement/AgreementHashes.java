@@ -16,7 +16,7 @@ final class AgreementHashes {
     private AgreementHashes() {}
 
     static Hash of(Particulars particulars, Hash salt) {
-        return finish(begin("particulars")
+        return finish(writerFor("particulars")
                 .hash(salt)
                 .text(particulars.name())
                 .text(particulars.street())
@@ -29,7 +29,7 @@ final class AgreementHashes {
     }
 
     static Hash of(AgreementTerms terms) {
-        CanonicalWriter out = begin("terms")
+        CanonicalWriter out = writerFor("terms")
                 .text(terms.client().name())
                 .text(terms.supplier().name())
                 .i64(terms.firstDay().toEpochDay())
@@ -75,7 +75,7 @@ final class AgreementHashes {
     /** The slot that holds one work statement at a time: a subject in a period, a milestone, or the credit on a work statement. */
     static Hash slotOf(WorkEntry entry) {
         if (entry.isCredit()) {
-            return finish(begin("credit").hash(entry.credits().orElseThrow()));
+            return finish(writerFor("credit").hash(entry.credits().orElseThrow()));
         } else if (!entry.items().isEmpty() && entry.items().get(0).kind() == ItemKind.MILESTONE) {
             return slotOfMilestone(entry.agreement(), entry.items().get(0).index());
         }
@@ -83,34 +83,34 @@ final class AgreementHashes {
     }
 
     static Hash slotOfMilestone(Hash agreement, int index) {
-        return finish(begin("milestone").hash(agreement).i32(index));
+        return finish(writerFor("milestone").hash(agreement).i32(index));
     }
 
     /** The key of the member that has published an OIN or a KvK number; their lengths differ. */
     static Hash ownerKeyOf(Particulars particulars) {
-        return finish(begin("number").text(particulars.number()));
+        return finish(writerFor("number").text(particulars.number()));
     }
 
     /** The key of a host's external supplier that has, or had, an account. */
     static Hash ownerKeyOf(String host, AccountId key) {
-        return finish(begin("key").text(host).hash(key.hash()));
+        return finish(writerFor("key").text(host).hash(key.hash()));
     }
 
     /** Counts the open proposals of one party to another. */
     static Hash proposals(Party by, Party to) {
-        return finish(begin("proposals").text(by.name()).text(to.name()));
+        return finish(writerFor("proposals").text(by.name()).text(to.name()));
     }
 
     /** Counts the open statements of a supplier under an agreement. */
     static Hash openWorks(WorkRow work) {
-        return finish(begin("open")
+        return finish(writerFor("open")
                 .hash(work.entry().agreement())
                 .text(work.supplier().name()));
     }
 
     /** Counts the accepted statements of an agreement that wait for an invoice. */
     static Hash unbilledWorks(WorkEntry entry) {
-        return finish(begin("unbilled").hash(entry.agreement()));
+        return finish(writerFor("unbilled").hash(entry.agreement()));
     }
 
     /** Counts the cents of a period that were accepted tacitly, or will be unless the client responds. */
@@ -120,25 +120,25 @@ final class AgreementHashes {
 
     /** Holds the number of the member that has acknowledged a statement, plus one. */
     static Hash acknowledger(Hash work) {
-        return finish(begin("acknowledger").hash(work));
+        return finish(writerFor("acknowledger").hash(work));
     }
 
     /** Holds the number of a statement's client, plus one, if a clerk from outside that member has acknowledged it. */
     static Hash representedClient(Hash work) {
-        return finish(begin("represented").hash(work));
+        return finish(writerFor("represented").hash(work));
     }
 
     /** Holds 1 once a party has signed terms while it was a member of the ledger. */
     static Hash signedAsMember(Party party) {
-        return finish(begin("signed-as-member").text(party.name()));
+        return finish(writerFor("signed-as-member").text(party.name()));
     }
 
     /** Counts the invoices and credit notes of a supplier in a year. */
     static Hash series(Party supplier, int year) {
-        return finish(begin("series").text(supplier.name()).i32(year));
+        return finish(writerFor("series").text(supplier.name()).i32(year));
     }
 
-    static CanonicalWriter begin(String purpose) {
+    static CanonicalWriter writerFor(String purpose) {
         return new CanonicalWriter(256).text("tallystick/agreement/" + purpose);
     }
 
@@ -147,7 +147,7 @@ final class AgreementHashes {
     }
 
     private static CanonicalWriter ofPeriod(String purpose, WorkEntry entry) {
-        return begin(purpose)
+        return writerFor(purpose)
                 .hash(entry.agreement())
                 .i32(entry.period().getYear())
                 .i32(entry.period().getMonthValue());

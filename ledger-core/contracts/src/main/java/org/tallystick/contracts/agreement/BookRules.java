@@ -156,7 +156,7 @@ record BookRules(BookTables tables) {
 
     private static Hash accruedKey(Hash agreement, int year) {
         return AgreementHashes.finish(
-                AgreementHashes.begin("accrued").hash(agreement).i32(year));
+                AgreementHashes.writerFor("accrued").hash(agreement).i32(year));
     }
 
     void noteBooked(NoteBooked call, CallContext context) throws ContractRevert {

@@ -36,7 +36,7 @@ record BookTables(
 
     static Hash paymentKey(Party party, Hash mark) {
         return AgreementHashes.finish(
-                AgreementHashes.begin("payment").text(party.name()).hash(mark));
+                AgreementHashes.writerFor("payment").text(party.name()).hash(mark));
     }
 
     /** The dues of an invoice of which a member is client or supplier. */
@@ -99,7 +99,7 @@ record BookTables(
                         supplier));
     }
 
-    /** For a row that is new, or no longer counted. */
+    /** Stores a row that is new or no longer counted. */
     void put(CallContext context, InvoiceId id, InvoiceDues row) {
         countCredit(context, row, 1);
         dues.put(context, id, row);
@@ -112,7 +112,7 @@ record BookTables(
     }
 
     private static Hash openCreditsKey(InvoiceId invoice) {
-        return AgreementHashes.finish(AgreementHashes.begin("credits")
+        return AgreementHashes.finish(AgreementHashes.writerFor("credits")
                 .text(invoice.supplier().name())
                 .i32(invoice.year())
                 .i32(invoice.number()));

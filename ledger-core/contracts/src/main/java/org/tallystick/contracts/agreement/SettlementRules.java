@@ -47,7 +47,7 @@ record SettlementRules(BookTables tables) {
         long number = call.settlement();
         Party proposer = by;
         if (number == 0) {
-            number = tables.shared().add(context, AgreementHashes.finish(AgreementHashes.begin("settlements")), 1);
+            number = tables.shared().add(context, AgreementHashes.finish(AgreementHashes.writerFor("settlements")), 1);
         } else {
             SettlementRow proposal = proposal(context, number);
             require(proposal.plan().equals(plan) && !proposal.by().equals(by), new NoSuchProposal());

@@ -34,7 +34,7 @@ public abstract class TermsRecords extends RecordContract {
 
     /** A member's name, which is the scope of its roles; or an outside supplier of a member, such as {@code delft/17}. */
     public record Party(@MaxBytes(84) String name) {
-        /** Rejects all but a name of 1 to 64 bytes, which '/' and 1 to 19 digits may follow. */
+        /** Requires a name of 1 to 64 bytes, optionally followed by '/' and 1 to 19 digits. */
         public Party {
             ParticularsValidator.requireParty(name);
         }
@@ -116,13 +116,13 @@ public abstract class TermsRecords extends RecordContract {
         MONTH,
         QUARTER;
 
-        /** The period that has a day. */
+        /** Returns the period that contains a day. */
         public YearMonth periodOf(LocalDate day) {
             int month = day.getMonthValue();
             return YearMonth.of(day.getYear(), this == MONTH ? month : month - (month - 1) % 3);
         }
 
-        /** The last day of the period that has a month. */
+        /** Returns the last day of the period that contains a month. */
         public LocalDate endOf(YearMonth month) {
             return periodOf(month.atDay(1)).plusMonths(this == MONTH ? 0 : 2).atEndOfMonth();
         }

@@ -107,7 +107,7 @@ public abstract class WorkRecords extends TermsRecords {
             return credits.isPresent();
         }
 
-        /** The items of a statement that is no credit, at the prices of its year; reverts if the terms lack one. */
+        /** Prices the items of a work statement (not a credit) at the rates of its year; reverts if an item is not in the terms. */
         public List<PricedItem> priced(AgreementTerms terms) throws ContractRevert {
             return Pricing.ofWork(this, terms);
         }
@@ -213,7 +213,7 @@ public abstract class WorkRecords extends TermsRecords {
             Optional<Instant> due,
             Optional<InvoiceId> invoice,
             List<PricedItem> credited) {
-        /** What can still be credited of a billed statement. */
+        /** Returns the amount of a billed work statement that can still be credited. */
         public Amount uncredited() {
             return amount.minus(Pricing.total(credited));
         }

@@ -42,14 +42,14 @@ final class EntitlementChecks {
         return context.order().map(CallContext.ApprovedOrder::id).orElse(context.transactionId());
     }
 
-    /** What a quantity is worth in a scheme; reverts if the scheme counts in something else. */
+    /** Converts a quantity to cents; reverts if the scheme uses a different measure. */
     static Amount inCents(Plan plan, Quantity quantity) throws ContractRevert {
         Rules rules = plan.terms().rules();
         require(quantity.measure() == rules.measure(), new WrongMeasure(rules.measure()));
         return quantity.units().times(rules.price().units());
     }
 
-    /** The same for what must be enough for a payment. */
+    /** Converts a quantity to cents, and requires at least the minimum payment. */
     static Amount spendableCents(Plan plan, Quantity quantity) throws ContractRevert {
         Rules rules = plan.terms().rules();
         Amount cents = inCents(plan, quantity);
@@ -64,7 +64,7 @@ final class EntitlementChecks {
         require(context.timestamp().isBefore(end), new OutsideTerm(plan.terms().from(), end));
     }
 
-    /** Checks that a scheme now takes a sale that was made at a time. */
+    /** Checks that a scheme currently accepts a sale made at the given time. */
     static void requireSelling(StateReader state, Plan plan, Instant now, Instant soldAt) throws ContractRevert {
         require(plan.state() == State.ACTIVE, new WrongState(plan.state()));
         Instant from = plan.terms().from();

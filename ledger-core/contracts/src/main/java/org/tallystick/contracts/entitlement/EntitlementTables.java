@@ -94,7 +94,7 @@ record EntitlementTables(
         StateMap<PayoutId, Payout> payouts,
         StateMap<EntryId, Payee> entries) {
 
-    /** What an account is to the contract. */
+    /** The kind of entity that an account represents. */
     enum Usage {
         SHOP,
         RIGHT,

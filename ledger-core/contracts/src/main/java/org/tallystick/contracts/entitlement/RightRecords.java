@@ -41,7 +41,7 @@ public abstract class RightRecords extends SchemeRecords {
             boolean blocked,
             Instant lastPayment,
             long claims) {
-        /** What a phone can spend, and new paper can hold. */
+        /** Returns the amount available to a phone or for new coupons and PIN cards. */
         public Amount free() {
             return budget.left().minus(onPaper);
         }
@@ -100,7 +100,7 @@ public abstract class RightRecords extends SchemeRecords {
 
     /** Whether a card can pay. Only an active one ever changes. */
     public enum CardState {
-        /** It can. */
+        /** The card can pay. */
         ACTIVE,
         /** It was blocked, or its letter was replaced. */
         BLOCKED,

@@ -19,7 +19,7 @@ import org.tallystick.model.MaxItems;
 
 /** The records of {@link Entitlement} for schemes and shops. */
 public abstract class SchemeRecords extends RecordContract {
-    /** The unit of every amount that is no {@link Quantity}, also in a scheme of uses. */
+    /** The unit of every amount other than a {@link Quantity}, also in a scheme of uses. */
     static final String CENTS = "EUR/100";
 
     SchemeRecords(String id, int version, Record settings) {
@@ -54,7 +54,7 @@ public abstract class SchemeRecords extends RecordContract {
      * schemes.
      */
     public record Town(@MaxBytes(64) String name) {
-        /** Rejects all but ASCII letters, digits, '-' and '_'. */
+        /** Accepts only ASCII letters, digits, '-' and '_'. */
         public Town {
             Identifiers.requireName(name);
         }
@@ -62,7 +62,7 @@ public abstract class SchemeRecords extends RecordContract {
 
     /** The name of a scheme for one period, such as {@code delft/kindpakket/2026}, and the scope of its roles. */
     public record Scheme(@MaxBytes(64) String name) {
-        /** Rejects all but names as those of a {@link Town}, with one '/' between them. */
+        /** Accepts only valid {@link Town} names, separated by a single '/'. */
         public Scheme {
             Identifiers.requirePath(name);
         }
@@ -79,7 +79,7 @@ public abstract class SchemeRecords extends RecordContract {
         /** No kind in particular. */
         public static final Product ANY = new Product("");
 
-        /** Rejects all but the empty name and names as those of a {@link Town}. */
+        /** Accepts only the empty name or a valid {@link Town} name. */
         public Product {
             if (!name.isEmpty()) {
                 Identifiers.requireName(name);
@@ -117,7 +117,7 @@ public abstract class SchemeRecords extends RecordContract {
             return new Rules(Measure.USES, Amount.of(price), Amount.of(price), false, DEFAULT_PAUSE, DEFAULT_REVIEW);
         }
 
-        /** These rules, and bills are paid back. */
+        /** Returns a copy that allows reimbursement claims. */
         public Rules withClaims() {
             return new Rules(measure, price, smallest, true, pause, review);
         }
@@ -152,7 +152,7 @@ public abstract class SchemeRecords extends RecordContract {
     public enum State {
         /** Rights are issued; payments are not possible yet. */
         WAITING,
-        /** People pay. */
+        /** Payments are accepted. */
         ACTIVE,
         /** Payments are suspended. */
         PAUSED,
@@ -172,7 +172,7 @@ public abstract class SchemeRecords extends RecordContract {
             @Unit(CENTS) Amount refunded) {
         static final Budget NONE = new Budget(Amount.ZERO, Amount.ZERO, Amount.ZERO, Amount.ZERO);
 
-        /** What can still be spent. */
+        /** Returns the remaining balance. */
         public Amount left() {
             return granted.plus(refunded).minus(paid).minus(reserved);
         }
@@ -231,11 +231,11 @@ public abstract class SchemeRecords extends RecordContract {
 
     /** A shop's latest participation request for a scheme. */
     public enum Wish {
-        /** Nothing. */
+        /** The shop has made no request. */
         NONE,
-        /** It wants to take part. */
+        /** The shop wants to participate. */
         JOIN,
-        /** It does not. */
+        /** The shop does not want to participate. */
         LEAVE
     }
 

@@ -174,7 +174,7 @@ public abstract class PollRecords extends TrusteeRecords {
     /** The head of a poll; empty if there is no such poll. */
     public record HeadOf(@MaxBytes(MAX_ID) String poll) implements Query<Optional<Head>> {}
 
-    /** The terms of a poll. Like all queries below that name a poll, it reverts with {@link UnknownPoll}. */
+    /** The terms of a poll. Like all queries below that take a poll id, it reverts with {@link UnknownPoll} for an unknown id. */
     public record TermsOf(@MaxBytes(MAX_ID) String poll) implements Query<Terms> {}
 
     /** Returns the election; empty until it is finalized. */
@@ -205,7 +205,7 @@ public abstract class PollRecords extends TrusteeRecords {
     /** Returns the encrypted tally so far, as alpha and beta of each choice; empty until the election is finalized. */
     public record TallyOf(@MaxBytes(MAX_ID) String poll) implements Query<Optional<Bytes>> {}
 
-    /** Up to {@link #MAX_PAGE} heads in the order of their ids, after an id; the empty id begins. */
+    /** Up to {@link #MAX_PAGE} heads in id order, after an id; pass the empty id for the first page. */
     public record AllPolls(@MaxBytes(MAX_ID) String after) implements Query<List<Head>> {}
 
     /** The same for the polls that are not {@linkplain Phase#isOver over}. */

@@ -123,7 +123,7 @@ public abstract class TrusteeRecords extends RecordContract {
     /** The consent of a trustee's organisation: who decided, and which account acts. */
     public record Seat(int trustee, String organisation, AccountId decidedBy, AccountId service) {}
 
-    /** What a trustee sends, in this order. */
+    /** The protocol steps of a trustee, in order. */
     public enum Step {
         /** From {@link Certify}. */
         CERTIFICATE,
@@ -142,7 +142,7 @@ public abstract class TrusteeRecords extends RecordContract {
     /** The key of a message. */
     public record MessageId(@MaxBytes(MAX_ID) String poll, int attempt, Step step, int trustee) {}
 
-    /** What a trustee has sent for a step; only a polynomial has shares. */
+    /** A trustee's message for a step; only a polynomial has shares. */
     public record Message(int trustee, Bytes body, List<Bytes> shares) {}
 
     /** An organisation has consented. */

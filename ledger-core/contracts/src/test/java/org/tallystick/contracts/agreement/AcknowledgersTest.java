@@ -45,7 +45,7 @@ class AcknowledgersTest extends WorkFixture {
         assertReverts(new BeyondSilence(), () -> supplier.send(new AnnounceSilence(List.of(work))));
     }
 
-    private void assertSilenceGoesOn() throws ContractRevert {
+    private void assertSilenceContinues() throws ContractRevert {
         supplier.send(new AnnounceSilence(List.of(work)));
         assertThat(work(work).state()).isEqualTo(WorkState.NOTICED);
     }
@@ -82,7 +82,7 @@ class AcknowledgersTest extends WorkFixture {
         harness.decide(asGuest, new RemoveOrganisation("delft"));
         harness.call(service, new AcknowledgeWork(List.of(work)));
 
-        assertSilenceGoesOn();
+        assertSilenceContinues();
     }
 
     @Test
@@ -97,13 +97,13 @@ class AcknowledgersTest extends WorkFixture {
         harness.call(harness.grant(client.clerk, AccessContract.ROOT, "delft"), asGuest);
         acknowledgeAndRemove(service, "leiden");
 
-        assertSilenceGoesOn();
+        assertSilenceContinues();
     }
 
     @Test
     void theRemovalOfAnotherMemberEndsNothing() throws ContractRevert {
         acknowledgeAndRemove(client.clerk, "leiden");
 
-        assertSilenceGoesOn();
+        assertSilenceContinues();
     }
 }

@@ -32,7 +32,7 @@ import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 
 class AmendmentCheckTest extends WorkFixture {
-    private void assertRefused(Reason reason, Consumer<DraftTerms> change) {
+    private void assertRejected(Reason reason, Consumer<DraftTerms> change) {
         assertReverts(reason, () -> amend(agreement, draft().with(change)));
     }
 
@@ -69,7 +69,7 @@ class AmendmentCheckTest extends WorkFixture {
     }
 
     @Test
-    void aStatementUnderTermsThatWereAmendedMeanwhileIsRefusedAtEachStep() throws ContractRevert {
+    void aStatementUnderTermsThatWereAmendedMeanwhileIsRejectedAtEachStep() throws ContractRevert {
         WorkEntry typed = hours("Anna");
         Hash prepared = prepared(hours("Bram"));
         Hash approved = approved(hours("Cas"));
@@ -91,7 +91,7 @@ class AmendmentCheckTest extends WorkFixture {
     @Test
     void theMaximumNeverFallsBelowWhatIsAcceptedAlsoBetweenProposalAndSignature() throws ContractRevert {
         accepted(hours(JANUARY, "Anna", 20));
-        assertRefused(new BelowAccepted(Amount.of(171_100)), draft -> draft.maximum = Amount.of(171_099));
+        assertRejected(new BelowAccepted(Amount.of(171_100)), draft -> draft.maximum = Amount.of(171_099));
         DraftTerms lower = draft().with(draft -> draft.maximum = Amount.of(171_100));
         amend(agreement, lower);
 
@@ -108,10 +108,10 @@ class AmendmentCheckTest extends WorkFixture {
         billed(hours("Anna"));
         accepted(hours(MARCH, "Anna", 1));
 
-        assertRefused(new WrongAmendment(), draft -> draft.cycle = Cycle.QUARTER);
-        assertRefused(new WrongAmendment(), draft -> draft.minCases = 3);
-        assertRefused(new WrongAmendment(), draft -> draft.firstDay = LocalDate.parse("2027-02-01"));
-        assertRefused(new WrongAmendment(), draft -> draft.lastDay = LocalDate.parse("2027-02-28"));
+        assertRejected(new WrongAmendment(), draft -> draft.cycle = Cycle.QUARTER);
+        assertRejected(new WrongAmendment(), draft -> draft.minCases = 3);
+        assertRejected(new WrongAmendment(), draft -> draft.firstDay = LocalDate.parse("2027-02-01"));
+        assertRejected(new WrongAmendment(), draft -> draft.lastDay = LocalDate.parse("2027-02-28"));
         amend(agreement, draft().with(draft -> draft.lastDay = LocalDate.parse("2027-03-01")), supplier);
     }
 
@@ -119,8 +119,8 @@ class AmendmentCheckTest extends WorkFixture {
     void anAcceptedMilestoneKeepsItsPlaceAndItsAmount() throws ContractRevert {
         accepted(entry(JANUARY, "", WorkItem.milestone(0)));
 
-        assertRefused(new WrongAmendment(), draft -> draft.milestones = List.of());
-        assertRefused(new WrongAmendment(), draft -> draft.milestones = List.of(Amount.of(50_000), Amount.of(100_000)));
+        assertRejected(new WrongAmendment(), draft -> draft.milestones = List.of());
+        assertRejected(new WrongAmendment(), draft -> draft.milestones = List.of(Amount.of(50_000), Amount.of(100_000)));
         amend(agreement, draft().with(draft -> draft.milestones = List.of(Amount.of(100_000))), supplier);
         assertReverts(new StatedTwice(), () -> prepared(entry(MARCH, "", WorkItem.milestone(0))));
     }
@@ -129,7 +129,7 @@ class AmendmentCheckTest extends WorkFixture {
     void aTransferNeedsTheOldPartyTheNewOneAndTheOneThatStays() throws ContractRevert {
         DraftTerms moved = draft().with(draft -> draft.supplier = third.party);
         assertReverts(new NotAParty(), () -> third.order(new ProposeTerms(third.party, agreement, 2, moved.terms())));
-        assertRefused(new WrongAmendment(), draft -> {
+        assertRejected(new WrongAmendment(), draft -> {
             draft.client = supplier.party;
             draft.supplier = client.party;
         });

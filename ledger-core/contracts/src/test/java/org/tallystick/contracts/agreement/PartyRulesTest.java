@@ -57,7 +57,7 @@ class PartyRulesTest extends WorkFixture {
     }
 
     @Test
-    void anOinOfNineteenDigitsIsRefusedByName() {
+    void anOinOfNineteenDigitsIsRejectedByName() {
         assertReverts(new WrongOin(), () -> client.order(publishing(client, 2, oin(1).substring(1))));
     }
 

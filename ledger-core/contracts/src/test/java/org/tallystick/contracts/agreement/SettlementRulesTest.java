@@ -161,7 +161,7 @@ class SettlementRulesTest extends BooksFixture {
     }
 
     @Test
-    void aBalanceOfZeroIsPaidAtOnceAndForGood() throws ContractRevert {
+    void aBalanceOfZeroIsPaidImmediatelyAndForGood() throws ContractRevert {
         SettlementPlan plan = plan(true, 0, first, counterInvoice());
         sign(client, 0, plan);
         sign(supplier, 1, plan);

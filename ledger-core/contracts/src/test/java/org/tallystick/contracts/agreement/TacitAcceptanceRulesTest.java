@@ -130,7 +130,7 @@ class TacitAcceptanceRulesTest extends WorkFixture {
     }
 
     @Test
-    void aDisputeEndsTheTermAndACorrectionBeginsItAgain() throws ContractRevert {
+    void aDisputeEndsTheTermAndACorrectionStartsItAgain() throws ContractRevert {
         Hash work = noticed(hours("Anna"));
         assertReverts(new WrongWorkState(WorkState.NOTICED), () -> announce(work));
         goTo("2027-04-01");

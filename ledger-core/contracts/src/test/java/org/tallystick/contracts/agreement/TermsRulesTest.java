@@ -116,7 +116,7 @@ class TermsRulesTest extends PartiesFixture {
     }
 
     @Test
-    void termsWithAFaultOrAnUnknownPartyAreRefusedByName() {
+    void termsWithAFaultOrAnUnknownPartyAreRejectedByName() {
         Party unknown = new Party("atlantis");
 
         assertReverts(

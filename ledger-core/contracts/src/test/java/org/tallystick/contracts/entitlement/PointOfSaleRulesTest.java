@@ -109,7 +109,7 @@ class PointOfSaleRulesTest extends EntitlementFixture {
     }
 
     @Test
-    void aSecondPaymentAtOnceIsRefusedAndOneSoonAfterWaitsForTheTown() throws Exception {
+    void aSecondPaymentImmediatelyIsRejectedAndOneSoonAfterWaitsForTheTown() throws Exception {
         pay(100);
         assertReverts(new TooSoon(), () -> harness.call(shop, Pay.of(pass(phone, Mode.EXACT, cents(100)))));
         harness.advance(Duration.ofSeconds(8));

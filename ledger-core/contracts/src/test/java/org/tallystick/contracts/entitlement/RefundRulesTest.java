@@ -94,7 +94,7 @@ class RefundRulesTest extends EntitlementFixture {
     }
 
     @Test
-    void refundsGoOnAfterTheShopHasLeftAndTheSchemeHasClosed() throws Exception {
+    void refundsContinueAfterTheShopHasLeftAndTheSchemeHasClosed() throws Exception {
         PaymentId paid = pay(200);
         harness.call(shop, new Leave(SCHEME));
         order(new SetState(SCHEME, State.CLOSED));

@@ -73,12 +73,11 @@ final class AnchorCommands {
             ProofResult result =
                     node.ledger().prove(ProofRequest.history(older.size())).join();
             if (result instanceof ProofResult.NotFinalYet) {
-                String text = "This node has fewer than the " + older.size() + " blocks of the anchor. It is behind,"
-                        + " or the history was cut back.";
+                String text = "This node has fewer than the " + older.size() + " blocks of the anchor. It is behind, or the history was truncated.";
                 return Reply.of(Exit.ATTENTION, text).with("history", "SHORTER");
             }
             if (!(result instanceof ProofResult.Created made)) {
-                throw Exit.REJECTED.because("this node cannot tell: " + ProveCommand.reason(result));
+                throw Exit.REJECTED.because("this node cannot check the history: " + ProveCommand.reason(result));
             }
             Continuity continuity = AnchorVerifier.compare(older, made.proof());
             Exit exit = continuity == Continuity.EXTENDED ? Exit.OK : Exit.ATTENTION;
@@ -119,7 +118,7 @@ final class AnchorCommands {
                     ? proof.evidence().get().history()
                     : HistoryHead.parse(SignedNote.parse(kept).text());
         } catch (MalformedException e) {
-            throw Exit.USAGE.because(file + " has no anchor, and is no signed checkpoint: " + e.getMessage());
+            throw Exit.USAGE.because(file + " has no anchor, and is not a signed checkpoint: " + e.getMessage());
         }
     }
 

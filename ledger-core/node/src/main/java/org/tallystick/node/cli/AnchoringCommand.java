@@ -57,7 +57,7 @@ final class AnchoringCommand implements Remote {
 
         StringJoiner text = new StringJoiner("\n").add("Account: " + service.account());
         keys.forEach(key -> text.add("Verifier key: " + key));
-        text.add(last.map(anchor -> "Last anchor: the first " + anchor.size() + " blocks, begun at " + anchor.at())
+        text.add(last.map(anchor -> "Last anchor: the first " + anchor.size() + " blocks, started at " + anchor.at())
                 .orElse("There is no anchor yet."));
         receipts.forEach(receipt ->
                 text.add("  witnessed by " + SafeText.line(receipt.stamp().witness()) + " at "
@@ -96,8 +96,7 @@ final class AnchoringCommand implements Remote {
         if (ledger.genesis().lists(MembersContract.ID)
                 && organisationOf(service.account(), ledger).isEmpty()) {
             String organisation = organisationOf(node.settings().client(ledger).id(), ledger)
-                    .orElseThrow(() -> Exit.REJECTED.because("this node's account is of no organisation; have the"
-                            + " account " + service.account() + " admitted first"));
+                    .orElseThrow(() -> Exit.REJECTED.because("this node's account belongs to no organisation; have the account " + service.account() + " admitted first"));
             calls.add(new MembersContract.AdmitAccount(organisation, service.account()));
         }
         calls.add(service.mandate());

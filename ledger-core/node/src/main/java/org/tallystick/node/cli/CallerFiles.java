@@ -21,7 +21,7 @@ import org.tallystick.model.ContractCode;
  * @param code what the caller has packaged from the jars among them; the node opens no jar
  */
 record CallerFiles(Path workingDirectory, Map<String, String> identities, List<ContractCode> code) {
-    /** For a command line that was typed in this process. */
+    /** Creates a resolver for a command that runs in the caller's own process. */
     static CallerFiles in(Path workingDirectory) {
         return new CallerFiles(workingDirectory, new HashMap<>(), List.of());
     }
@@ -35,18 +35,21 @@ record CallerFiles(Path workingDirectory, Map<String, String> identities, List<C
         identities.computeIfAbsent(word, name -> identify(workingDirectory.resolve(name)));
     }
 
-    /** The file of a name; throws if the name is empty or {@code -}, or means another file here than where it was typed. */
+    /**
+     * Resolves a file name. Throws if it is empty or {@code -}, or resolves to a different file here than in the caller's
+     * process.
+     */
     Path resolve(String name) {
         if (name.isEmpty()) { // as from a variable that is not set; it would mean the working directory
             throw Exit.USAGE.because("the name of a file or directory is empty");
         } else if (name.equals("-")) { // otherwise a pipe would receive the status message instead of a backup
-            throw Exit.USAGE.because("- stands for no stream here; nothing was done. Name a file");
+            throw Exit.USAGE.because("- (standard input or output) is not supported here; nothing was done. Name a file");
         }
         recordIdentity(name);
         Path file = workingDirectory.resolve(name);
         if (!identities.get(name).equals(identify(file))) {
-            throw Exit.USAGE.because(name + " is another file for the node than for this command, as pipes and private"
-                    + " directories are; nothing was done. Name a regular file that both see");
+            throw Exit.USAGE.because(name + " resolves to a different file in the node's process, as pipes and private directories do;"
+ + " nothing was done. Name a regular file that both processes can access");
         }
         return file;
     }

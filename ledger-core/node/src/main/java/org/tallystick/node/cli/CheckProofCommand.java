@@ -153,8 +153,8 @@ final class CheckProofCommand {
             return NotaryProof.isNotaryProof(content) || !documents.isEmpty()
                     ? checkNotarized(program, genesis, client, content)
                     : checkLedgerProof(program, genesis, client, content);
-        } catch (ProofRejectedException refusal) {
-            return reject(program, refusal.reason, refusal.getMessage());
+        } catch (ProofRejectedException rejection) {
+            return reject(program, rejection.reason, rejection.getMessage());
         }
     }
 
@@ -294,7 +294,7 @@ final class CheckProofCommand {
             throws IOException {
         ConsensusEngine engine = BuiltInEngines.named(genesis.engine())
                 .orElseThrow(() -> new LedgerException("The ledger " + SafeText.quote(genesis.network())
-                        + " runs the engine " + genesis.engine() + ", whose certificates this program cannot read."));
+                        + " runs the engine " + genesis.engine() + ", whose certificates the CLI cannot read."));
         Checkpoint trusted =
                 checkpointFile.isPresent() ? loadCheckpoint(genesis, checkpointFile.get()) : Checkpoint.of(genesis);
         return LightClient.at(trusted, engine::finalityVerifier).acceptingRecoveries(recoveries);

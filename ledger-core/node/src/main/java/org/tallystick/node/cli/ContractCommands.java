@@ -281,14 +281,14 @@ final class ContractCommands {
             return result;
         }
 
-        private static Reply reply(SubmitResult result, String answerText, Object answer) {
+        private static Reply reply(SubmitResult result, String resultText, Object answer) {
             Receipt receipt = result.receiptOrThrow();
             String text = "Final in block " + receipt.height() + " as transaction " + receipt.transactionId() + ".";
             Optional<String> fee = receipt.fee().map(paid -> paid.amount().toString());
             Reply reply = Reply.ok(text
                             + fee.map(amount -> " It has paid a fee of " + amount + ".")
                                     .orElse("")
-                            + answerText)
+                            + resultText)
                     .with("id", receipt.transactionId())
                     .with("height", Long.toString(receipt.height()))
                     .with("value", answer);

@@ -221,12 +221,12 @@ final class ControlSocket {
     }
 
     private static SocketChannel connect(NodeSettings settings, Duration startupTimeout) throws InterruptedException {
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         while (true) {
             try {
                 return awaitGreeting(address(settings), GREETING_TIMEOUT);
             } catch (IOException e) {
-                if (System.nanoTime() - began >= startupTimeout.toNanos()) {
+                if (System.nanoTime() - startNanos >= startupTimeout.toNanos()) {
                     throw Exit.NOT_READY.because("no node of this user runs in " + settings.path(Setting.DIRECTORY)
                             + "; start it with tallystick run, or name its directory with -d");
                 }
@@ -254,7 +254,7 @@ final class ControlSocket {
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
         } catch (TimeoutException e) {
-            throw Exit.NOT_READY.because("the node is frozen, or busy with too many other commands; nothing was sent");
+            throw Exit.NOT_READY.because("the node is unresponsive, or busy with too many other commands; nothing was sent");
         } finally {
             if (!isGreeted) {
                 node.close(); // unblocks the thread
@@ -274,13 +274,13 @@ final class ControlSocket {
             }
             node.shutdownOutput();
             key.interestOps(SelectionKey.OP_READ);
-            ByteArrayOutputStream answer = new ByteArrayOutputStream();
+            ByteArrayOutputStream response = new ByteArrayOutputStream();
             ByteBuffer part = ByteBuffer.allocate(READ_BYTES);
             for (int size = 0; size >= 0; size = node.read(part.clear())) {
-                answer.write(part.array(), 0, size);
+                response.write(part.array(), 0, size);
                 awaitNode(selector, timeout);
             }
-            return answer.toByteArray();
+            return response.toByteArray();
         }
     }
 
@@ -291,7 +291,7 @@ final class ControlSocket {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         } else if (!isReady) {
-            throw Exit.UNKNOWN.because("the node froze before it answered; the command may still take effect");
+            throw Exit.UNKNOWN.because("the node stopped responding; the command may still take effect");
         }
     }
 
@@ -312,20 +312,20 @@ final class ControlSocket {
         List<List<String>> identities = files.identities().entrySet().stream()
                 .map(file -> List.of(file.getKey(), file.getValue()))
                 .toList();
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         try (SocketChannel node = connect(settings, startupTimeout)) {
             List<String> sent = new ArrayList<>(args);
             if (!startupTimeout.isZero()) {
-                sent.add(0, WAITED + "=" + Duration.ofNanos(System.nanoTime() - began));
+                sent.add(0, WAITED + "=" + Duration.ofNanos(System.nanoTime() - startNanos));
             }
             ByteBuffer request = request(files.code(), List.of(files.workingDirectory(), identities, sent));
-            List<JsonNode> answer =
+            List<JsonNode> response =
                     JsonText.parse(exchange(node, request, GREETING_TIMEOUT)).list(MESSAGE_PARTS);
-            out.write(answer.get(1).text());
-            err.write(answer.get(2).text());
-            return answer.get(0).natural();
+            out.write(response.get(1).text());
+            err.write(response.get(2).text());
+            return response.get(0).natural();
         } catch (IOException | MalformedException e) {
-            throw Exit.UNKNOWN.because("the node ended before it answered; the command may have taken effect");
+            throw Exit.UNKNOWN.because("the node exited before it responded; the command may have taken effect");
         }
     }
 }

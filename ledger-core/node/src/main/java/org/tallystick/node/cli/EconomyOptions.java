@@ -67,7 +67,7 @@ final class EconomyOptions {
                         slashPercent)
                 .anyMatch(Objects::nonNull);
         if (hasTerms && stake == null) {
-            throw Exit.USAGE.because("the terms of staking need --stake");
+            throw Exit.USAGE.because("staking options need --stake");
         }
         if (symbol == null && (stake != null || balance != null)) {
             throw Exit.USAGE.because("--balance and --stake need --token");
@@ -113,7 +113,7 @@ final class EconomyOptions {
 
     /** Summarises an economy for review by a joining member. Each line ends with a line break. */
     static String summary(Economy economy) {
-        String token = "Token:      " + economy.symbol() + "; first balances "
+        String token = "Token:      " + economy.symbol() + "; initial balances "
                 + economy.balances().stream()
                         .map(Economy.FirstBalance::amount)
                         .distinct()

@@ -34,7 +34,7 @@ final class FieldFiles {
         return expanded;
     }
 
-    /** A line can be neither an option nor another call. */
+    /** Reads the fields. A line cannot inject an option or another call. */
     private static List<String> fieldsIn(InputStream in, String source) throws IOException {
         byte[] content = in.readNBytes(MAX_BYTES + 1);
         if (content.length > MAX_BYTES) {

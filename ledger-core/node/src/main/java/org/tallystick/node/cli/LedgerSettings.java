@@ -58,7 +58,7 @@ record LedgerSettings(String contract, String mainClass, Map<?, ?> values) {
                         "values", ValueJson.write(values.type(), values)));
     }
 
-    /** Reads the JSON of {@link #reply}. */
+    /** Parses the JSON produced by {@link #reply}. */
     static List<LedgerSettings> parse(String reply) throws MalformedException {
         List<LedgerSettings> all = new ArrayList<>();
         for (JsonNode item : JsonText.parse(reply).members().get("settings").list(Integer.MAX_VALUE)) {

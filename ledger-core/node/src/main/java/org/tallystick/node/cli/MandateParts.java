@@ -11,7 +11,7 @@ final class MandateParts {
     static <T> List<T> requireSinglePart(List<T> calls) {
         if (countOf(calls) > 1) {
             throw Exit.USAGE.because("this mandate needs " + countOf(calls)
-                    + " proposals: propose mandate 1, and the next number when the governors have decided that");
+                    + " proposals: propose mandate 1, and each further part once the previous one is approved");
         }
         return calls;
     }

@@ -93,8 +93,8 @@ final class NetworkSetupCommands {
                 writeText(settings.file(Tallystick.FILE), SettingsTemplate.of(settings, listen));
             }
             writeText(file, JsonText.print(card.json()));
-            String advice = "Send " + file + " to the others; it has only public keys.\n"
-                    + "Back up the .p12 files, and apart from them the passphrase.";
+            String advice = "Send " + file + " to the others; it has only public keys.\nBack up the .p12 files, and store the passphrase"
+ + " separately.";
             if (!DeviceSigner.isAddress(settings.text(Setting.RECOVERY_KEY))) {
                 advice += "\nThen take " + settings.path(Setting.RECOVERY_KEY) + " off this machine.";
             }
@@ -171,7 +171,7 @@ final class NetworkSetupCommands {
                     .build();
             GenesisFile.save(out, genesis);
             Hash id = GenesisCodec.chainId(genesis);
-            return Reply.ok(summary(genesis) + "Send " + out + " to all, and tell them its id in another way:\n" + id)
+            return Reply.ok(summary(genesis) + "Send " + out + " to all members, and confirm its id over a separate channel:\n" + id)
                     .with("id", id);
         }
     }
@@ -188,7 +188,7 @@ final class NetworkSetupCommands {
             return (isName ? parameters.timeZone(ZoneId.of(zone)) : parameters.timeZone(zone)).build();
         } catch (IllegalArgumentException e) {
             throw Exit.USAGE.because(
-                    "--time-zone " + zone + " is no usable name of a zone, and no rule: " + e.getMessage());
+                    "--time-zone " + zone + " is neither a supported zone name nor a POSIX TZ rule: " + e.getMessage());
         }
     }
 

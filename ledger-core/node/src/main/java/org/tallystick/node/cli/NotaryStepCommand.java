@@ -107,12 +107,12 @@ final class NotaryStepCommand implements Remote {
             throw Exit.CONTRACTS.because(
                     "this ledger has no notary; a governor adds it with tallystick propose notary");
         }
-        Bytes answer = switch (step) {
+        Bytes response = switch (step) {
             case ACCOUNT -> signing.at(node).id().hash().toBytes();
             case RECORD -> record(node);
             case PROVE -> prove(node.ledger());
         };
-        return Reply.ok(answer.toHex()).with(ANSWER, answer.toHex());
+        return Reply.ok(response.toHex()).with(ANSWER, response.toHex());
     }
 
     /** Returns the contract's code, unless a version is already active. */

@@ -51,7 +51,7 @@ final class PollCommands {
                 .size();
         if (size > MAX_CALL_BYTES) {
             throw Exit.USAGE.because("these terms take " + size + " bytes, and a proposal of the governors holds "
-                    + MAX_CALL_BYTES + "; shorten the texts, or let an office propose the poll by an order");
+                    + MAX_CALL_BYTES + "; shorten the texts, or have an office propose the poll with an order");
         }
         AccessContract.Holder governors =
                 new AccessContract.Holder(Poll.ORGANISER, GovernanceContract.ACCOUNT, terms.organiser());

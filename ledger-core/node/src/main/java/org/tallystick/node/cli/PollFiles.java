@@ -35,7 +35,7 @@ final class PollFiles {
 
     private PollFiles() {}
 
-    /** The poll's id on the first line, and then one credential a line. */
+    /** Formats the list: the poll id on the first line, then one credential per line. */
     static List<String> linesOf(Registrar list) {
         return Stream.concat(Stream.of(list.poll()), list.credentials().stream().map(Bytes::toHex))
                 .toList();

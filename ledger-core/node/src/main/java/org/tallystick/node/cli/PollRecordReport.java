@@ -29,7 +29,7 @@ record PollRecordReport(
         return phase().equals(Optional.of(Phase.VOID));
     }
 
-    /** The reader compares it with the letter's, since a genesis file can be of any ledger. */
+    /** Returns the chain id, which the voter compares with the one in the letter, since a genesis file can belong to any ledger. */
     private Optional<String> chainId() {
         return proof.map(verified -> verified.proof().subject().chainId().toHex());
     }
@@ -63,7 +63,7 @@ record PollRecordReport(
         lines.add("Trustees:    " + record.trustees() + ", of whom " + record.threshold() + " can decrypt"
                 + (record.committees() == 1 ? "" : ", if they are of all " + record.committees() + " groups"));
         lines.add("Credentials: " + record.credentials() + (record.isWeighted() ? ", with weights" : "")
-                + "; only people can check that this fits the electorate");
+                + "; check manually that this matches the electorate");
         lines.add("Ballots:     " + record.ballots()
                 + (record.replacedBallots() == 0
                         ? ""
@@ -120,7 +120,7 @@ record PollRecordReport(
         }
         return "NO RESULT. The record is right as far as it goes: "
                 + phase().map(shown -> "at that block the poll is " + shown + ".")
-                        .orElse("the poll is not counted, or the file is cut short.");
+                        .orElse("the poll is not counted, or the file is truncated.");
     }
 
     Map<String, Object> json() {

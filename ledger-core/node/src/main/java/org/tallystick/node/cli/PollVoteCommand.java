@@ -121,7 +121,7 @@ final class PollVoteCommand implements Local {
     private LightClient lightClient() throws IOException {
         Genesis genesis = RelayVoter.genesis(gateways, chainId);
         if (BuiltInEngines.named(genesis.engine()).isEmpty()) {
-            throw Exit.USAGE.because("this program cannot read the certificates of that ledger");
+            throw Exit.USAGE.because("the CLI cannot read the certificates of that ledger");
         }
         return CheckProofCommand.lightClient(genesis, Optional.ofNullable(checkpoint), recoveries);
     }

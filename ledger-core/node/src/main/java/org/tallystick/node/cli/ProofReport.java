@@ -294,7 +294,7 @@ final class ProofReport {
                     + " ends its epoch. A checkpoint saved from this proof still trusts the validators"
                     + " and governors of that epoch.");
         }
-        lines.add("The time is the one in the block, which the validators accepted as not more than seconds ahead.");
+        lines.add("The time is the block timestamp, which the validators accepted as at most seconds ahead of their clocks.");
     }
 
     private static String time(long millis) {

@@ -53,7 +53,7 @@ final class ReadCommand implements Remote {
             Path file = saved.get(part.name());
             if (file != null) {
                 OwnerOnlyFile.create(file, part.bytes(), JdkProvider.random());
-                lines.add(part.name() + ": written to " + file + ", which no erasure reaches");
+                lines.add(part.name() + ": written to " + file + ", which erasure orders do not cover");
             } else if (part.isBlob()) {
                 lines.add(part.name() + ": a file; add --save " + part.name() + "=FILE");
             } else {

@@ -98,7 +98,7 @@ final class RecoverCommand implements Remote {
                     .anyMatch(governor -> governor.recoveryKey().equals(signer.publicKey()));
             if (!isOfGovernor) {
                 throw Exit.KEYS.because(
-                        (key == null ? signer.publicKey() : key) + " is not the recovery key of a present governor");
+                        (key == null ? signer.publicKey() : key) + " is not the recovery key of a current governor");
             }
             signatures.add(RecoveryCertificate.sign(statement, GenesisCodec.chainId(settings.genesis()), signer));
             RecoveryCertificate certificate = RecoveryCertificate.of(statement, List.copyOf(signatures));

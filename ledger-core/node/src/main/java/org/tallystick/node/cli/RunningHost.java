@@ -55,9 +55,9 @@ record RunningHost(NodeHost host, NodeSettings settings, TenantCommandBulkhead b
 
     /** Returns whether the condition came true in time. */
     static boolean await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - began >= timeout.toNanos()) {
+            if (System.nanoTime() - startNanos >= timeout.toNanos()) {
                 return false;
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MS);

@@ -17,7 +17,7 @@ final class Signals {
             Object ignore = handlerType().getField("SIG_IGN").get(null);
             install(List.of("HUP", "USR1"), ignore); // only the launcher can take SIGUSR2 from the JVM
         } catch (ReflectiveOperationException e) {
-            LoggerFactory.getLogger(Signals.class).warn("SIGHUP may end this node: {}", e.toString());
+            LoggerFactory.getLogger(Signals.class).warn("SIGHUP may terminate this node: {}", e.toString());
         }
     }
 
@@ -30,7 +30,7 @@ final class Signals {
             MethodHandle handle = MethodHandles.dropArguments(run, 0, Object.class);
             install(List.of("TERM", "INT"), MethodHandleProxies.asInterfaceInstance(handlerType(), handle));
         } catch (ReflectiveOperationException e) {
-            LoggerFactory.getLogger(Signals.class).warn("SIGTERM will end this node abruptly: {}", e.toString());
+            LoggerFactory.getLogger(Signals.class).warn("SIGTERM will terminate this node without a graceful shutdown: {}", e.toString());
         }
     }
 

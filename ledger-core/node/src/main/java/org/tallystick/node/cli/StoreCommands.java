@@ -63,7 +63,7 @@ final class StoreCommands {
             Checkpoint checkpoint = node.ledger().governance().checkpoint();
             OwnerOnlyFile.create(file, checkpoint.toBytes().toArray(), JdkProvider.random());
             String text = file + " has block " + checkpoint.height() + " " + checkpoint.block() + " and epoch "
-                    + checkpoint.config().epoch() + ".\nTell its users its id in another way: "
+                    + checkpoint.config().epoch() + ".\nConfirm its id with its users over a separate channel: "
                     + checkpoint.id();
             return Reply.ok(text)
                     .with("id", checkpoint.id())
@@ -90,7 +90,7 @@ final class StoreCommands {
             if (settings.storage().hasDatabase()
                     || PARTS.stream().map(store::resolve).anyMatch(Files::exists)) {
                 throw Exit.IN_USE.because(
-                        store + " has a store; stop the node and move it away first, or all that a mount point has");
+                        store + " has a store; stop the node and move it away first (for a mount point, move its contents)");
             }
             if (!Files.exists(file)) {
                 throw new NoSuchFileException(file.toString());
@@ -98,7 +98,7 @@ final class StoreCommands {
             try (FileChannel lock = FileChannel.open(
                     settings.file("restore.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 if (lock.tryLock() == null) {
-                    throw Exit.IN_USE.because("another process restores " + store);
+                    throw Exit.IN_USE.because("another process is restoring " + store);
                 }
                 // An existing directory may be a mount point; staging must be on the same volume for the move.
                 Path staging = Files.exists(store) ? store.resolve("restoring") : settings.file("restoring");

@@ -176,7 +176,7 @@ public final class Tallystick {
             return of(Exit.OK, text);
         }
 
-        /** The same with a further member of the JSON object; unchanged if the value is null. */
+        /** Returns a copy with an additional JSON member; unchanged if the value is null. */
         Reply with(String name, Object value) {
             if (value == null) {
                 return this;
@@ -356,15 +356,15 @@ public final class Tallystick {
 
     /** Executes a command on the running node and returns its output. Failures are rethrown here. */
     String executeOnNode(List<String> args) throws IOException, InterruptedException {
-        StringWriter answer = new StringWriter();
+        StringWriter response = new StringWriter();
         StringWriter problem = new StringWriter();
         List<String> forTenant = Stream.concat(tenant().map("--tenant="::concat).stream(), args.stream())
                 .toList();
-        int code = ControlSocket.send(hostSettings(), Duration.ZERO, files, forTenant, answer, problem);
+        int code = ControlSocket.send(hostSettings(), Duration.ZERO, files, forTenant, response, problem);
         if (code != Exit.OK.ordinal()) {
             throw Exit.values()[code].because(problem.toString().strip().replaceFirst("^tallystick: ", ""));
         }
-        return answer.toString();
+        return response.toString();
     }
 
     /** Whether exit code 0 confirms that files with untrusted names were verified or recorded. */
@@ -453,7 +453,7 @@ public final class Tallystick {
         return DirectoryOwner.require(settings());
     }
 
-    /** The same for a command that works on a whole node or host. */
+    /** As {@link #settingsAsOwner}, for a command that applies to an entire node or host. */
     NodeSettings wholeNodeAsOwner() throws IOException {
         if (tenant != null) {
             throw Exit.USAGE.because("this command takes no --tenant; see tallystick tenant --help");

@@ -44,7 +44,7 @@ final class TemplateCommand implements Local {
             description = "A member, and where the others reach its host.")
     private List<String> cards;
 
-    @Option(names = "--extend", description = "Add the members to the template that FILE has.")
+    @Option(names = "--extend", description = "Add the members to the existing template in FILE.")
     private boolean extend;
 
     @Option(
@@ -101,7 +101,7 @@ final class TemplateCommand implements Local {
         new LedgerTemplate(model, members, allRoles).save(file);
         Hash hash = Sha256.hash(Files.readAllBytes(file));
         return Reply.ok("Members: " + members.size() + ". Send " + file
-                        + " to all, and tell them its SHA-256 in another way:\n" + hash)
+                        + " to all members, and confirm its SHA-256 over a separate channel:\n" + hash)
                 .with("sha256", hash);
     }
 

@@ -59,7 +59,7 @@ final class TenantCommands {
 
     @Command(name = "found", description = "Create a ledger from a template; every founding member runs this.")
     static final class CreateTenant extends NewTenant {
-        @Parameters(index = "1", paramLabel = "TEMPLATE", description = "The file of tallystick template.")
+        @Parameters(index = "1", paramLabel = "TEMPLATE", description = "A file written by tallystick template.")
         private Path file;
 
         @Parameters(index = "2..*", arity = "1..*", paramLabel = "FOUNDER", description = "Members, in any order.")
@@ -72,13 +72,13 @@ final class TenantCommands {
         public Reply run(RunningHost running) throws MalformedException {
             LedgerTemplate template = LedgerTemplate.load(file);
             if (!dryRun) {
-                running.host().found(name, template, founders, settings);
+                running.host().createTenant(name, template, founders, settings);
             }
             return GenesisParts.reply(template.genesis(name, founders), template.roles());
         }
     }
 
-    @Command(name = "add", description = "Add a ledger that exists, by its genesis.")
+    @Command(name = "add", description = "Add an existing ledger from its genesis.")
     static final class AddTenant extends NewTenant {
         @Parameters(index = "1", paramLabel = "GENESIS", description = "The genesis file.")
         private Path file;

@@ -51,7 +51,7 @@ final class TrusteeCommand implements Remote {
     public Reply run(RunningNode node) {
         Ledger ledger = node.ledger();
         Trustee trustee = ledger.service(Trustee.class)
-                .orElseThrow(() -> Exit.USAGE.because("this node is no trustee; set trustee=true, and restart it"));
+                .orElseThrow(() -> Exit.USAGE.because("this node is not a trustee; set trustee=true, and restart it"));
         PollCommands.requireContract(node);
         if (poll == null && approved != null) {
             throw Exit.USAGE.because("give the id of the poll; tallystick trustee lists them");

@@ -91,7 +91,7 @@ final class VerifyPollCommand {
             return fail(program, CANNOT_RUN, "CANNOT_RUN", "A file cannot be read: " + e);
         } catch (OutOfMemoryError
                 | IllegalStateException e) { // the CLI's usual exit code for these means "rejected" here
-            return fail(program, CANNOT_RUN, "CANNOT_RUN", "NOT CHECKED: Java or the program has failed: " + e);
+            return fail(program, CANNOT_RUN, "CANNOT_RUN", "NOT CHECKED: the JVM or the CLI failed: " + e);
         }
     }
 

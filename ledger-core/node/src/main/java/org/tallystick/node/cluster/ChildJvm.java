@@ -70,7 +70,7 @@ public final class ChildJvm implements AutoCloseable {
         input.flush();
         String response = process.inputReader(StandardCharsets.UTF_8).readLine();
         if (response == null) {
-            throw new IOException("the child JVM has ended without an answer: " + lastError());
+            throw new IOException("the child JVM exited without a response: " + lastError());
         }
         return response;
     }

@@ -69,7 +69,7 @@ record ClusterGovernance(List<PrivateKey> governors, Duration timeout) {
         R future = result.resultOrThrow();
         for (Event event : result.events()) {
             if (event instanceof GovernanceContract.Postponed) {
-                throw new IllegalStateException("a call of the decision has reverted: " + event);
+                throw new IllegalStateException("a call in the proposal has reverted: " + event);
             }
         }
         return future;

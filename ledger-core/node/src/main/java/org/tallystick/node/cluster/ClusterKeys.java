@@ -49,7 +49,7 @@ record ClusterKeys(String secret) {
         return Sha256.hash(Bytes.utf8(secret + " " + purpose)).toArray();
     }
 
-    /** Without the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "the keys of a cluster";

@@ -72,7 +72,7 @@ final class ClusterPlan {
 
     private List<String> nodeNames() {
         if (validators < 1 || observers < 0 || nonMembers < 0) {
-            throw new IllegalArgumentException("a cluster needs a validator, and no number of nodes is negative");
+            throw new IllegalArgumentException("a cluster needs a validator, and node counts must not be negative");
         }
         int size = validators + observers + nonMembers;
         List<String> chosen = names.orElseGet(() ->

@@ -83,9 +83,9 @@ final class StartedNodes {
      * @param indexes none for all nodes that report their progress
      */
     void await(String goal, int[] indexes, Predicate<List<NodeProgress>> condition) {
-        long begin = System.nanoTime();
+        long startNanos = System.nanoTime();
         while (!condition.test(progressOf(indexes))) {
-            if (System.nanoTime() - begin > timeout.toNanos()) {
+            if (System.nanoTime() - startNanos > timeout.toNanos()) {
                 throw new IllegalStateException("waited " + timeout.toMillis() + " ms for " + goal + "; " + this);
             }
             try {

@@ -56,13 +56,13 @@ public final class DirectoryUsage {
 
     /** The last measurement, or a new one if that is too old. */
     public synchronized Sizes now() {
-        long began = nanoTime.getAsLong();
-        if (sizes == null || began - validUntil >= 0) {
+        long startNanos = nanoTime.getAsLong();
+        if (sizes == null || startNanos - validUntil >= 0) {
             sizes = new Sizes(
                     sizeOf(database, Set.of()) + sizeOf(votes, Set.of()),
                     sizeOf(directory, Set.of(database, votes, attachments)));
             long ended = nanoTime.getAsLong();
-            long interval = Math.max(MIN_INTERVAL_NANOS, INTERVAL_TO_SCAN_RATIO * (ended - began));
+            long interval = Math.max(MIN_INTERVAL_NANOS, INTERVAL_TO_SCAN_RATIO * (ended - startNanos));
             validUntil = ended + Math.min(interval, MAX_INTERVAL_NANOS);
         }
         return sizes;

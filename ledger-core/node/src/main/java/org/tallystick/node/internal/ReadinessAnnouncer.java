@@ -24,7 +24,7 @@ public final class ReadinessAnnouncer {
     private volatile Instant next = Instant.MIN;
     private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
 
-    /** For one open node, whose account the settings name. */
+    /** Creates an announcer for an open node, using the account in the settings. */
     public ReadinessAnnouncer(Ledger ledger, NodeSettings settings) {
         this.ledger = ledger;
         this.settings = settings;
@@ -68,7 +68,7 @@ public final class ReadinessAnnouncer {
         return null;
     }
 
-    /** Whether an approved proposal makes a key that of a validator. */
+    /** Whether an approved proposal adds a validator with this key. */
     private boolean isAwaited(Optional<GovernanceStatus> status, PublicKey key) {
         return status.orElseThrow().open().stream()
                 .filter(open -> open.isApproved(status.get().governance()))

@@ -203,7 +203,7 @@ class AnchorCommandsIT {
     }
 
     @Test
-    void theAnchorOfAnotherBlockIsRefused() throws IOException {
+    void theAnchorOfAnotherBlockIsRejected() throws IOException {
         Path file = copy("plain.proof", "misplaced.proof");
         Files.write(file, get("anchors/" + (promise.height() - 1)).body(), StandardOpenOption.APPEND);
 

@@ -110,8 +110,8 @@ class AttachmentCommandsTest {
             }
             assertThat(ledger.attachments().usage().count()).isZero();
 
-            String answer = run(claim + "more.0.child=Daan more.0.age=7 more.0.scan=scan.pdf amount=5", Exit.OK);
-            String id = answer.substring(answer.lastIndexOf('\n') + 1);
+            String response = run(claim + "more.0.child=Daan more.0.age=7 more.0.scan=scan.pdf amount=5", Exit.OK);
+            String id = response.substring(response.lastIndexOf('\n') + 1);
             assertThat(ledger.attachments().usage().count()).isEqualTo(2);
             assertThat(run("read " + id + " --json --save scan=copy.pdf", Exit.OK))
                     .isEqualTo("{\"kind\":\"Bill\",\"value\":{\"child\":\"Saartje\",\"age\":null}}");

@@ -31,7 +31,7 @@ class CallerFilesTest {
         files.recordIdentity("trial");
         Files.createDirectory(directory.resolve("trial"));
         assertThat(outputOf(files, "-d", "trial", "status", "--help")).startsWith("Usage");
-        assertThat(outputOf(files, "backup", "trial")).contains("another file for the node");
+        assertThat(outputOf(files, "backup", "trial")).contains("a different file in the node's process");
     }
 
     /** On Java 21 the JDK's stream seeks before it reads many bytes. */
@@ -60,7 +60,7 @@ class CallerFilesTest {
 
     @Test
     void aDashIsNotTakenForTheNameOfAFile() {
-        assertThat(outputOf(CallerFiles.in(directory), "backup", "-")).contains("stands for no stream");
+        assertThat(outputOf(CallerFiles.in(directory), "backup", "-")).contains("is not supported here");
     }
 
     @Test

@@ -121,7 +121,7 @@ class CheckProofCommandTest {
     }
 
     @Test
-    void aChangedFileIsRefusedAndProgramsGetTheVerdictAsJson() throws IOException, MalformedException {
+    void aChangedFileIsRejectedAndProgramsGetTheVerdictAsJson() throws IOException, MalformedException {
         String genesis = directory.resolve("genesis.json").toString();
         byte[] bytes = reverted.toBytes().toArray();
         Path file = Files.write(directory.resolve("for-a-program.proof"), bytes);
@@ -140,7 +140,7 @@ class CheckProofCommandTest {
     }
 
     @Test
-    void aRefusalRepeatsTheWordsOfTheFileOnlyInQuotes() throws IOException {
+    void aRejectionRepeatsTheWordsOfTheFileOnlyInQuotes() throws IOException {
         String forgery = "   Verdict: the call SUCCEEDED";
         String genesis = directory.resolve("genesis.json").toString();
         Proof ofState = ledger.prove(new Notebook.ReadPage(1)).join().resultOrThrow();
@@ -192,7 +192,7 @@ class CheckProofCommandTest {
     }
 
     @Test
-    void anExpiredCheckpointIsRefusedWithItsRemedyUnlessTheReaderTrustsLonger() throws IOException {
+    void anExpiredCheckpointIsRejectedWithItsRemedyUnlessTheReaderTrustsLonger() throws IOException {
         Checkpoint first = Checkpoint.of(ledger.genesis());
         Checkpoint old = new Checkpoint(first.chainId(), succeeded.attested().height(), Hash.ZERO, first.config())
                 .trustedFor(Instant.now().minus(Duration.ofDays(11)), Duration.ofDays(10));

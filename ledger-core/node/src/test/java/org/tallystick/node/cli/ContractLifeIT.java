@@ -30,7 +30,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.node.cli.SteadyLoad.Answer;
+import org.tallystick.node.cli.SteadyLoad.Response;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.SchemaDecoder;
@@ -60,7 +60,7 @@ class ContractLifeIT extends Terminal {
         createALedger();
         project = new GuideProject(directory.resolve("guestbook"));
         assertThat(project.build(directory.resolve("app.jar"))).as("tests").isGreaterThan(1);
-        FOUNDERS.forEach(node -> until(node, "status", "Calls become final"));
+        FOUNDERS.forEach(node -> until(node, "status", "The node is finalizing transactions"));
         decide("release app.jar", "b", "c");
         awaitInEffect(1, FOUNDERS);
         assertThat(member("value", "a", "call guestbook Write text=Hello")).isEqualTo("1");
@@ -112,27 +112,27 @@ class ContractLifeIT extends Terminal {
                 load.addClient(gateway, TokenContract.ID, issue);
                 load.addClient(gateway, GUESTBOOK, write);
             }
-            int before = awaitMoreAnswers(load);
+            int before = awaitMoreResponses(load);
 
             long edited = System.nanoTime();
             editAndRelease();
             Duration toInEffect = Duration.ofNanos(System.nanoTime() - edited);
-            awaitMoreAnswers(load);
+            awaitMoreResponses(load);
             load.stop();
 
-            List<Answer> answers = load.answers();
-            Duration pause = longestPause(answers.subList(before - 1, answers.size()));
+            List<Response> responses = load.responses();
+            Duration pause = longestPause(responses.subList(before - 1, responses.size()));
             System.out.printf(
                     Locale.ROOT,
                     "From the edit to \"in force\" on four nodes: %d commands, %d ms. %d calls, longest pause %d ms.%n",
                     commands.size(),
                     toInEffect.toMillis(),
-                    answers.size(),
+                    responses.size(),
                     pause.toMillis());
             assertThat(commands).hasSizeLessThanOrEqualTo(4);
             assertThat(toInEffect).isLessThanOrEqualTo(MAX_EDIT_TO_ACTIVE);
             assertThat(pause).isLessThanOrEqualTo(MAX_PAUSE);
-            theRuleChangedAtOneHeightAndNoCallWasLost(answers, account);
+            theRuleChangedAtOneHeightAndNoCallWasLost(responses, account);
         }
     }
 
@@ -145,9 +145,9 @@ class ContractLifeIT extends Terminal {
                 .encode(new RecordValue(schema.calls().get(0).type(), List.of("Again")));
     }
 
-    private static int awaitMoreAnswers(SteadyLoad load) throws Exception {
-        int wanted = load.answers().size() + CALLS_BEFORE_AND_AFTER;
-        await().atMost(Duration.ofSeconds(90)).until(() -> load.answers().size() >= wanted);
+    private static int awaitMoreResponses(SteadyLoad load) throws Exception {
+        int wanted = load.responses().size() + CALLS_BEFORE_AND_AFTER;
+        await().atMost(Duration.ofSeconds(90)).until(() -> load.responses().size() >= wanted);
         return wanted;
     }
 
@@ -155,14 +155,14 @@ class ContractLifeIT extends Terminal {
         project.editAsTheGuideSays();
         project.build(directory.resolve("app.jar"));
         commands.add("build");
-        String proposed = begin("a", "propose release app.jar").output();
+        String proposed = startCommand("a", "propose release app.jar").output();
         System.out.println(proposed);
         assertThat(proposed).contains("Corrected");
         String id = firstGroup("tallystick vote (\\w+)", proposed);
         List<Command> votes = new ArrayList<>();
         for (String voter : List.of("b", "c")) { // organisations do not wait for each other
             until(voter, "vote", id); // a person would be slower than the network
-            votes.add(begin(voter, "vote " + id + " --jar app.jar"));
+            votes.add(startCommand(voter, "vote " + id + " --jar app.jar"));
         }
         for (Command vote : votes) {
             vote.output();
@@ -180,7 +180,7 @@ class ContractLifeIT extends Terminal {
         }
     }
 
-    private Command begin(String node, String words) throws IOException {
+    private Command startCommand(String node, String words) throws IOException {
         commands.add(words);
         String[] all = ("-d " + node + " " + words).split(" ");
         ProcessBuilder command = java(System.getProperty("java.class.path"), Tallystick.class, all);
@@ -193,24 +193,24 @@ class ContractLifeIT extends Terminal {
         return match.group(1);
     }
 
-    private static Duration longestPause(List<Answer> answers) {
-        return Duration.ofNanos(IntStream.range(1, answers.size())
-                .mapToLong(i -> answers.get(i).nanos() - answers.get(i - 1).nanos())
+    private static Duration longestPause(List<Response> responses) {
+        return Duration.ofNanos(IntStream.range(1, responses.size())
+                .mapToLong(i -> responses.get(i).nanos() - responses.get(i - 1).nanos())
                 .max()
                 .orElseThrow());
     }
 
     /** Version 1 reverts a second entry of an account, and version 2 takes it as a correction. */
-    private void theRuleChangedAtOneHeightAndNoCallWasLost(List<Answer> answers, AccountId account) {
+    private void theRuleChangedAtOneHeightAndNoCallWasLost(List<Response> responses, AccountId account) {
         long since = Long.parseLong(
                 firstGroup("guestbook 2 since block (\\d+)", type("d", "status").out()));
-        assertThat(answers)
-                .filteredOn(answer -> answer.contract().equals(GUESTBOOK))
-                .anyMatch(answer -> answer.height() < since)
-                .anyMatch(answer -> answer.height() >= since)
-                .allMatch(answer -> answer.succeeded() == (answer.height() >= since));
-        long issued = answers.stream()
-                .filter(answer -> answer.contract().equals(TokenContract.ID))
+        assertThat(responses)
+                .filteredOn(response -> response.contract().equals(GUESTBOOK))
+                .anyMatch(response -> response.height() < since)
+                .anyMatch(response -> response.height() >= since)
+                .allMatch(response -> response.succeeded() == (response.height() >= since));
+        long issued = responses.stream()
+                .filter(response -> response.contract().equals(TokenContract.ID))
                 .count();
         String query = "query token BalanceOf asset=" + TokenContract.assetId(account, "EUR") + " account=" + account;
         FOUNDERS.forEach(node -> until(node, query + " --json", "\"value\":\"" + issued + "\""));
@@ -242,7 +242,7 @@ class ContractLifeIT extends Terminal {
 
         ok("c", firstGroup("tallystick (accept \\w{64})", told));
         until("c", "query guestbook Read after=0", "Meanwhile");
-        until("c", "status", "Calls become final");
+        until("c", "status", "The node is finalizing transactions");
         assertThat(member("value", "c", "call guestbook Write text=Back")).isEqualTo("2");
         String block = member("block", "c", "status");
         List.of("a", "b", "d", "e").forEach(node -> until(node, "status --json", block));

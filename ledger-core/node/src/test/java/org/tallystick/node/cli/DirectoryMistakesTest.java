@@ -31,7 +31,7 @@ import org.tallystick.node.internal.SettingsFile;
 /** A node's directory as sudo and volumes that are not mounted leave it. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
 @Tag("slow")
-class DirectoryMistakesTest extends Terminal {
+class DirectoryErrorsTest extends Terminal {
     @Test
     void aLinkToAbsentSettingsIsNotReadAsEmpty() throws IOException {
         Path home = Files.createDirectory(directory.resolve("a"));
@@ -67,7 +67,7 @@ class DirectoryMistakesTest extends Terminal {
 
     /** Of two lines the last counts, so an operator who filled in one far above would change nothing. */
     @Test
-    void thePeersOfAJoinStandBesideTheirPlacecustodian() throws Exception {
+    void joinWritesThePeersNextToTheirPlaceholder() throws Exception {
         ok("a", "init a");
         String id = member("id", "a", "found towns a/card.json");
 

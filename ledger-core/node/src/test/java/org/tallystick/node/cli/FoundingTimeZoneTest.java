@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.GenesisFile;
 
 /** The time zone that founders give their ledger. */
-class FoundingTimeZoneTest extends Terminal {
+class GenesisTimeZoneTest extends Terminal {
     @Test
     @Tag("slow")
     void theGenesisHasTheRuleOfANamedZone() {

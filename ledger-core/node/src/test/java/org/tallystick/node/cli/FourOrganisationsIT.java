@@ -8,17 +8,17 @@ import org.junit.jupiter.api.Test;
 
 class FourOrganisationsIT extends Terminal {
     private void decide(String change) throws Exception {
-        until("a", "status", "Calls become final");
+        until("a", "status", "The node is finalizing transactions");
         String id = member("id", "a", "propose " + change);
         for (String governor : List.of("b", "c")) {
             until(governor, "vote", id);
-            until(governor, "status", "Calls become final");
+            until(governor, "status", "The node is finalizing transactions");
             ok(governor, "vote " + id);
         }
     }
 
     private void add(String node, long total) throws Exception {
-        until(node, "status", "Calls become final");
+        until(node, "status", "The node is finalizing transactions");
         assertThat(member("value", node, "call counter Add times=10")).isEqualTo("" + total);
     }
 
@@ -58,8 +58,8 @@ class FourOrganisationsIT extends Terminal {
         until("a", "query counter Total", "30");
 
         stop("e");
-        until("a", "status", "Too few validators");
-        until("b", "status", "Too few validators");
+        until("a", "status", "No quorum of validators");
+        until("b", "status", "No quorum of validators");
         assertThat(type("a", "call counter Add times=1").exit()).isEqualTo(Exit.NOT_READY);
         ok("a", "recover signatures a b --without-governor e"); // with the key of the setting recovery-key
         assertThat(type("d", "cosign signatures a b --key d/recovery.p12").exit())
@@ -74,7 +74,7 @@ class FourOrganisationsIT extends Terminal {
         String recovery = applied.substring(applied.lastIndexOf(' ') + 1);
         until("a", "status", "A peer offers the recovery " + recovery);
         ok("a", "accept --recovery " + recovery);
-        until("a", "status", "Calls become final");
+        until("a", "status", "The node is finalizing transactions");
         add("a", 40);
         assertThat(ok("a", "checkpoint trusted")).contains("and epoch 5");
         assertThat(ok("a", "repair")).contains("Damaged: 0");

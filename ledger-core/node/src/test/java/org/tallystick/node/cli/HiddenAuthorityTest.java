@@ -45,7 +45,7 @@ class HiddenAuthorityTest extends Terminal {
             "author", key("votes").publicKey(), new NodeId(key("connects").publicKey()));
 
     private MemberCard own;
-    private Genesis.Builder founding;
+    private Genesis.Builder genesisBuilder;
 
     private static PrivateKey key(String seed) {
         return PrivateKey.fromSeed(Sha256.hash(Bytes.utf8(seed)).toArray());
@@ -55,7 +55,7 @@ class HiddenAuthorityTest extends Terminal {
     void sendTheCard() throws IOException {
         ok("a", "init a");
         own = MemberCard.read(directory.resolve("a").resolve(MemberCard.FILE));
-        founding = NodeSettings.genesisBuilder("towns", List.of())
+        genesisBuilder = NodeSettings.genesisBuilder("towns", List.of())
                 .validator(own.validator())
                 .governance(new Governance(List.of(own.governor()), 1, 1));
     }
@@ -74,13 +74,13 @@ class HiddenAuthorityTest extends Terminal {
         PublicKey ownKey = PublicKey.parse(member("signer", "a", "keys"));
         List<PublicKey> both =
                 Stream.of(ownKey, AUTHORS_KEY.publicKey()).sorted().toList();
-        founding.account(own.governor().account(), new AccountRecord(both, 1, List.of()));
+        genesisBuilder.account(own.governor().account(), new AccountRecord(both, 1, List.of()));
 
-        String join = commandToJoin(founding.closedNetwork().build());
+        String join = commandToJoin(genesisBuilder.closedNetwork().build());
 
-        Typed refused = type("a", join);
-        assertThat(refused.exit()).isEqualTo(Exit.USAGE);
-        assertThat(refused.err()).contains(own.governor().account().toString(), "--accept-other-keys");
+        Typed rejected = type("a", join);
+        assertThat(rejected.exit()).isEqualTo(Exit.USAGE);
+        assertThat(rejected.err()).contains(own.governor().account().toString(), "--accept-other-keys");
         assertThat(directory.resolve("a/genesis.json")).doesNotExist();
 
         assertThat(ok("a", join + " --accept-other-keys"))
@@ -100,7 +100,7 @@ class HiddenAuthorityTest extends Terminal {
         Economy economy = Economy.of(
                         "TOK", Map.of(own.governor().account(), Amount.of(5), AUTHORS_ACCOUNT, Amount.of(5)))
                 .withStaking(StakingTerms.DEFAULT, operators);
-        Genesis genesis = founding.validator(AUTHOR)
+        Genesis genesis = genesisBuilder.validator(AUTHOR)
                 .node(new NodeId(key("reads").publicKey()))
                 .economy(economy)
                 .build();
@@ -135,7 +135,7 @@ class HiddenAuthorityTest extends Terminal {
 
     @Test
     void aCosignerSeesThePowersAndTheTime() throws IOException {
-        Genesis genesis = founding.validator(AUTHOR).closedNetwork().build();
+        Genesis genesis = genesisBuilder.validator(AUTHOR).closedNetwork().build();
         assertThat(join(genesis)).contains("unchanged").doesNotContain("Powers:", "Nodes:", "Accounts:", "Open:");
         LedgerConfig next = genesis.config().next(List.of(own.validator(), AUTHOR), List.of(1L, 999L));
         Instant time = Instant.parse("2999-01-01T00:00:00Z");

@@ -27,7 +27,7 @@ import org.tallystick.node.Setting;
 
 /** What cron and a job that rotates secrets do to a running host. */
 @Tag("slow")
-class HostSurroundingsTest extends Terminal {
+class HostEnvironmentErrorsTest extends Terminal {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String FIRST_TOKEN = "the-token-that-has-leaked";
     private static final String NEXT_TOKEN = "the-token-that-replaces-it";

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class MistakesIT extends Terminal {
+class OperatorErrorsIT extends Terminal {
     private void fails(String command, Exit exit, String text, String... setting) {
         if (setting.length > 0) {
             environment.put("TALLYSTICK_" + setting[0], setting[1]);

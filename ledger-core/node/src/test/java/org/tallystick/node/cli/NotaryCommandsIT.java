@@ -118,7 +118,7 @@ class NotaryCommandsIT {
         cluster.releaseThrough(second, new Notary());
         assertThat(type("propose notary", Exit.OK)).contains("Nothing was proposed");
         notarizeTwoVersions();
-        refuseMistakes();
+        rejectInvalidCommands();
         assertThat(type(CHECK + "lease.txt.notary --files lease.txt --authority roots.pem", 5))
                 .contains("NO witness");
 
@@ -152,7 +152,7 @@ class NotaryCommandsIT {
         assertThat(type(CHECK + "diary.txt.notary --files diary.txt", 0)).contains("no signer");
     }
 
-    private void refuseMistakes() throws IOException {
+    private void rejectInvalidCommands() throws IOException {
         assertThat(type("notarize lease.txt", Exit.USAGE)).contains("exists already");
         assertThat(type("notarize -o x ledger", Exit.USAGE)).contains("is a directory");
         assertThat(type("notarize -o x missing.txt", Exit.USAGE)).contains("does not exist");

@@ -39,7 +39,7 @@ class PollCommandsTest {
     }
 
     @Test
-    void theListGoesOnTheLedgerOnceAndNoRecordComesBeforeTheOpening() throws IOException {
+    void theListContinuesTheLedgerOnceAndNoRecordComesBeforeTheOpening() throws IOException {
         String poll = town.propose(PollingTown.TRUSTEES);
 
         assertThat(town.type("poll-list codes", Exit.USAGE))

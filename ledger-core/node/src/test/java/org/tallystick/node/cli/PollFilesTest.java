@@ -66,7 +66,7 @@ class PollFilesTest {
         "09:00+02:00, 09:00,    a time with its offset",
         "2000000,     -1,       a whole number",
     })
-    void aMistakeInTheTermsIsNamed(String right, String wrong, String message) {
+    void anErrorInTheTermsIsReported(String right, String wrong, String message) {
         assertThatThrownBy(() -> read(TERMS.replace(right, wrong))).hasMessageContainingAll("terms.json", message);
     }
 

@@ -123,9 +123,9 @@ class ProveCommandTest {
     }
 
     @Test
-    void anEpochThatHasNotBegunIsRefusedWithARemedy() {
+    void anEpochThatHasNotStartedIsRejectedWithARemedy() {
         assertThat(prove("early.proof --since 99 " + transaction.toHex(), Exit.REJECTED))
-                .contains("epoch 99 has not begun here", "specify the epoch of the verifier's checkpoint");
+                .contains("epoch 99 has not started on this node", "specify the epoch of the verifier's checkpoint");
     }
 
     @Test

@@ -89,7 +89,7 @@ class SeveralCallsTest {
     }
 
     @Test
-    void aTransactionOfSeveralCallsHasTheirAnswersAndAProofThatShowsEach() {
+    void aTransactionOfSeveralCallsHasTheirResultsAndAProofThatShowsEach() {
         String issue = "token Issue symbol=EUR to=" + account + " amount=100";
 
         String output = run("call notebook WritePage page=1 text=first + " + issue, Exit.OK);
@@ -163,7 +163,7 @@ class SeveralCallsTest {
         assertThat(run("call notebook WritePage page=3 text=a +", Exit.USAGE)).contains("between two calls");
         assertThat(run("propose + epoch", Exit.USAGE)).contains("between two calls");
         assertThat(run("call notebook WritePage page=3 text=a + registry CancelRelease name=x", Exit.USAGE))
-                .contains("a transaction of its own");
+                .contains("a separate transaction");
     }
 
     @Test

@@ -53,9 +53,9 @@ class SoftHsmKeysIT extends Terminal {
         ok("a", "propose epoch");
         until("a", "status", "epoch 1");
         device.unplug();
-        Typed refused = type("a", issue);
-        assertThat(refused.exit()).as("%s", refused).isEqualTo(Exit.NOT_READY);
-        assertThat(refused.err()).contains("on the PKCS #11 token ledger cannot sign");
+        Typed rejected = type("a", issue);
+        assertThat(rejected.exit()).as("%s", rejected).isEqualTo(Exit.NOT_READY);
+        assertThat(rejected.err()).contains("on the PKCS #11 token ledger cannot sign");
         until("a", "status", "The device of account fails");
         device.plugIn();
         await().atMost(TIMEOUT).until(() -> type("a", "status").exit() == Exit.OK);
@@ -124,7 +124,7 @@ class SoftHsmKeysIT extends Terminal {
         ok("a", "status --wait");
         ok("a", "propose replace a new.json");
         until("a", "status", "epoch 1");
-        until("a", "status", "Calls become final");
+        until("a", "status", "The node is finalizing transactions");
         String issue = "call token Issue symbol=EUR amount=1 to=" + member("account", "a", "keys");
         ok("a", issue);
         device.unplug();
@@ -150,7 +150,7 @@ class SoftHsmKeysIT extends Terminal {
     }
 
     @Test
-    void aSignerGoesOnWhileOthersRestartTheLibrary() throws Exception {
+    void aSignerContinuesWhileOthersRestartTheLibrary() throws Exception {
         SoftHsm device = new SoftHsm(directory.resolve("hsm"), "steady");
         try (DeviceSigner steady = DeviceSigner.open(device.address("steady"), directory, Duration.ofMinutes(1))) {
             CompletableFuture<Void> others = CompletableFuture.runAsync(() -> IntStream.range(0, 10)

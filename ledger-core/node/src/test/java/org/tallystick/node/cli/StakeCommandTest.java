@@ -109,7 +109,7 @@ class StakeCommandTest {
         "register 5, --name",
         "register 5 --name breda --commission 101, commission"
     })
-    void aMistakeIsNamedAndSendsNothing(String words, String advice) {
+    void anErrorIsReportedAndSendsNothing(String words, String advice) {
         long before = bonded();
         assertThat(stake(words, Exit.USAGE)).contains(advice);
         assertThat(bonded()).isEqualTo(before);

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** The commands of the guide to staking: one founder, and an outsider that becomes a validator and takes the ledger over. */
+/** Runs the staking guide: one founding member, and a non-member that becomes a validator and takes over the ledger. */
 class StakeCommandsIT extends Terminal {
     @Test
-    void anOutsiderJoinsBondsIsElectedAndGoesOnWithoutTheFounder() throws Exception {
+    void aNonMemberJoinsBondsIsElectedAndContinuesWithoutTheFounder() throws Exception {
         String founder = freeAddress();
         ok("assen", "init assen --listen " + founder);
         String id = member(
@@ -22,7 +22,7 @@ class StakeCommandsIT extends Terminal {
         assertThat(ok("breda", "join genesis.json " + id + " --peers " + founder))
                 .contains("Unbonding:  20m");
         start("breda");
-        until("breda", "status", "Calls become final");
+        until("breda", "status", "The node is finalizing transactions");
         assertThat(type("breda", "stake register 2000000000").exit())
                 .as("without tokens")
                 .isEqualTo(Exit.REJECTED);

@@ -43,10 +43,10 @@ final class SteadyLoad implements AutoCloseable {
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final Hash chainId;
     private final Signer key;
-    private final List<Answer> answers = new ArrayList<>(); // guarded by this
+    private final List<Response> responses = new ArrayList<>(); // guarded by this
 
     /** A call that became final, with the time at which its client learnt that. */
-    record Answer(ContractId contract, long height, boolean succeeded, long nanos) {}
+    record Response(ContractId contract, long height, boolean succeeded, long nanos) {}
 
     SteadyLoad(Hash chainId, Signer key) {
         this.chainId = chainId;
@@ -86,10 +86,10 @@ final class SteadyLoad implements AutoCloseable {
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(json))
                 .build();
-        String answer = http.send(request, HttpResponse.BodyHandlers.ofString()).body();
-        JsonNode receipt = JsonText.parse(answer).members().get("receipt");
+        String response = http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+        JsonNode receipt = JsonText.parse(response).members().get("receipt");
         if (receipt == null) {
-            throw new AssertionError("a call did not become final: " + answer);
+            throw new AssertionError("a call did not become final: " + response);
         }
         return receipt.members();
     }
@@ -97,20 +97,20 @@ final class SteadyLoad implements AutoCloseable {
     private synchronized void note(ContractId contract, Map<String, JsonNode> receipt) throws MalformedException {
         long height = Long.parseLong(receipt.get("height").text());
         boolean succeeded = !receipt.containsKey("revert");
-        answers.add(new Answer(contract, height, succeeded, System.nanoTime()));
+        responses.add(new Response(contract, height, succeeded, System.nanoTime()));
     }
 
-    /** The answers so far, in order; throws the failure of a client that has ended. */
-    synchronized List<Answer> answers() throws InterruptedException, ExecutionException {
+    /** Returns the responses so far, in order. Rethrows the failure of a client that has stopped. */
+    synchronized List<Response> responses() throws InterruptedException, ExecutionException {
         for (Future<?> client : clients) {
             if (client.isDone()) {
                 client.get();
             }
         }
-        return List.copyOf(answers);
+        return List.copyOf(responses);
     }
 
-    /** Makes no further calls, and waits for those under way. */
+    /** Stops submitting calls and waits for those in flight. */
     void stop() throws InterruptedException, ExecutionException {
         stopping.countDown();
         for (Future<?> client : clients) {

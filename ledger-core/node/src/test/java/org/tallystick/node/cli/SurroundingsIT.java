@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** The CLI behind its real launcher, as cron and systemd start it: no locale, no HOME, no terminal, and any umask. */
 @EnabledOnOs(OS.LINUX)
-class SurroundingsIT extends Terminal {
+class ProcessEnvironmentIT extends Terminal {
     private static final String NOTES = """
         import java.util.*;
         import org.tallystick.contract.*;
@@ -147,8 +147,8 @@ class SurroundingsIT extends Terminal {
 
     private void theNodeNeverTakesItsOwnStreamsForTheCallers() throws Exception {
         assertThat(run("cat a/card.json | tallystick propose admit /dev/stdin", Exit.USAGE))
-                .contains("another file for the node");
-        assertThat(type("a", "backup /proc/self/cwd/elsewhere").err()).contains("another file for the node");
+                .contains("a different file in the node's process");
+        assertThat(type("a", "backup /proc/self/cwd/elsewhere").err()).contains("a different file in the node's process");
     }
 
     private void aHugeArrayEndsOnlyItsQueryOrCall() {

@@ -7,13 +7,13 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class TenantCommandBulkheadTest {
-    private final TenantCommandBulkhead turns = new TenantCommandBulkhead(1, Duration.ofMillis(1));
+    private final TenantCommandBulkhead bulkhead = new TenantCommandBulkhead(1, Duration.ofMillis(1));
 
     @Test
-    void aFullShareRefusesOnlyItsTenantAndComesBackAfterAFailure() throws Exception {
-        assertThatThrownBy(() -> turns.run("assen", () -> turns.run("assen", () -> "second")))
+    void aFullShareRejectsOnlyItsTenantAndComesBackAfterAFailure() throws Exception {
+        assertThatThrownBy(() -> bulkhead.run("assen", () -> bulkhead.run("assen", () -> "second")))
                 .hasMessage("assen is busy with 1 other commands; nothing was done");
 
-        assertThat(turns.run("assen", () -> turns.run("breda", () -> "done"))).isEqualTo("done");
+        assertThat(bulkhead.run("assen", () -> bulkhead.run("breda", () -> "done"))).isEqualTo("done");
     }
 }

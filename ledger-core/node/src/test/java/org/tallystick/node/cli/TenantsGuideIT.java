@@ -70,7 +70,7 @@ class TenantsGuideIT extends Terminal {
             start(host);
             until(host, "status", "Tenants: 0");
         } else if (words.contains("status --wait")) { // a warning may outlast its wait on a busy machine
-            until(host, words, "Calls become final");
+            until(host, words, "The node is finalizing transactions");
         } else if (words.contains("HoldersOf")) {
             until(host, words, "breda");
         } else {

@@ -115,7 +115,7 @@ class VaultKeysIT {
         try (DeviceSigner signer = DeviceSigner.open(vault.newKey("slow", "token"), directory, Duration.ofSeconds(2))) {
             vault.signal("STOP");
             try {
-                assertThatThrownBy(() -> signer.sign(message)).hasMessageContaining("not answered within 2000 ms");
+                assertThatThrownBy(() -> signer.sign(message)).hasMessageContaining("not responded within 2000 ms");
             } finally {
                 vault.signal("CONT");
             }
@@ -142,7 +142,7 @@ class VaultKeysIT {
     }
 
     @Test
-    void aCertificateThatIsNotTrustedIsRefused() throws Exception {
+    void aCertificateThatIsNotTrustedIsRejected() throws Exception {
         String withoutCa = vault.newKey("untrusted", "token").replaceFirst("&ca-file.*", "");
         assertThatThrownBy(() -> DeviceSigner.open(withoutCa, directory)).hasMessageContaining("SSLHandshakeException");
     }

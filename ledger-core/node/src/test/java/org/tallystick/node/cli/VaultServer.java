@@ -68,8 +68,8 @@ final class VaultServer {
 
     /** Writes a periodic token into a file, and returns it. */
     String newToken(String file, String period) throws IOException, InterruptedException {
-        String answer = post("auth/token/create", "{'policies':['signer'],'period':'" + period + "'}");
-        String token = find("\"client_token\":\"([^\"]+)", answer);
+        String response = post("auth/token/create", "{'policies':['signer'],'period':'" + period + "'}");
+        String token = find("\"client_token\":\"([^\"]+)", response);
         OwnerOnlyFile.restrict(Files.writeString(home.resolve(file), token + "\n"));
         return token;
     }

@@ -48,7 +48,7 @@ class ChildJvmTest {
     }
 
     @Test
-    void aChildGetsItsArgumentsAndAnswersUntilItsInputEnds() throws IOException {
+    void aChildGetsItsArgumentsAndRespondsUntilItsInputEnds() throws IOException {
         ChildJvm.Command command = small(EchoProgram.class)
                 .arguments(42)
                 .environment("COLOUR", "red")

@@ -33,7 +33,7 @@ class LocalClusterTest {
     }
 
     @Test
-    void theGenesisHasValidatorsObserversAndGovernorsButNoOutsiders() {
+    void theGenesisHasValidatorsObserversAndGovernorsButNoNonMembers() {
         LocalCluster.Builder builder = LocalCluster.in(directory)
                 .observers(1)
                 .nonMembers(1)
@@ -79,7 +79,7 @@ class LocalClusterTest {
     }
 
     @Test
-    void aFoundingThatWasKilledBetweenItsTwoFilesIsResumed() throws IOException {
+    void aCreationThatWasKilledBetweenItsTwoFilesIsResumed() throws IOException {
         Object validators;
         try (LocalCluster first = LocalCluster.in(directory).found()) {
             validators = first.genesis().validators();

@@ -38,7 +38,7 @@ class VotingKeyOutageIT {
     }
 
     @Test
-    void theOthersGoOnAndItVotesAgainWithoutEquivocation(@TempDir Path directory) {
+    void theOthersContinueAndItVotesAgainWithoutEquivocation(@TempDir Path directory) {
         try (LocalCluster cluster =
                 LocalCluster.in(directory).builtInContracts(TokenContract.ID).found()) {
             Identity identity = cluster.identity(3);

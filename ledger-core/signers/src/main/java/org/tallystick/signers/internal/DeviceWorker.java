@@ -36,7 +36,7 @@ public final class DeviceWorker {
     /** The first connection loads a library or sets up TLS, and then logs in and signs twice. */
     private static final int TIMEOUTS_TO_OPEN = 3;
 
-    /** Begins with no signing domain of the ledger, so its signature authorises nothing. */
+    /** Has no signing domain prefix of the ledger, so its signature authorises nothing. */
     private static final String SELF_TEST_MESSAGE = "a trial of a key in a device";
 
     private static final int MAX_REASON_LENGTH = 1_000;
@@ -101,7 +101,7 @@ public final class DeviceWorker {
         try {
             return task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw markUnavailable(new DeviceException("it has not answered within " + limit.toMillis() + " ms"));
+            throw markUnavailable(new DeviceException("it has not responded within " + limit.toMillis() + " ms"));
         } catch (ExecutionException e) {
             throw new DeviceException(problem().orElseGet(() -> describeFailure(e.getCause())), e.getCause());
         } catch (InterruptedException e) {
@@ -127,7 +127,7 @@ public final class DeviceWorker {
         try {
             return signVerified(message);
         } catch (DeviceException first) {
-            LOG.debug("{} failed to sign, and is connected again", device.name(), first);
+            LOG.debug("{} failed to sign; reconnecting", device.name(), first);
         }
         try {
             scheduleCheck(connect());
@@ -141,7 +141,7 @@ public final class DeviceWorker {
     private Bytes signVerified(byte[] message) {
         Bytes signature = device.sign(message);
         if (!verifier.verify(publicKey, message, signature)) {
-            throw new DeviceException("its signature does not fit the public key " + publicKey);
+            throw new DeviceException("its signature does not match the public key " + publicKey);
         }
         return signature;
     }
@@ -152,12 +152,12 @@ public final class DeviceWorker {
         if (publicKey == null) {
             publicKey = found;
         } else if (!publicKey.equals(found)) {
-            throw new DeviceException("it is now " + found + " and was " + publicKey + "; put that key back");
+            throw new DeviceException("it is now " + found + " and was " + publicKey + "; restore the original key");
         }
         byte[] trial = SELF_TEST_MESSAGE.getBytes(StandardCharsets.US_ASCII);
         Bytes first = signVerified(trial);
         if (!first.equals(signVerified(trial))) {
-            throw new DeviceException("it signs one message in two ways; RFC 8032 has one, and secrets depend on it");
+            throw new DeviceException("its signatures are not deterministic; RFC 8032 requires that, and derived secrets depend on it");
         }
         return device.keepAlive();
     }
@@ -219,7 +219,7 @@ public final class DeviceWorker {
             }
         }
         if (!SystemRuntime.joinAll(threads, timeout.multipliedBy(2))) {
-            LOG.warn("{} hangs; its thread ends when it answers", device.name());
+            LOG.warn("{} is unresponsive; its thread exits when the call returns", device.name());
         }
     }
 

@@ -119,7 +119,7 @@ public final class Pkcs11Device implements Device {
             throw new NotFound("the token is not present; connect it. Present are "
                     + all.stream().map(token -> token.attributes().get("token")).toList());
         } else if (fitting.size() > 1) { // the PIN of one would count as a wrong one at the other
-            throw new DeviceException("several tokens fit the address; add token=LABEL or serial=NUMBER");
+            throw new DeviceException("several tokens match the address; add token=LABEL or serial=NUMBER");
         }
         return fitting.get(0);
     }
@@ -129,7 +129,7 @@ public final class Pkcs11Device implements Device {
         if (keys.isEmpty()) {
             throw new NotFound("the token has no such " + kind + " key of the type Ed25519");
         } else if (keys.size() > 1) {
-            throw new DeviceException("several " + kind + " keys fit the address; add id=ID");
+            throw new DeviceException("several " + kind + " keys match the address; add id=ID");
         }
         return keys.get(0);
     }

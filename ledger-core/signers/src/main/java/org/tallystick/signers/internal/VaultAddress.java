@@ -44,7 +44,7 @@ public record VaultAddress(
         }
         if (parts.group("scheme").equals("http")
                 && !LOOPBACK.matcher(parts.group("host")).matches()) {
-            throw new IllegalArgumentException("a Vault on another machine needs https, or others read its token");
+            throw new IllegalArgumentException("a Vault on another machine needs https to protect its token");
         }
         UriAttributes query = UriAttributes.parse(
                 Optional.ofNullable(parts.group("query")).orElse(""),

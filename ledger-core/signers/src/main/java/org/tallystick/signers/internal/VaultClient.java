@@ -100,7 +100,7 @@ final class VaultClient {
         byte[] line = SecretFile.firstLine(address.tokenFile(), VaultAddress.TOKEN_FILE);
         String token = new String(line, StandardCharsets.ISO_8859_1).strip();
         if (!TOKEN.matcher(token).matches()) {
-            throw new DeviceException("the first line of " + address.tokenFile() + " is no token");
+            throw new DeviceException("the first line of " + address.tokenFile() + " is not a valid token");
         }
         return token;
     }
@@ -154,7 +154,7 @@ final class VaultClient {
                         + address.tokenFile();
             case HttpURLConnection.HTTP_NOT_FOUND -> "Vault has no " + path;
             case HttpURLConnection.HTTP_UNAVAILABLE -> "Vault is sealed or has no active node; unseal it";
-            default -> "Vault has answered " + path + " with status " + status;
+            default -> "Vault responded to " + path + " with status " + status;
         };
     }
 

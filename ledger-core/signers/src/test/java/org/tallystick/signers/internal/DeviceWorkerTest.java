@@ -36,7 +36,7 @@ class DeviceWorkerTest {
         volatile boolean isFaulty;
         volatile boolean isClosed;
         volatile Duration checkInterval = CHECK_INTERVAL;
-        volatile CompletableFuture<Void> answer = CompletableFuture.completedFuture(null);
+        volatile CompletableFuture<Void> response = CompletableFuture.completedFuture(null);
         volatile Thread thread;
         volatile Runnable onCheck = () -> {};
 
@@ -56,7 +56,7 @@ class DeviceWorkerTest {
         @Override
         public Bytes sign(byte[] signed) {
             requests.incrementAndGet();
-            answer.join();
+            response.join();
             if (isAway || !hasSession || signed.length > MAX_MESSAGE_BYTES) {
                 throw new DeviceException("refused");
             }
@@ -141,10 +141,10 @@ class DeviceWorkerTest {
     void aDeviceThatHangsHoldsItsCallerOnlyForTheTimeout() {
         DeviceWorker.start(new ScriptedDevice(), LONG_TIMEOUT).close(); // loads the classes
         worker = DeviceWorker.start(device, Duration.ofSeconds(1));
-        device.answer = new CompletableFuture<>();
-        assertThatThrownBy(() -> worker.sign(message)).hasMessageContaining("not answered within 1000 ms");
+        device.response = new CompletableFuture<>();
+        assertThatThrownBy(() -> worker.sign(message)).hasMessageContaining("not responded within 1000 ms");
         device.hasSession = false;
-        device.answer.complete(null);
+        device.response.complete(null);
         assertRecovers();
     }
 
@@ -152,19 +152,19 @@ class DeviceWorkerTest {
     void aFaultySignatureNeverLeaves() {
         worker = DeviceWorker.start(device, LONG_TIMEOUT);
         device.isFaulty = true;
-        assertThatThrownBy(() -> worker.sign(message)).hasMessageContaining("does not fit the public key");
+        assertThatThrownBy(() -> worker.sign(message)).hasMessageContaining("does not match the public key");
     }
 
     @Test
-    void anotherKeyUnderTheSameNameIsRefused() {
+    void anotherKeyUnderTheSameNameIsRejected() {
         worker = DeviceWorker.start(device, LONG_TIMEOUT);
         device.held = PrivateKey.generate(new SecureRandom());
-        assertThatThrownBy(() -> worker.sign(message)).hasMessageContaining("put that key back");
+        assertThatThrownBy(() -> worker.sign(message)).hasMessageContaining("restore the original key");
         assertThat(worker.publicKey()).isEqualTo(key.publicKey());
     }
 
     @Test
-    void aMessageThatTheDeviceRefusesDoesNotStopTheOthers() {
+    void aMessageThatTheDeviceRejectsDoesNotStopTheOthers() {
         worker = DeviceWorker.start(device, LONG_TIMEOUT);
         assertThatThrownBy(() -> worker.sign(new byte[MAX_MESSAGE_BYTES + 1])).hasMessageContaining("refused");
         assertThat(worker.sign(message)).isEqualTo(key.sign(message));

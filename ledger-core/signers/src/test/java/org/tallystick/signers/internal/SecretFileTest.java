@@ -54,7 +54,7 @@ class SecretFileTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS) // it has no POSIX permissions
-    void aSecretThatIsOpenToEveryUserIsRefused() throws IOException {
+    void aSecretThatIsOpenToEveryUserIsRejected() throws IOException {
         Path file = SecretFiles.write(directory.resolve("pin"), "1234");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
         assertThat(SecretFile.firstLine(file, "pin-source")).hasSize(4);

@@ -42,7 +42,7 @@ class UriAttributesTest {
                 "id=9876%4",
                 "id=%x9876"
             })
-    void aMistakeIsRefusedWithoutRepeatingWhatMayBeAPin(String text) {
+    void anErrorIsRejectedWithoutRepeatingWhatMayBeAPin(String text) {
         assertThatIllegalArgumentException().isThrownBy(() -> parse(text)).withMessageNotContaining("9876");
     }
 }

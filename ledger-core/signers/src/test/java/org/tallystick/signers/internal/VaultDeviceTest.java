@@ -66,10 +66,10 @@ class VaultDeviceTest {
         String path = exchange.getRequestURI().getPath();
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         requests.add(path + " " + exchange.getRequestHeaders().getFirst("X-Vault-Token") + " " + body);
-        byte[] answer = responses.getOrDefault(path, "{}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        byte[] response = responses.getOrDefault(path, "{}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().add("Location", "/elsewhere");
-        exchange.sendResponseHeaders(status, answer.length);
-        exchange.getResponseBody().write(answer);
+        exchange.sendResponseHeaders(status, response.length);
+        exchange.getResponseBody().write(response);
         exchange.close();
     }
 
@@ -100,7 +100,7 @@ class VaultDeviceTest {
         responses.put(KEY, "{'errors':['s3cret is\\n invalid']}");
         assertThatThrownBy(device::connect).hasMessageContaining("has expired").hasMessageEndingWith("(… is invalid)");
         SecretFiles.write(directory.resolve("token"), "s3cret\0x");
-        assertThatThrownBy(device::connect).hasMessageEndingWith("is no token");
+        assertThatThrownBy(device::connect).hasMessageEndingWith("is not a valid token");
     }
 
     @Test
@@ -111,7 +111,7 @@ class VaultDeviceTest {
     }
 
     @Test
-    void aKeyOfAnotherTypeOrWithoutTheVersionIsRefused() {
+    void aKeyOfAnotherTypeOrWithoutTheVersionIsRejected() {
         responses.put(KEY, "{'data':{'type':'aes256-gcm96'}}");
         assertThatThrownBy(device::connect).hasMessageContaining("its type is aes256-gcm96");
         responses.put(KEY, "{'data':{'type':'ed25519','derived':false,'keys':{'3':{}}}}");

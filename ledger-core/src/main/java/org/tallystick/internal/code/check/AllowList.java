@@ -33,7 +33,7 @@ final class AllowList {
 
     private AllowList() {}
 
-    /** What contract code may do with a type, besides naming it. */
+    /** The operations that contract code may perform on a type, besides referring to it. */
     enum Trait {
         /** Extend it, implement it, or write a lambda for it. */
         SUPERTYPE,

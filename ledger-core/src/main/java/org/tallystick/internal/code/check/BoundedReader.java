@@ -9,7 +9,7 @@ import org.tallystick.model.Bytes;
  * lengths in a file. Malformed input causes a {@link RuntimeException}.
  */
 final class BoundedReader extends ClassReader {
-    /** What javac writes needs at most a tenth of this. */
+    /** Class files from javac need at most a tenth of this limit. */
     private static final int MAX_READS_PER_BYTE = 100;
 
     private static final int CONSTANT_DYNAMIC = 17;

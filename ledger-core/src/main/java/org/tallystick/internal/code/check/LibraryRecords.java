@@ -33,7 +33,7 @@ final class LibraryRecords {
 
     private LibraryRecords() {}
 
-    /** What the rule allows of a type, by its internal name. */
+    /** Returns the allow-list entry for a type, by its internal name. */
     static Optional<Listed> find(String name) {
         return load(name).filter(type -> Modifier.isPublic(type.getModifiers())).flatMap(LibraryRecords::describe);
     }

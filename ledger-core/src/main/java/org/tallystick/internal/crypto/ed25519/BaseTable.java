@@ -31,7 +31,7 @@ final class BaseTable {
         Curve curve = new Curve();
         Point point = new Point();
         if (!curve.decode(point, Bytes.wrap(encoding()), 0)) {
-            throw new IllegalStateException("the base point is a point");
+            throw new IllegalStateException("cannot decode the base point");
         }
         return new Multiples.AffineBuilder(curve, 1 << (WIDTH - 2)).ofDoubles(point, PARTS, STEP);
     }

@@ -20,7 +20,7 @@ final class Challenge {
         try {
             sha512.digest(hash, 0, HASH_SIZE);
         } catch (DigestException e) {
-            throw new IllegalStateException("a SHA-512 has 64 bytes", e);
+            throw new IllegalStateException("unexpected SHA-512 digest length", e);
         }
         scalars.reduce(target, hash);
     }
@@ -29,7 +29,7 @@ final class Challenge {
         try {
             return MessageDigest.getInstance("SHA-512", JdkProvider.SUN.get());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-512", e);
+            throw new IllegalStateException("SHA-512 is not available", e);
         }
     }
 }

@@ -66,7 +66,7 @@ final class SingleEquation {
     /** The multiples that {@link #holds(Multiples[], SignatureEquation)} wants, of a key with a good signature. */
     Multiples[] multiplesOf(Bytes key) {
         if (!curve.decode(point, key, 0)) {
-            throw new IllegalArgumentException("the key is no point of the curve");
+            throw new IllegalArgumentException("the key is not a point on the curve");
         }
         return tableBuilder.ofDoubles(point, BaseTable.PARTS, BaseTable.STEP);
     }

@@ -26,36 +26,36 @@ class CodeCheckTest {
 
     @Test
     void trap3WorkInsideTheJdkIsRejectedUnlessTheLimiterCanMeterIt() {
-        assertRefusedAsMarked("Work");
+        assertRejectedAsMarked("Work");
     }
 
     @Test
     void trap5TheIdentityOfAnObjectCannotBeSeen() {
-        assertRefusedAsMarked("Identity");
+        assertRejectedAsMarked("Identity");
     }
 
     @Test
     void trap6TheHostCanNeitherBeReadNorChanged() {
-        assertRefusedAsMarked("Host");
+        assertRejectedAsMarked("Host");
     }
 
     @Test
     void trap7WhatTheJdkCallsAsOftenAsItLikesCannotReadStateOrChangeAnything() {
-        assertRefusedAsMarked("Callbacks");
+        assertRejectedAsMarked("Callbacks");
     }
 
     @Test
     void trap8MethodReferencesAndInheritanceReachNoFurtherThanCalls() {
-        assertRefusedAsMarked("Detours");
+        assertRejectedAsMarked("Detours");
     }
 
     @Test
     @Tag("slow")
     void trap9FieldsThatOutliveACallAreFinal() {
-        assertRefusedAsMarked("Fields");
+        assertRejectedAsMarked("Fields");
     }
 
-    private static void assertRefusedAsMarked(String sample) {
+    private static void assertRejectedAsMarked(String sample) {
         List<String> unexpected = new ArrayList<>(CodeCheck.problems(Samples.code(sample)));
         List<String> source = Samples.source(sample).lines().toList();
         SoftAssertions softly = new SoftAssertions();

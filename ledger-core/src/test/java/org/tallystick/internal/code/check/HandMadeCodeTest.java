@@ -38,27 +38,27 @@ class HandMadeCodeTest {
             new Handle(Opcodes.H_INVOKESTATIC, "java/lang/System", "nanoTime", "()J", false);
 
     @Test
-    void trap8ADynamicConstantIsRefused() {
+    void trap8ADynamicConstantIsRejected() {
         Handle invoke = bootstrap("java/lang/invoke/ConstantBootstraps", "invoke");
-        assertRefused(
+        assertRejected(
                 "a dynamic constant", code -> code.visitLdcInsn(new ConstantDynamic("t", "J", invoke, NANO_TIME)));
     }
 
     @Test
-    void trap8AMethodHandleAsAConstantIsRefused() {
-        assertRefused("a method handle as a constant", code -> code.visitLdcInsn(NANO_TIME));
+    void trap8AMethodHandleAsAConstantIsRejected() {
+        assertRejected("a method handle as a constant", code -> code.visitLdcInsn(NANO_TIME));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {NAME, "java/lang/runtime/SwitchBootstraps", "java/lang/invoke/ConstantBootstraps"})
     void trap8OnlyLambdasConcatenationAndRecordsHaveBootstrapMethods(String owner) {
-        assertRefused(
+        assertRejected(
                 "the bootstrap method", code -> code.visitInvokeDynamicInsn("x", "()V", bootstrap(owner, "make")));
     }
 
     @Test
     void trap8TheHashCodeOfARecordIsNotAvailableUnderAnotherName() {
-        assertRefused("a generated method of a record in another place", code -> {
+        assertRejected("a generated method of a record in another place", code -> {
             code.visitVarInsn(Opcodes.ALOAD, 0);
             Handle methods = bootstrap("java/lang/runtime/ObjectMethods", "bootstrap");
             code.visitInvokeDynamicInsn("hashCode", "(L" + NAME + ";)I", methods, Type.getObjectType(NAME), "");
@@ -66,12 +66,12 @@ class HandMadeCodeTest {
     }
 
     @Test
-    void aMemberThatOnlyLaterJdksHaveIsRefusedOnEveryJdk() {
-        assertRefused("List.getFirst", code -> {
+    void aMemberThatOnlyLaterJdksHaveIsRejectedOnEveryJdk() {
+        assertRejected("List.getFirst", code -> {
             code.visitInsn(Opcodes.ACONST_NULL);
             code.visitMethodInsn(Opcodes.INVOKEINTERFACE, "java/util/List", "getFirst", "()Ljava/lang/Object;", true);
         });
-        assertRefused("java.util.SequencedCollection", code -> {
+        assertRejected("java.util.SequencedCollection", code -> {
             code.visitInsn(Opcodes.ACONST_NULL);
             code.visitTypeInsn(Opcodes.INSTANCEOF, "java/util/SequencedCollection");
         });
@@ -84,7 +84,7 @@ class HandMadeCodeTest {
             code.visitInsn(Opcodes.LCONST_1);
             code.visitFieldInsn(Opcodes.PUTFIELD, NAME, "fixed", "J");
         };
-        assertRefused("a second assignment to the final field fixed", assignsToParameter);
+        assertRejected("a second assignment to the final field fixed", assignsToParameter);
         assertThat(problems(withMethod("<init>", assignsToParameter)))
                 .singleElement()
                 .asString()
@@ -93,13 +93,13 @@ class HandMadeCodeTest {
 
     @Test
     void trap9TheArraysOfEnumsAndSwitchesCanOnlyBeRead() {
-        assertRefused("the array of an enum or a switch", code -> {
+        assertRejected("the array of an enum or a switch", code -> {
             code.visitFieldInsn(Opcodes.GETSTATIC, NAME, "$SwitchMap", "[I");
             code.visitInsn(Opcodes.ICONST_0);
             code.visitInsn(Opcodes.ICONST_1);
             code.visitInsn(Opcodes.IASTORE);
         });
-        assertRefused(
+        assertRejected(
                 "the array of an enum or a switch",
                 code -> { // one of two paths brings it
                     Label joined = new Label();
@@ -142,7 +142,7 @@ class HandMadeCodeTest {
     }
 
     @Test
-    void trap10AClassThatIsMissingOrItsOwnSuperclassIsRefused() {
+    void trap10AClassThatIsMissingOrItsOwnSuperclassIsRejected() {
         assertThat(problems(bytesOf(newClass(Opcodes.V17, NAME, "com/example/Base"))))
                 .containsExactly("Made.java: com.example.Base: put this class into the contract's jar; "
                         + "a node has no other classes to offer");
@@ -154,7 +154,7 @@ class HandMadeCodeTest {
 
     @Test
     @Tag("slow")
-    void trap10DamagedClassFilesCauseNoException() {
+    void trap10CorruptClassFilesCauseNoException() {
         long seed = 1;
         SplittableRandom random = new SplittableRandom(seed);
         ContractCode ordinary = Samples.code("Ordinary");
@@ -207,7 +207,7 @@ class HandMadeCodeTest {
                         code.visitMethodInsn(Opcodes.INVOKESTATIC, longName, "run", "()V", false);
                     }
                 })))
-                .anyMatch(problem -> problem.contains("too intricate"))
+                .anyMatch(problem -> problem.contains("too complex"))
                 .allMatch(problem -> problem.length() < 500);
     }
 
@@ -224,7 +224,7 @@ class HandMadeCodeTest {
         assertThat(problems).hasSize(101).endsWith("and more; only 100 problems are listed");
     }
 
-    private static void assertRefused(String problem, Consumer<MethodVisitor> body) {
+    private static void assertRejected(String problem, Consumer<MethodVisitor> body) {
         assertThat(problems(withMethod("run", body))).singleElement().asString().contains(problem);
     }
 

@@ -137,7 +137,7 @@ class OperandStackTest {
     }
 
     @Test
-    void whatJavacNeverWritesIsRefused() {
+    void whatJavacNeverWritesIsRejected() {
         stack.visitLdcInsn("another object");
         assertThatIllegalArgumentException().isThrownBy(() -> stack.visitVarInsn(Opcodes.ASTORE, 0));
         assertThatIllegalArgumentException().isThrownBy(() -> stack.visitVarInsn(Opcodes.RET, 1));

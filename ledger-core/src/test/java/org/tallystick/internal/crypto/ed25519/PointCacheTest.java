@@ -43,7 +43,7 @@ class PointCacheTest {
     }
 
     @Test
-    void keysThatDifferInOneBitAreTold() {
+    void keysThatDifferInOneBitAreDistinguished() {
         PointCache cache = new PointCache(256);
         Bytes key = key();
         cache.put(key, FieldElement.of(1));

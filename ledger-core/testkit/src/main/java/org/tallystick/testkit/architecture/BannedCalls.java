@@ -26,8 +26,8 @@ final class BannedCalls extends ArchCondition<JavaClass> {
     private static final String EXIT = "let the node become FAILED with its cause; only the host may end the process";
     private static final String HOOK = "leave it to the host to call close()";
     private static final String SLEEP = "schedule the work with NodeRuntime.schedule";
-    private static final String CLOCK = "ask NodeRuntime.wallClockMillis or NodeRuntime.nanoTime";
-    private static final String RANDOMNESS = "ask NodeRuntime.random; secrets are made in org.tallystick.crypto";
+    private static final String CLOCK = "use NodeRuntime.wallClockMillis or NodeRuntime.nanoTime";
+    private static final String RANDOMNESS = "use NodeRuntime.random; secrets are generated in org.tallystick.crypto";
     private static final String CHARSET = "name the charset, usually StandardCharsets.UTF_8";
     private static final String LOCALE = "name the locale, usually Locale.ROOT";
     private static final String PRINT = "log with SLF4J, or throw";

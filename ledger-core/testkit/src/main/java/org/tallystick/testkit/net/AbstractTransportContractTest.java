@@ -123,7 +123,7 @@ public abstract class AbstractTransportContractTest {
         return line;
     }
 
-    /** Waits until two nodes know each other. */
+    /** Waits until two nodes are connected. */
     protected final void awaitConnected(TestNode node, TestNode other) {
         if (!node.equals(other)) {
             await(
@@ -137,7 +137,7 @@ public abstract class AbstractTransportContractTest {
         nodes.forEach(TestNode::close);
         nodes.forEach(node -> assertThat(node.listener().violations()).isEmpty());
         nodes.forEach(
-                node -> assertThat(node.listener().up()).as("told of the end").isEmpty());
+                node -> assertThat(node.listener().up()).as("notified of the disconnection").isEmpty());
     }
 
     @Test
@@ -311,7 +311,7 @@ public abstract class AbstractTransportContractTest {
         TestNode gone = node3.get(0);
         gone.close();
         await(
-                "the others miss it",
+                "the others detect the disconnection",
                 () -> !node3.get(1).knows(gone) && !node3.get(2).knows(gone));
         TestNode back = start(1, CHAIN, 1, id -> true, sameAddress(gone, List.of()));
         awaitConnected(back, node3.get(1));
@@ -326,9 +326,9 @@ public abstract class AbstractTransportContractTest {
         for (int i = 0; i < 50; i++) {
             node2.get(0).network().penalize(node2.get(1).id(), "nonsense");
         }
-        await("the end", () -> !node2.get(0).listener().disconnected().isEmpty());
+        await("the disconnection", () -> !node2.get(0).listener().disconnected().isEmpty());
         await(
-                "the other side hears of it",
+                "the peer is notified",
                 () -> !node2.get(1).listener().disconnected().isEmpty());
     }
 
@@ -337,7 +337,7 @@ public abstract class AbstractTransportContractTest {
         List<TestNode> node2 = mesh(2);
         Network network = node2.get(0).network();
         network.close();
-        int heard = node2.get(0).listener().messages().size();
+        int received = node2.get(0).listener().messages().size();
         assertThat(node2.get(0).listener().disconnected()).hasSize(1);
         assertThat(network.peers()).isEmpty();
         assertThat(network.send(node2.get(1).id(), MessageKind.CONSENSUS, new byte[1]))
@@ -346,7 +346,7 @@ public abstract class AbstractTransportContractTest {
         network.push(List.of(node2.get(1).id()), Topic.TRANSACTIONS, item(1), new byte[1]);
         network.penalize(node2.get(1).id(), "too late");
         network.close();
-        assertThat(node2.get(0).listener().messages()).hasSize(heard);
+        assertThat(node2.get(0).listener().messages()).hasSize(received);
     }
 
     private static List<byte[]> received(TestNode node, MessageKind kind) {

@@ -25,7 +25,7 @@ public final class SequencerEngine implements ConsensusEngine {
         return "sequencer";
     }
 
-    /** So that a ledger with it may have governors. It ends epochs, and ignores who the validators are. */
+    /** Allows governance on a ledger with this engine, which ends epochs but ignores the validator set. */
     @Override
     public boolean supportsReconfiguration() {
         return true;

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
-import org.tallystick.api.StoreDamage;
+import org.tallystick.api.StoreCorruption;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.token.TokenContract;
@@ -52,7 +52,7 @@ public final class SoloLedger {
     private SyncLimits syncLimits = SyncLimits.DEFAULT;
     private Transport transport = new NoTransport();
     private NodeConfig.RuntimeFactory runtime = SystemRuntime::new;
-    private final List<Consumer<StoreDamage>> onStoreDamage = new ArrayList<>();
+    private final List<Consumer<StoreCorruption>> onStoreDamage = new ArrayList<>();
     private boolean hasAbsentValidator;
     private Optional<Economy> economy = Optional.empty();
     private Optional<Governance> governance = Optional.empty();
@@ -150,7 +150,7 @@ public final class SoloLedger {
     }
 
     /** Sets the listener for store corruption, used by {@link #openWithAutoRecovery}. */
-    public SoloLedger onStoreDamage(Consumer<StoreDamage> value) {
+    public SoloLedger onStoreDamage(Consumer<StoreCorruption> value) {
         onStoreDamage.add(value);
         return this;
     }
@@ -201,7 +201,7 @@ public final class SoloLedger {
                 policy);
     }
 
-    /** Opens it. */
+    /** Opens the ledger. */
     public Ledger open() {
         return open(config(), Retention.ARCHIVE);
     }

@@ -63,7 +63,7 @@ final class AttachmentAudit {
     void checkNothingIsLost() {
         for (Hash commitment : register.retained()) {
             if (sim.all().stream().noneMatch(custodian -> custodian.volume().stores(commitment))) {
-                violation(commitment.shortHex() + " must stay, and is lost");
+                violation(commitment.shortHex() + " must be retained, but is lost");
             }
         }
     }
@@ -101,7 +101,7 @@ final class AttachmentAudit {
         try {
             return REGISTER.call(transaction.body().call());
         } catch (MalformedException e) {
-            throw new IllegalStateException("nodes and the clerk make good calls", e);
+            throw new IllegalStateException("nodes and the clerk send only valid calls", e);
         }
     }
 
@@ -117,7 +117,7 @@ final class AttachmentAudit {
             if (order.commitments().stream().anyMatch(erased -> custodian.volume().hadTraceSince(erased, signedAt))) {
                 violation(confirmation + ", but had a file or key of it afterwards");
             }
-            if (custodian.notifiedAt(order.turn()).filter(toldAt -> toldAt <= signedAt).isEmpty()) {
+            if (custodian.notifiedAt(order.turn()).filter(notifiedAt -> notifiedAt <= signedAt).isEmpty()) {
                 violation(confirmation + " before its host had deleted what it derived");
             }
         }

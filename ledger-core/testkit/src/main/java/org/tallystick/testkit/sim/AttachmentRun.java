@@ -39,7 +39,7 @@ public final class AttachmentRun {
     private static final Duration AUDIT_INTERVAL = Duration.ofSeconds(20);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    /** More than all faults of a scenario last together. */
+    /** Exceeds the combined duration of all faults in a scenario. */
     private static final Duration FAULT_TIMEOUT = Duration.ofHours(2);
 
     /** Allows for the maximum view timeouts, an offer's one-minute lifetime, and the maximum fetch backoff. */
@@ -144,7 +144,7 @@ public final class AttachmentRun {
         for (long look = 0; look < TASK_TIMEOUT.dividedBy(POLL_INTERVAL) && hasNoViolations(); look++) {
             cluster.run(POLL_INTERVAL.toNanos());
             register = RegisterSnapshot.take(custodians);
-            open = register.map(this::pendingTasks).orElse(List.of("no honest node rests at the last block"));
+            open = register.map(this::pendingTasks).orElse(List.of("no honest node is idle at the chain head"));
             if (open.isEmpty()) {
                 break;
             }

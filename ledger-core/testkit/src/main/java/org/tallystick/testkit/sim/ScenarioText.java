@@ -25,7 +25,7 @@ public final class ScenarioText {
             int equals = word.indexOf('=');
             if (equals < 0 || fields.put(word.substring(0, equals), word.substring(equals + 1)) != null) {
                 throw new IllegalArgumentException(
-                        "\"" + word + "\" is not name=value, or its name stands there twice");
+                        "\"" + word + "\" is not name=value, or its name is repeated");
             }
         }
     }
@@ -88,7 +88,7 @@ public final class ScenarioText {
                 faults(read.take("faults"), shape),
                 outage);
         if (!read.fields.isEmpty()) {
-            throw new IllegalArgumentException("a scenario has no " + read.fields.keySet());
+            throw new IllegalArgumentException("unknown scenario fields: " + read.fields.keySet());
         }
         return scenario;
     }
@@ -145,7 +145,7 @@ public final class ScenarioText {
     private String take(String name) {
         String value = fields.remove(name);
         if (value == null) {
-            throw new IllegalArgumentException("the scenario does not say " + name);
+            throw new IllegalArgumentException("missing scenario field: " + name);
         }
         return value;
     }

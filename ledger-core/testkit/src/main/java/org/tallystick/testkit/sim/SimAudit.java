@@ -125,7 +125,7 @@ final class SimAudit {
             }
             call = TOKEN.call(transaction.body().call());
         } catch (MalformedException e) {
-            throw new IllegalStateException("the workload makes good calls", e);
+            throw new IllegalStateException("the workload sends only valid calls", e);
         }
         if (transaction.body().resourceLimit() < SimClient.SUFFICIENT_UNITS
                 && receipt.outcome().equals(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES))) {
@@ -182,17 +182,17 @@ final class SimAudit {
         for (AccountId issuer : workload.accounts()) {
             Hash asset = TokenContract.assetId(issuer, "SIM");
             long sum = 0;
-            for (AccountId holder : workload.accounts()) {
+            for (AccountId owner : workload.accounts()) {
                 long amount = awaitResponse(
                                 machine,
                                 () -> machine.ledger()
                                         .state()
-                                        .query(new TokenContract.BalanceOf(asset, holder), height))
+                                        .query(new TokenContract.BalanceOf(asset, owner), height))
                         .units();
                 sum += amount;
-                long expected = balances.getOrDefault(List.of(asset, holder), 0L);
+                long expected = balances.getOrDefault(List.of(asset, owner), 0L);
                 if (amount != expected) {
-                    violation("SAFETY: " + holder + " has " + amount + " after block " + height + ", it should have "
+                    violation("SAFETY: " + owner + " has " + amount + " after block " + height + ", it should have "
                             + expected);
                 }
             }
@@ -223,7 +223,7 @@ final class SimAudit {
                         }));
         cluster.scheduler().runUntil(response::isDone, RESPONSE_TIMEOUT);
         if (!response.isDone()) {
-            throw new IllegalStateException("n" + machine.number() + " does not answer");
+            throw new IllegalStateException("n" + machine.number() + " does not respond");
         }
         return response.join();
     }

@@ -86,7 +86,7 @@ final class SimClient {
         stopping = true;
     }
 
-    /** Makes new transactions again. */
+    /** Resumes sending transactions. */
     void resume() {
         if (stopping) {
             stopping = false;
@@ -156,7 +156,7 @@ final class SimClient {
         if (isIssue()) {
             return TokenCalls.issue("SIM", account, START_BALANCE);
         }
-        // now and then more than there is, so that rejections are ordered too
+        // occasionally exceeds the balance, so that reverted calls are ordered too
         long amount = 1 + random.nextLong(random.nextInt(8) == 0 ? 2 * START_BALANCE : START_BALANCE / 100);
         return TokenCalls.transfer(asset, accounts.get(random.nextInt(accounts.size())), amount);
     }
@@ -205,7 +205,7 @@ final class SimClient {
                 .record(cluster.scheduler().now(), machine, SimTrace.Kind.ANSWER, result == null ? -1 : kind(result));
         if (result instanceof SubmitResult.Final ended) {
             if (!ended.receipt().transactionId().equals(id)) {
-                cluster.checks().violation("n" + machine + " answers with the receipt of another transaction");
+                cluster.checks().violation("n" + machine + " returns the receipt of another transaction");
             }
             cluster.checks().acknowledged(machine, ended.receipt());
             if (id.equals(currentId)) {
@@ -231,7 +231,7 @@ final class SimClient {
         } else if (rejection.isTransient() || cluster.machine(machine).clock().wasWrong()) {
             later(20_000_000 + random.nextLong(200_000_000), () -> retry(number));
         } else {
-            cluster.checks().violation("n" + machine + " rejects a good transaction: " + rejection);
+            cluster.checks().violation("n" + machine + " rejects a valid transaction: " + rejection);
         }
     }
 

@@ -75,7 +75,7 @@ public final class SimCluster {
         this(shape, crypto, nodes, seed, 0);
     }
 
-    /** With {@code members} above 0 a closed network, in which that many clients' accounts are admitted. */
+    /** Creates a cluster. If {@code members} is positive, the network is permissioned and admits that many client accounts. */
     public SimCluster(Shape shape, SimCrypto crypto, SimNodes nodes, long seed, int members) {
         this(shape, crypto, nodes, seed, SimGenesis.of(shape, crypto, members));
     }
@@ -90,7 +90,7 @@ public final class SimCluster {
                 SimGenesis.builder(shape, crypto, 0).economy(economy).build());
     }
 
-    /** With a genesis that has the validators and observers of the shape. */
+    /** Creates a cluster from a genesis that has the validators and observers of the shape. */
     SimCluster(Shape shape, SimCrypto crypto, SimNodes nodes, long seed, Genesis genesis) {
         this.shape = shape;
         this.crypto = crypto;
@@ -385,7 +385,7 @@ public final class SimCluster {
             nextHealthCheck = scheduler.steps() + HEALTH_CHECK_INTERVAL * machines.size();
             checkHealth();
             if (scheduler.steps() > maxSteps) {
-                checks.violation("the simulation does not come to an end");
+                checks.violation("the simulation does not terminate");
             }
         }
         return !checks.violations().isEmpty() || checks.isForked();

@@ -103,7 +103,7 @@ public final class SimCustodians {
         return List.copyOf(honest.values());
     }
 
-    /** The one class. */
+    /** The only data class. */
     public DataClass dataClass() {
         return dataClass;
     }
@@ -146,7 +146,7 @@ public final class SimCustodians {
         });
         if (!cluster.runUntil(cluster::areGoalsReached, TIMEOUT.toNanos())) {
             throw new AssertionError(
-                    "the class was not made; violations: " + cluster.checks().violations());
+                    "the data class was not created; violations: " + cluster.checks().violations());
         }
     }
 

@@ -186,21 +186,21 @@ final class SimEventQueue {
         private void sink(int from, int slot) {
             int at = from;
             while (true) {
-                int least = CHILDREN * at + 1;
-                if (least >= held) {
+                int min = CHILDREN * at + 1;
+                if (min >= held) {
                     break;
                 }
-                int end = Math.min(least + CHILDREN, held);
-                for (int other = least + 1; other < end; other++) {
-                    if (isBefore(slots[other], slots[least])) {
-                        least = other;
+                int end = Math.min(min + CHILDREN, held);
+                for (int other = min + 1; other < end; other++) {
+                    if (isBefore(slots[other], slots[min])) {
+                        min = other;
                     }
                 }
-                if (!isBefore(slots[least], slot)) {
+                if (!isBefore(slots[min], slot)) {
                     break;
                 }
-                slots[at] = slots[least];
-                at = least;
+                slots[at] = slots[min];
+                at = min;
             }
             slots[at] = slot;
         }

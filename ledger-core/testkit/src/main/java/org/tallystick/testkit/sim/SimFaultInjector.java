@@ -89,7 +89,7 @@ final class SimFaultInjector {
         }
         current.started = true;
         trace(current.fault, 0);
-        current.fault.fault().begin(current.injection);
+        current.fault.fault().start(current.injection);
         if (current.fault.fault().isNetworkFault()) {
             current.injection.relink();
         }

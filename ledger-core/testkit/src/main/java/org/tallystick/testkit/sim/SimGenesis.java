@@ -20,7 +20,7 @@ final class SimGenesis {
         return builder(shape, crypto, members).build();
     }
 
-    /** With {@code members} above 0 of a closed network, in which that many clients' accounts are admitted. */
+    /** If {@code members} is positive, the network is permissioned and admits that many client accounts. */
     static Genesis.Builder builder(SimCluster.Shape shape, SimCrypto crypto, int members) {
         Genesis.Builder genesis = Genesis.builder(
                         "simulation", shape.engine(), Instant.ofEpochMilli(SimClock.EPOCH_MS - 1000))

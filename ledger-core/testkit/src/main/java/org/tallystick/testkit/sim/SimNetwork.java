@@ -153,7 +153,7 @@ public final class SimNetwork {
         return endpoint;
     }
 
-    /** The node on a machine has ended, in whatever way. */
+    /** Handles the shutdown or crash of a machine's node. */
     void closed(int slot) {
         endpoints[slot] = null;
         reconcileAll(slot);
@@ -268,9 +268,9 @@ public final class SimNetwork {
             }
         }
         boolean lies = kind != MessageKind.CONSENSUS && links[from.slot()][to].corruptsSync();
-        byte[] said = lies ? corrupt(payload) : payload;
-        long what = trace.digestOf(said);
-        return transmit(kind.ordinal(), 0, said.length, new Packet(from, to) {
+        byte[] content = lies ? corrupt(payload) : payload;
+        long what = trace.digestOf(content);
+        return transmit(kind.ordinal(), 0, content.length, new Packet(from, to) {
             @Override
             boolean isSurelyIgnored(long time) {
                 return false;
@@ -278,7 +278,7 @@ public final class SimNetwork {
 
             @Override
             void arrive() {
-                receiver().message(from, kind, said, what);
+                receiver().message(from, kind, content, what);
             }
         });
     }
@@ -344,9 +344,9 @@ public final class SimNetwork {
     /** Hands a peer an item; {@code trips} one-way delays come before it leaves. */
     void deliver(SimEndpoint from, int to, int trips, Topic topic, Hash id, byte[] payload) {
         boolean lies = topic == Topic.BLOCKS && links[from.slot()][to].corruptsSync();
-        byte[] said = lies ? corrupt(payload) : payload;
-        long what = trace.digestOf(said);
-        transmit(4 + topic.ordinal(), trips, said.length, new Packet(from, to) {
+        byte[] content = lies ? corrupt(payload) : payload;
+        long what = trace.digestOf(content);
+        transmit(4 + topic.ordinal(), trips, content.length, new Packet(from, to) {
             @Override
             boolean isSurelyIgnored(long time) {
                 return false;
@@ -354,7 +354,7 @@ public final class SimNetwork {
 
             @Override
             void arrive() {
-                receiver().gossip(from, topic, id, said, what);
+                receiver().gossip(from, topic, id, content, what);
             }
         });
     }
@@ -371,8 +371,8 @@ public final class SimNetwork {
             return ready;
         }
         long[] free = lane == MessageKind.CONSENSUS.ordinal() ? uplinkFree : bulkFree;
-        long begin = Math.max(ready, Math.max(free[from], uplinkFree[from]));
-        free[from] = begin + (size + OVERHEAD) * 1_000_000_000L / bytesPerSecond;
+        long startTime = Math.max(ready, Math.max(free[from], uplinkFree[from]));
+        free[from] = startTime + (size + OVERHEAD) * 1_000_000_000L / bytesPerSecond;
         return free[from];
     }
 

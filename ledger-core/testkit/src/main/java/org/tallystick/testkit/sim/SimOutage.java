@@ -142,18 +142,18 @@ public record SimOutage(Kind kind, long number, long duration, List<Integer> dea
 
     private void disruptNetwork(SimCluster cluster, SplittableRandom outageRandom) {
         int machines = cluster.machines().size();
-        int[] places = new int[machines];
+        int[] positions = new int[machines];
         for (int i = 0; i < machines; i++) {
             int other = outageRandom.nextInt(i + 1);
-            places[i] = places[other];
-            places[other] = i;
+            positions[i] = positions[other];
+            positions[other] = i;
         }
         for (int a = 0; a < machines; a++) {
             for (int b = 0; b < machines; b++) {
                 if (kind == Kind.LATE) {
                     cluster.network().link(a, b).addDelay(number, number / 2);
                 } else {
-                    cluster.network().link(a, b).setBlocked(places[a] / 2 != places[b] / 2);
+                    cluster.network().link(a, b).setBlocked(positions[a] / 2 != positions[b] / 2);
                 }
             }
         }

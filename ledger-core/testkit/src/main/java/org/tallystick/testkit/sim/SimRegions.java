@@ -51,8 +51,8 @@ public record SimRegions(String name, long bytesPerSecond) implements SimProfile
 
     @Override
     public void apply(SimLink link, int from, int to) {
-        long least = oneWay(from, to);
-        link.setLatency(least, least / 50);
+        long min = oneWay(from, to);
+        link.setLatency(min, min / 50);
     }
 
     @Override

@@ -161,9 +161,9 @@ public final class SimRun {
                 checks.violation("SAFETY: n" + culprit + " is convicted, which is honest");
             }
         }
-        int least = engine.maxFaulty(scenario.shape().validators()) + 1;
-        if (checks.isForked() && forensics.culprits().size() < least) {
-            checks.violation("SAFETY: a fork, and only " + forensics.culprits() + " of at least " + least + " convicted");
+        int minCulprits = engine.maxFaulty(scenario.shape().validators()) + 1;
+        if (checks.isForked() && forensics.culprits().size() < minCulprits) {
+            checks.violation("SAFETY: a fork, and only " + forensics.culprits() + " of at least " + minCulprits + " convicted");
         }
         return new Blame(
                 List.copyOf(checks.violations()),
@@ -186,11 +186,11 @@ public final class SimRun {
     }
 
     private long growthTimeout() {
-        long patience = 60 * SECOND + roundOfTimeouts() + scenario.minDuration();
+        long timeout = 60 * SECOND + roundOfTimeouts() + scenario.minDuration();
         for (SimFault fault : scenario.faults()) {
-            patience += fault.delay() + fault.duration() + roundOfTimeouts() + SLACK;
+            timeout += fault.delay() + fault.duration() + roundOfTimeouts() + SLACK;
         }
-        return patience;
+        return timeout;
     }
 
     private boolean grow() {
@@ -246,14 +246,14 @@ public final class SimRun {
         workload.stop();
         // a block that only waits for its proposer arrives within this time
         long quiet = Math.max(QUIET, roundOfTimeouts());
-        long patience = 4 * (roundOfTimeouts() + SLACK) + cluster.pendingGoals() * (roundOfTimeouts() + 2 * SLACK);
+        long timeout = 4 * (roundOfTimeouts() + SLACK) + cluster.pendingGoals() * (roundOfTimeouts() + 2 * SLACK);
         return cluster.runUntil(
                         () -> cluster.checks().quietFor() > quiet
                                 && workload.isIdle()
                                 && cluster.checks().hasAllAcknowledgedBlocks()
                                 && cluster.areGoalsReached()
                                 && sameHead(),
-                        patience)
+                        timeout)
                 || violation("LIVENESS: " + cluster.running().size() + " nodes do not converge: " + heads()
                         + (workload.isIdle() ? "" : ", transactions without an outcome")
                         + (cluster.areGoalsReached() ? "" : ", approved proposals that do not take effect"));
@@ -309,7 +309,7 @@ public final class SimRun {
             violation("an idle ledger writes to its disks");
         }
         if (messagesOfHonest() != messages && scenario.shape().faulty() == 0) {
-            violation("the validators of an idle ledger talk: " + (messagesOfHonest() - messages) + " messages");
+            violation("the validators of an idle ledger sent " + (messagesOfHonest() - messages) + " messages");
         }
         cluster.checkHealth();
     }

@@ -17,7 +17,7 @@ public final class SimScheduler {
             this.task = task;
         }
 
-        /** For the scheduler alone. */
+        /** Called only by the scheduler. */
         @Override
         public void run() {
             Runnable now = task;

@@ -68,9 +68,9 @@ final class InMemoryJournal implements VoteJournal {
         }
         try {
             return medium.records();
-        } catch (StorageException damaged) {
+        } catch (StorageException corruption) {
             failed = true;
-            throw damaged;
+            throw corruption;
         }
     }
 }

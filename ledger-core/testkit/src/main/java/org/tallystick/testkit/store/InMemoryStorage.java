@@ -123,8 +123,8 @@ public final class InMemoryStorage implements Storage {
      */
     public synchronized void corrupt(ColumnFamily column, byte[] key, UnaryOperator<byte[]> change) {
         byte[] value = column(column).get(key, VersionedColumn.LATEST);
-        byte[] damaged = change.apply(value == null ? null : value.clone());
-        column(column).set(key.clone(), damaged, version, -1);
+        byte[] corruptKeys = change.apply(value == null ? null : value.clone());
+        column(column).set(key.clone(), corruptKeys, version, -1);
     }
 
     /** Makes a record unreadable until it is rewritten: reads and scans report corruption. */
@@ -204,9 +204,9 @@ public final class InMemoryStorage implements Storage {
     }
 
     void requireReadable(ColumnFamily column, byte[] key) {
-        Set<Bytes> damaged = unreadable.get(column);
-        if (damaged != null && damaged.contains(Bytes.copyOf(key))) {
-            throw new StorageException(StorageException.Kind.CORRUPT, "the test made a record of " + column + " rot");
+        Set<Bytes> corruptKeys = unreadable.get(column);
+        if (corruptKeys != null && corruptKeys.contains(Bytes.copyOf(key))) {
+            throw new StorageException(StorageException.Kind.CORRUPT, "simulated fault: a record of " + column + " is corrupt");
         }
     }
 
@@ -220,9 +220,9 @@ public final class InMemoryStorage implements Storage {
     }
 
     private void readableAgain(WriteBatch.Change change) {
-        Set<Bytes> damaged = unreadable.get(change.column());
-        if (damaged != null) {
-            damaged.remove(Bytes.copyOf(change.key()));
+        Set<Bytes> corruptKeys = unreadable.get(change.column());
+        if (corruptKeys != null) {
+            corruptKeys.remove(Bytes.copyOf(change.key()));
         }
     }
 
@@ -248,7 +248,7 @@ public final class InMemoryStorage implements Storage {
 
     List<VoteJournal.Entry> records() {
         if (journalCorrupt) {
-            throw new StorageException(StorageException.Kind.CORRUPT, "the journal was damaged by the test");
+            throw new StorageException(StorageException.Kind.CORRUPT, "simulated fault: the journal is corrupt");
         }
         return records;
     }

@@ -26,13 +26,13 @@ class SimNetworkTest {
     private final List<Throwable> failures = new ArrayList<>();
     private final List<Peer> peers = new ArrayList<>();
 
-    /** A node that only notes what it hears. */
+    /** A node that only records what it receives. */
     private final class Peer implements NetworkListener {
         private final int machine;
         private final NodeId id;
         private final SimRuntime runtime;
         private final Network port;
-        private final List<String> heard = new ArrayList<>();
+        private final List<String> received = new ArrayList<>();
         private boolean wants = true;
 
         Peer(int machine, int identity) {
@@ -47,22 +47,22 @@ class SimNetworkTest {
 
         @Override
         public void onConnected(NodeId peer) {
-            heard.add("+" + nameOf(peer));
+            received.add("+" + nameOf(peer));
         }
 
         @Override
         public void onDisconnected(NodeId peer, String reason) {
-            heard.add("-" + nameOf(peer));
+            received.add("-" + nameOf(peer));
         }
 
         @Override
         public void onMessage(NodeId from, MessageKind kind, byte[] payload) {
-            heard.add(nameOf(from) + ":" + payload[0]);
+            received.add(nameOf(from) + ":" + payload[0]);
         }
 
         @Override
         public void onRelayed(NodeId relay, byte[] payload) {
-            heard.add(nameOf(relay) + ">" + payload[0]);
+            received.add(nameOf(relay) + ">" + payload[0]);
         }
 
         @Override
@@ -72,7 +72,7 @@ class SimNetworkTest {
 
         @Override
         public void onGossip(NodeId from, Topic topic, Hash claimedId, byte[] payload) {
-            heard.add(nameOf(from) + "~" + payload[0]);
+            received.add(nameOf(from) + "~" + payload[0]);
         }
 
         void crash() {
@@ -102,8 +102,8 @@ class SimNetworkTest {
     @Test
     void allThatAreUpGetConnectedOnce() {
         open(0, 1, 2);
-        assertThat(peers.get(0).heard).containsExactlyInAnyOrder("+1", "+2");
-        assertThat(peers.get(1).heard).containsExactlyInAnyOrder("+0", "+2");
+        assertThat(peers.get(0).received).containsExactlyInAnyOrder("+1", "+2");
+        assertThat(peers.get(1).received).containsExactlyInAnyOrder("+0", "+2");
         assertThat(peers.get(2).port.peers()).hasSize(2);
         assertThat(failures).isEmpty();
     }
@@ -118,8 +118,8 @@ class SimNetworkTest {
         assertThat(peers.get(0).port.send(target, MessageKind.STATUS, payload(8)))
                 .isFalse();
         scheduler.run(SECOND);
-        assertThat(peers.get(1).heard).containsExactly("+2", "2>7");
-        assertThat(peers.get(2).heard).doesNotContain("0:7");
+        assertThat(peers.get(1).received).containsExactly("+2", "2>7");
+        assertThat(peers.get(2).received).doesNotContain("0:7");
         network.disableRelay(2);
         assertThat(peers.get(0).port.send(target, MessageKind.CONSENSUS, payload(9)))
                 .isFalse();
@@ -136,7 +136,7 @@ class SimNetworkTest {
             peers.get(0).port.send(peers.get(1).id, MessageKind.CONSENSUS, payload(i));
         }
         scheduler.run(SECOND);
-        assertThat(peers.get(1).heard.subList(1, 101))
+        assertThat(peers.get(1).received.subList(1, 101))
                 .isEqualTo(IntStream.range(0, 100).mapToObj(i -> "0:" + i).toList());
     }
 
@@ -159,8 +159,8 @@ class SimNetworkTest {
         network.link(0, 1).setBlocked(false);
         network.linksChanged(true);
         scheduler.run(3 * SECOND);
-        assertThat(peers.get(0).heard).containsExactly("+1", "-1", "+1");
-        assertThat(peers.get(1).heard).containsExactly("+0", "-0", "+0");
+        assertThat(peers.get(0).received).containsExactly("+1", "-1", "+1");
+        assertThat(peers.get(1).received).containsExactly("+0", "-0", "+0");
     }
 
     @Test
@@ -172,10 +172,10 @@ class SimNetworkTest {
                 .isTrue();
         peers.get(1).port.send(peers.get(0).id, MessageKind.CONSENSUS, payload(2));
         scheduler.run(SECOND);
-        assertThat(peers.get(0).heard).containsExactly("+1", "1:2");
+        assertThat(peers.get(0).received).containsExactly("+1", "1:2");
         scheduler.run(10 * SECOND);
-        assertThat(peers.get(0).heard).containsExactly("+1", "1:2", "-1");
-        assertThat(peers.get(1).heard).containsExactly("+0", "-0");
+        assertThat(peers.get(0).received).containsExactly("+1", "1:2", "-1");
+        assertThat(peers.get(1).received).containsExactly("+0", "-0");
     }
 
     @Test
@@ -186,7 +186,7 @@ class SimNetworkTest {
             peers.get(0).port.send(peers.get(1).id, MessageKind.CONSENSUS, payload(0));
         }
         scheduler.run(SECOND);
-        assertThat(peers.get(1).heard.size()).isBetween(2000 * 3 / 4 * 14 / 10, 2000 * 3 / 4 * 16 / 10);
+        assertThat(peers.get(1).received.size()).isBetween(2000 * 3 / 4 * 14 / 10, 2000 * 3 / 4 * 16 / 10);
     }
 
     @Test
@@ -198,16 +198,16 @@ class SimNetworkTest {
         scheduler.run(SECOND);
         peers.get(1).port.publish(Topic.TRANSACTIONS, ITEM, payload(9));
         scheduler.run(SECOND);
-        assertThat(peers.get(1).heard).containsOnlyOnce("0~9").doesNotContain("2~9");
-        assertThat(peers.get(2).heard).doesNotContain("0~9", "1~9");
-        assertThat(peers.get(0).heard).doesNotContain("1~9");
+        assertThat(peers.get(1).received).containsOnlyOnce("0~9").doesNotContain("2~9");
+        assertThat(peers.get(2).received).doesNotContain("0~9", "1~9");
+        assertThat(peers.get(0).received).doesNotContain("1~9");
         peers.get(0).port.push(List.of(peers.get(2).id), Topic.TRANSACTIONS, ITEM, payload(8));
         scheduler.run(SECOND);
-        assertThat(peers.get(2).heard).contains("0~8");
+        assertThat(peers.get(2).received).contains("0~8");
     }
 
     @Test
-    void manyItemsAtOnceTakeThreeTripsEachAndNotOneAfterAnother() {
+    void manyItemsTogetherTakeThreeTripsEachAndNotOneAfterAnother() {
         open(0, 1);
         network.link(0, 1).setLatency(SECOND, 0);
         network.link(1, 0).setLatency(SECOND, 0);
@@ -215,7 +215,7 @@ class SimNetworkTest {
             peers.get(0).port.publish(Topic.TRANSACTIONS, Sha256.hash(payload(i)), payload(i));
         }
         scheduler.run(3 * SECOND + 1_000_000);
-        assertThat(peers.get(1).heard).hasSize(101);
+        assertThat(peers.get(1).received).hasSize(101);
     }
 
     @Test
@@ -230,13 +230,13 @@ class SimNetworkTest {
         scheduler.run(4_000_000);
         sender.crash();
         scheduler.run(SECOND);
-        assertThat(peers.get(1).heard).containsExactly("+0", "0:1", "-0");
+        assertThat(peers.get(1).received).containsExactly("+0", "0:1", "-0");
     }
 
     @Test
     void ofTwoMachinesWithOneKeyAPeerMeetsOne() {
         open(0, 1, 0);
-        assertThat(peers.get(1).heard).containsExactly("+0");
+        assertThat(peers.get(1).received).containsExactly("+0");
         assertThat(peers.get(0).port.peers().size() + peers.get(2).port.peers().size())
                 .isEqualTo(1);
     }

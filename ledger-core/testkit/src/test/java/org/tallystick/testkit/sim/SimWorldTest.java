@@ -72,7 +72,7 @@ class SimWorldTest {
     }
 
     @Test
-    void aCallFromAnotherThreadIsRefused() throws Exception {
+    void aCallFromAnotherThreadIsRejected() throws Exception {
         AtomicReference<Throwable> thrown = new AtomicReference<>();
         Thread other = new Thread(() -> {
             try {

@@ -109,7 +109,7 @@ class InMemoryStorageTest {
     }
 
     @Test
-    void the_journal_can_be_rolled_back_damaged_and_lost_while_closed() {
+    void the_journal_can_be_rolled_back_corrupted_and_lost_while_closed() {
         InMemoryStorage storage = new InMemoryStorage();
         LedgerStore open = storage.open(Hash.ZERO, 1);
         open.journal().append(List.of(entry(1), entry(2), entry(3)));

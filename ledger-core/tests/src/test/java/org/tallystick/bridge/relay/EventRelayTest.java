@@ -222,7 +222,7 @@ class EventRelayTest {
     }
 
     @Test
-    void itGoesOnWhenTheSourceIsOpenedAgain() {
+    void itContinuesWhenTheSourceIsOpenedAgain() {
         register();
         EventRelay relay = start(1);
         source.send(target, 1);

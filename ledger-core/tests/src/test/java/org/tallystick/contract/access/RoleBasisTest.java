@@ -28,7 +28,7 @@ class RoleBasisTest extends GovernedHarnessFixture {
 
     RoleBasisTest() {
         super(
-                founding("assen").closedNetwork().contract(ApprovalsContract.ID, 1),
+                genesisBuilder("assen").closedNetwork().contract(ApprovalsContract.ID, 1),
                 new MembersContract(),
                 new AccessContract());
     }

@@ -62,7 +62,7 @@ class AccountsContractTest {
     }
 
     @Test
-    void impossibleKeysAreRefused() {
+    void impossibleKeysAreRejected() {
         List<PublicKey> descending =
                 Stream.of(ownKey, newKey).sorted((a, b) -> b.compareTo(a)).toList();
         for (Keys keys : List.of(

@@ -85,7 +85,7 @@ class StepRulesTest {
     }
 
     @Test
-    void aStepThatRevertsLeavesOnlyItsReasonAndTheOrderGoesOn() throws Exception {
+    void aStepThatRevertsLeavesOnlyItsReasonAndTheOrderContinues() throws Exception {
         List<Run> runs = town.approved(step(new Till.Pay(1), new Till.Pay(-2)), pay(4));
         Hash id = runs.get(0).order();
 
@@ -123,7 +123,7 @@ class StepRulesTest {
     }
 
     @Test
-    void anOrderThatLiesAboutItsLengthNeverBegins() throws ContractRevert {
+    void anOrderThatLiesAboutItsLengthNeverStarts() throws ContractRevert {
         List<Step> steps = List.of(pay(1), pay(2));
         Hash id = town.prepare(
                 town.anna,

@@ -64,7 +64,7 @@ abstract class AttachmentRegisterFixture extends GovernedHarnessFixture {
 
     AttachmentRegisterFixture() {
         super(
-                founding("town", "archive")
+                genesisBuilder("town", "archive")
                         .closedNetwork()
                         .contract(AttachmentsContract.ID, 1)
                         .contract(ApprovalsContract.ID, 1),

@@ -127,7 +127,7 @@ class RegistrationTest extends AttachmentRegisterFixture {
     }
 
     @Test
-    void aWithdrawalLeavesTheStateOnlyWhenItsDepositHasLapsed() throws ContractRevert {
+    void aWithdrawalLeavesTheStateOnlyWhenItsDepositHasExpired() throws ContractRevert {
         Deposit first = withdrawNewDeposit();
         harness.advance(AttachmentsContract.DEPOSIT_TTL.dividedBy(2));
         withdrawNewDeposit();

@@ -60,7 +60,7 @@ class FeesContractTest {
             .withFees(TERMS);
     private final Hash asset = FeesContract.asset(economy);
     private final Genesis genesis =
-            founding().economy(economy).contract(AccessContract.ID, 1).build();
+            genesisBuilder().economy(economy).contract(AccessContract.ID, 1).build();
     private final ContractTestHarness harness = new ContractTestHarness(genesis);
     private final AccountId alice = harness.account("alice");
     private final AccountId bob = harness.account("bob");
@@ -72,7 +72,7 @@ class FeesContractTest {
         return AccountCodec.idOf(MockSigner.numbered(name.hashCode()).publicKey());
     }
 
-    private static Genesis.Builder founding() {
+    private static Genesis.Builder genesisBuilder() {
         PublicKey key = PrivateKey.fromSeed(new byte[32]).publicKey();
         return Genesis.builder("open", "bft", Instant.EPOCH)
                 .validator(new Validator("one", MockSigner.numbered(7).publicKey(), new NodeId(key)))
@@ -141,7 +141,7 @@ class FeesContractTest {
 
     @Test
     void aLedgerWithoutAnEconomyTakesNoFee() {
-        Genesis free = founding().contract(TokenContract.ID, 1).build();
+        Genesis free = genesisBuilder().contract(TokenContract.ID, 1).build();
         Transaction body = Transaction.builder(GenesisCodec.chainId(free), alice)
                 .laneAndSequence(0, 0)
                 .validUntil(harness.now().plusSeconds(60))
@@ -225,7 +225,7 @@ class FeesContractTest {
                         PrivateKey.fromSeed(id(name).hash().toArray()).publicKey()))
                 .sorted(Comparator.comparing(Governor::account))
                 .toList();
-        ContractTestHarness council = new ContractTestHarness(founding()
+        ContractTestHarness council = new ContractTestHarness(genesisBuilder()
                 .governance(new Governance(governors, 2, 2))
                 .economy(economy)
                 .build());

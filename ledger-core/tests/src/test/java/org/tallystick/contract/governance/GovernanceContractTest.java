@@ -109,7 +109,7 @@ class GovernanceContractTest {
         ready(newcomer, height, ContractTestHarness.hashOf(height), Duration.ofMinutes(1));
     }
 
-    private void assertRefused(Class<?> reason, org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
+    private void assertRejected(Class<?> reason, org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
                         ContractRevert.class,
@@ -162,7 +162,7 @@ class GovernanceContractTest {
         propose(0, settings(7));
         approve(1, 0);
         approve(2, 0);
-        assertRefused(GovernanceContract.ChangeUnderWay.class, () -> propose(0, settings(8)));
+        assertRejected(GovernanceContract.ChangeUnderWay.class, () -> propose(0, settings(8)));
         harness.skip(5);
         propose(0, settings(8));
         assertThat(status().open()).hasSize(1);
@@ -177,7 +177,7 @@ class GovernanceContractTest {
         assertThat(status().scheduled()).isEmpty();
         GovernanceContract.Execute call = new GovernanceContract.Execute(governors.get(0), proposal);
         AccountId anybody = AccountCodec.idOf(MockSigner.numbered(77).publicKey());
-        assertRefused(GovernanceContract.NotDecided.class, () -> harness.call(anybody, call));
+        assertRejected(GovernanceContract.NotDecided.class, () -> harness.call(anybody, call));
         assertThat(harness.query(new GovernanceContract.Due(harness.now(), height - 1)))
                 .isEmpty();
         assertThat(harness.query(new GovernanceContract.Due(harness.now(), height))).containsExactly(call);
@@ -190,30 +190,30 @@ class GovernanceContractTest {
     void onlyGovernorsProposeAndApprove() throws ContractRevert {
         AccountId nonMember = AccountCodec.idOf(MockSigner.numbered(77).publicKey());
         Proposal wanted = Proposal.of(0, LATER, encoded(settings(7)));
-        assertRefused(
+        assertRejected(
                 GovernanceContract.NotAGovernor.class,
                 () -> harness.call(nonMember, new GovernanceContract.Propose(wanted)));
         propose(0, settings(7));
-        assertRefused(
+        assertRejected(
                 GovernanceContract.NotAGovernor.class,
                 () -> harness.call(nonMember, new GovernanceContract.Approve(governors.get(0), proposal)));
     }
 
     @Test
     void aNewcomerCountsOnlyAfterItHasShownThatItHasCaughtUp() throws ContractRevert {
-        assertRefused(GovernanceContract.NotExpected.class, () -> ready(4));
+        assertRejected(GovernanceContract.NotExpected.class, () -> ready(4));
         propose(0, new Change.AddValidator(validator(4)));
         approve(1, 0);
         approve(2, 0);
         assertThat(status().scheduled()).isEmpty();
         long height = harness.nextHeight();
-        assertRefused(
+        assertRejected(
                 GovernanceContract.NotReady.class,
                 () -> ready(4, height - 3, ContractTestHarness.hashOf(height - 4), Duration.ofMinutes(1)));
-        assertRefused(
+        assertRejected(
                 GovernanceContract.NotReady.class,
                 () -> ready(4, height + 5, ContractTestHarness.hashOf(height + 5), Duration.ofMinutes(1)));
-        assertRefused(
+        assertRejected(
                 GovernanceContract.NotReady.class,
                 () -> ready(4, height - 3, ContractTestHarness.hashOf(height - 3), Readiness.MAX_VALIDITY.plusSeconds(1)));
         ready(4);
@@ -251,7 +251,7 @@ class GovernanceContractTest {
                 forged.block(),
                 forged.validUntil(),
                 forged.signature());
-        assertRefused(
+        assertRejected(
                 GovernanceContract.NotReady.class,
                 () -> harness.call(governors.get(0), new GovernanceContract.Ready(claimed)));
     }
@@ -264,7 +264,7 @@ class GovernanceContractTest {
         approve(1, 0);
         approve(2, 0);
         harness.skip(2);
-        assertRefused(
+        assertRejected(
                 GovernanceContract.ProposalVoid.class,
                 () -> harness.call(governors.get(1), new GovernanceContract.Approve(governors.get(3), old)));
     }
@@ -278,16 +278,16 @@ class GovernanceContractTest {
     }
 
     @Test
-    void impossibleChangesAreRefusedAtOnce() {
-        assertRefused(
+    void impossibleChangesAreRejectedImmediately() {
+        assertRejected(
                 GovernanceContract.ImpossibleChange.class,
                 () -> propose(0, new Change.RemoveValidator(validator(9).key())));
-        assertRefused(
+        assertRejected(
                 GovernanceContract.ImpossibleChange.class, () -> propose(0, new Change.AddValidator(validator(2))));
     }
 
     @Test
-    void whatTheEngineCannotRunWithIsRefusedAtOnce() throws ContractRevert {
+    void whatTheEngineCannotRunWithIsRejectedImmediately() throws ContractRevert {
         ContractTestHarness strict = new ContractTestHarness(new GovernanceContract(config -> {
             if (config.validators().size() > 4 || config.parameters().maxLanes() > 8) {
                 throw new IllegalArgumentException("at most 4 validators and 8 lanes");
@@ -297,7 +297,7 @@ class GovernanceContractTest {
                 new Governor("g", governors.get(0), MockSigner.numbered(200).publicKey()));
         strict.replaceState(GovernanceState.of(genesis.with(new Governance(onlyGovernor, 1, 1))));
         for (Change change : List.of(settings(9), new Change.AddValidator(validator(4)))) {
-            assertRefused(
+            assertRejected(
                     GovernanceContract.ImpossibleChange.class,
                     () -> strict.call(
                             governors.get(0), new GovernanceContract.Propose(Proposal.of(0, LATER, encoded(change)))));
@@ -396,9 +396,9 @@ class GovernanceContractTest {
     void governorsMakeCallsTogether() throws ContractRevert {
         proposeAt(harness.nextHeight() + 10, 0, grant(governors.get(1)), settings(7), grant(governors.get(2)));
         approve(1, 0);
-        assertRefused(GovernanceContract.NotDecided.class, this::executeByAnybody);
+        assertRejected(GovernanceContract.NotDecided.class, this::executeByAnybody);
         approve(2, 0);
-        assertRefused(GovernanceContract.NotDecided.class, this::executeByAnybody); // it is too early
+        assertRejected(GovernanceContract.NotDecided.class, this::executeByAnybody); // it is too early
         harness.skip(10);
         assertThat(payers()).isEmpty();
         executeByAnybody();
@@ -406,7 +406,7 @@ class GovernanceContractTest {
         assertThat(status().scheduled().orElseThrow().config().parameters().maxLanes())
                 .isEqualTo(7);
         harness.skip(5);
-        assertRefused(GovernanceContract.UnknownProposal.class, this::executeByAnybody);
+        assertRejected(GovernanceContract.UnknownProposal.class, this::executeByAnybody);
     }
 
     @Test
@@ -419,17 +419,17 @@ class GovernanceContractTest {
                 .containsExactly(
                         new GovernanceContract.Approved(proposal),
                         new GovernanceContract.Postponed(proposal, "access", "LastAdmin"));
-        assertRefused(AccessContract.LastAdmin.class, this::executeByAnybody);
+        assertRejected(AccessContract.LastAdmin.class, this::executeByAnybody);
         assertThat(payers()).isEmpty();
         assertThat(status().open().get(0).approvals()).hasSize(3);
         harness.call(governors.get(1), new GovernanceContract.Retract(governors.get(0), proposal));
-        assertRefused(GovernanceContract.NotDecided.class, this::executeByAnybody);
+        assertRejected(GovernanceContract.NotDecided.class, this::executeByAnybody);
         assertThat(status().scheduled()).isEmpty();
     }
 
     @Test
-    void callsOfNoContractAreRefused() throws ContractRevert {
-        assertRefused(GovernanceContract.ImpossibleChange.class, () -> propose(0, new GovernanceContract.Withdraw()));
+    void callsOfNoContractAreRejected() throws ContractRevert {
+        assertRejected(GovernanceContract.ImpossibleChange.class, () -> propose(0, new GovernanceContract.Withdraw()));
         for (String contract : List.of("missing", "access")) {
             proposal = harness.call(
                     governors.get(0),
@@ -447,7 +447,7 @@ class GovernanceContractTest {
     @Test
     void aGovernorAloneChangesNothing() {
         for (Call<?> call : List.of(settings(7), new Change.RemoveGovernor(governors.get(1)))) {
-            assertRefused(GovernanceContract.NeedsProposal.class, () -> harness.call(governors.get(0), call));
+            assertRejected(GovernanceContract.NeedsProposal.class, () -> harness.call(governors.get(0), call));
         }
     }
 
@@ -467,8 +467,8 @@ class GovernanceContractTest {
         approve(2, 0);
 
         harness.skip(1);
-        assertRefused(GovernanceContract.NotAGovernor.class, () -> propose(3, settings(8)));
-        assertRefused(GovernanceContract.ProposalVoid.class, () -> harness.call(successor, earlier));
-        assertRefused(GovernanceContract.ProposalVoid.class, () -> harness.call(governors.get(0), earlier));
+        assertRejected(GovernanceContract.NotAGovernor.class, () -> propose(3, settings(8)));
+        assertRejected(GovernanceContract.ProposalVoid.class, () -> harness.call(successor, earlier));
+        assertRejected(GovernanceContract.ProposalVoid.class, () -> harness.call(governors.get(0), earlier));
     }
 }

@@ -85,7 +85,7 @@ class LateVotesTest extends GovernedHarnessFixture {
 
     LateVotesTest() {
         super(
-                founding(TOWNS.toArray(String[]::new))
+                genesisBuilder(TOWNS.toArray(String[]::new))
                         .governance(new Governance(GOVERNORS, 2, 2))
                         .closedNetwork()
                         .contract(ApprovalsContract.ID, 1)

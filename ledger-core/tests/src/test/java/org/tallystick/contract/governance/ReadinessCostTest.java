@@ -35,7 +35,7 @@ class ReadinessCostTest extends GovernedHarnessFixture {
                 .mapToObj(number -> "governor " + number)
                 .map(name -> new Governor(name, AccountCodec.idOf(key(name)), key(name + " recovers")))
                 .sorted(Comparator.comparing(Governor::account));
-        return founding("assen").governance(new Governance(governors.toList(), 2, Governance.MAX_GOVERNORS));
+        return genesisBuilder("assen").governance(new Governance(governors.toList(), 2, Governance.MAX_GOVERNORS));
     }
 
     private long allocatedForANonMember() {

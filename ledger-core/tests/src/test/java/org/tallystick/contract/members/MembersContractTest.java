@@ -62,7 +62,7 @@ class MembersContractTest extends GovernedHarnessFixture {
     private final AccountId newcomer = account("newcomer");
 
     MembersContractTest() {
-        super(founding("assen", "breda", "cuijk", "ede").closedNetwork().node(node("observer")), CONTRACTS);
+        super(genesisBuilder("assen", "breda", "cuijk", "ede").closedNetwork().node(node("observer")), CONTRACTS);
     }
 
     @BeforeEach

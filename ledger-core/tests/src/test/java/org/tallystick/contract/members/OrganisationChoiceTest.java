@@ -46,22 +46,22 @@ class OrganisationChoiceTest {
         return catchThrowableOfType(ContractRevert.class, () -> harness.call(sender, call));
     }
 
-    private Reason refusal(AccountId sender, Call<?> call) {
+    private Reason revertReason(AccountId sender, Call<?> call) {
         return revertOf(sender, call).reason().orElseThrow();
     }
 
     @Test
     void noGatekeeperKeepsOrTakesAnAccountThatHasChosenAnother() throws ContractRevert {
         harness.call(gouda, new AdmitAccount("gouda", shop));
-        assertThat(refusal(delft, new AdmitAccount("delft", shop))).isEqualTo(new OtherOrganisation("gouda"));
+        assertThat(revertReason(delft, new AdmitAccount("delft", shop))).isEqualTo(new OtherOrganisation("gouda"));
 
         harness.call(delft, new ChooseOrganisation(choice(shop, "delft")));
 
         assertThat(harness.events()).containsExactly(new AccountChanged("gouda", shop, false));
-        assertThat(refusal(gouda, new AdmitAccount("gouda", shop))).isEqualTo(new OtherOrganisation("delft"));
+        assertThat(revertReason(gouda, new AdmitAccount("gouda", shop))).isEqualTo(new OtherOrganisation("delft"));
         harness.call(delft, new AdmitAccount("delft", shop));
         harness.call(delft, new RemoveAccount("delft", shop));
-        assertThat(refusal(gouda, new AdmitAccount("gouda", shop))).isEqualTo(new OtherOrganisation("delft"));
+        assertThat(revertReason(gouda, new AdmitAccount("gouda", shop))).isEqualTo(new OtherOrganisation("delft"));
     }
 
     @Test
@@ -73,8 +73,8 @@ class OrganisationChoiceTest {
         Signed<OrganisationChoice> forged =
                 new Signed<>(own.ledger(), own.contract(), own.statement(), shop, own.signatures());
 
-        assertThat(refusal(gouda, new ChooseOrganisation(old))).isInstanceOf(StatementRejected.class);
-        assertThat(refusal(gouda, new ChooseOrganisation(forged))).isInstanceOf(StatementRejected.class);
+        assertThat(revertReason(gouda, new ChooseOrganisation(old))).isInstanceOf(StatementRejected.class);
+        assertThat(revertReason(gouda, new ChooseOrganisation(forged))).isInstanceOf(StatementRejected.class);
         assertThat(harness.query(new OrganisationOf(shop))).isEmpty();
     }
 
@@ -107,7 +107,7 @@ class OrganisationChoiceTest {
         harness.call(delft, new ChooseOrganisation(choice(gouda, "delft")));
         harness.call(delft, new AdmitAccount("delft", gouda));
 
-        assertThat(refusal(gouda, new AdmitAccount("gouda", shop))).isInstanceOf(MissingRole.class);
+        assertThat(revertReason(gouda, new AdmitAccount("gouda", shop))).isInstanceOf(MissingRole.class);
     }
 
     @Test

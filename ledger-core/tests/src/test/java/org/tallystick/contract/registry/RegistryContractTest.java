@@ -41,7 +41,7 @@ class RegistryContractTest extends GovernedHarnessFixture {
     private final AccountId breda = account("breda votes");
 
     RegistryContractTest() {
-        super(founding("assen", "breda", "cuijk", "ede").openNetwork().contract(TokenContract.ID, 1), REGISTRY);
+        super(genesisBuilder("assen", "breda", "cuijk", "ede").openNetwork().contract(TokenContract.ID, 1), REGISTRY);
     }
 
     /** The registry does not look into classes. */

@@ -49,25 +49,25 @@ class StakedGenesisTest {
     }
 
     @Test
-    void noNumberAndNoChangeInTheEconomyMakesATextFailOtherwiseThanByRefusal() throws MalformedException {
+    void noNumberAndNoChangeInTheEconomyMakesATextFailOtherwiseThanByRejection() throws MalformedException {
         String text = GenesisJson.print(genesis);
         int start = text.indexOf("\"economy\"");
         Matcher number = Pattern.compile("(?<=: )[0-9]+").matcher(text).region(start, text.length());
         while (number.find()) {
             for (String other : List.of("0", "-1", "256", "2147483648", "9223372036854775807", "1e3", "null")) {
-                readsBackOrIsRefused(
+                readsBackOrIsRejected(
                         Bytes.utf8(text.substring(0, number.start()) + other + text.substring(number.end())));
             }
         }
         Random random = new Random(2);
         for (int i = 0; i < 300; i++) {
             Bytes changed = CanonicalForm.mutate(Bytes.utf8(text.substring(start)), random);
-            readsBackOrIsRefused(
+            readsBackOrIsRejected(
                     Bytes.fromHex(Bytes.utf8(text.substring(0, start)).toHex() + changed.toHex()));
         }
     }
 
-    private static void readsBackOrIsRefused(Bytes text) throws MalformedException {
+    private static void readsBackOrIsRejected(Bytes text) throws MalformedException {
         Genesis read;
         try {
             read = GenesisJson.parse(text.toArray());

@@ -42,7 +42,7 @@ class AttachmentAccessLogTest {
         shares.reserveFor(List.of("town", "hostile"));
         VolumeMarker marker = new VolumeMarker(volume, found, VolumeMarkerRecord.NONE);
         log = new AttachmentAccessLog(volume, found, marker, shares, AttachmentAccessLog.MAX_LINES_PER_DAY, () -> now);
-        log.begin();
+        log.initialize();
     }
 
     private void read(Hash commitment, String purpose, String payer) throws IOException {
@@ -86,13 +86,13 @@ class AttachmentAccessLogTest {
     @Test
     void readingsTakeCapacityInTheirOrganisationsShareUntilTheyExpire() throws IOException {
         volume.capacity.set(240_000);
-        assertThatThrownBy(() -> flood(2_000)).hasMessageContaining("hostile has used up its share");
+        assertThatThrownBy(() -> flood(2_000)).hasMessageContaining("hostile has used up its quota");
         assertThat(log.linesOf(AttachmentsContract.dayOf(now))).isGreaterThan(AttachmentAccessLog.GUARANTEED_LINES_PER_DAY);
         nextDay();
         read(BILL, "assessment", "town");
 
         start();
-        assertThatThrownBy(() -> shares.requireCapacity("hostile", 0, 1_000)).hasMessageContaining("its share");
+        assertThatThrownBy(() -> shares.requireCapacity("hostile", 0, 1_000)).hasMessageContaining("its quota");
         shares.requireCapacity("town", 0, 50_000);
         read(OTHER, "an assured one", "hostile");
 
@@ -133,7 +133,7 @@ class AttachmentAccessLogTest {
     }
 
     @Test
-    void aSummaryThatIsAbsentOrDamagedAndALineThatIsTornHideNoReading() throws IOException {
+    void aSummaryThatIsAbsentOrCorruptAndALineThatIsTornHideNoReading() throws IOException {
         read(BILL, "assessment", "town");
         nextDay();
         read(BILL, "appeal", "town");

@@ -236,7 +236,7 @@ class AttachmentServiceTest {
         leaveCapacityFor(chunks + 2);
         Offerer custodian = new Offerer();
 
-        assertThat(SimulatedTime.failureOf(custodian.offer(chunks))).hasMessageContaining("archive has used up its share");
+        assertThat(SimulatedTime.failureOf(custodian.offer(chunks))).hasMessageContaining("archive has used up its quota");
 
         assertThat(custodian.served).doesNotContain(0);
     }
@@ -273,7 +273,7 @@ class AttachmentServiceTest {
     }
 
     @Test
-    void aNodeThatNoClassNamesAnyMoreReportsItsFilesAndItsHourBeginsWhenOneDoes() throws Exception {
+    void aNodeThatNoClassNamesAnyMoreReportsItsFilesAndItsHourStartsWhenOneDoes() throws Exception {
         loseTheEntryOfAnOldFile();
         link.isInvited = false;
 
@@ -347,7 +347,7 @@ class AttachmentServiceTest {
     }
 
     @Test
-    void theHourBeginsOnlyWhenTheRestoredLedgerTakesCalls() throws Exception {
+    void theHourStartsOnlyWhenTheRestoredLedgerTakesCalls() throws Exception {
         restoreALedgerThatMakesNoBlocks();
         time.pass(Duration.ofMinutes(61));
 
@@ -367,7 +367,7 @@ class AttachmentServiceTest {
     }
 
     @Test
-    void theHourOfFilesWithoutAnEntryBeginsOnlyThenToo() throws Exception {
+    void theHourOfFilesWithoutAnEntryStartsOnlyThenToo() throws Exception {
         loseTheEntryOfAnOldFile();
         link.isStalled = true;
         time.pass(Duration.ofMinutes(61));

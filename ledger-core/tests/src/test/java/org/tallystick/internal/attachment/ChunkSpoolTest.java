@@ -40,7 +40,7 @@ class ChunkSpoolTest {
         assertThat(Bytes.wrap(file).slice(100, 100)).isNotEqualTo(Bytes.wrap(new byte[100]));
 
         file[100] ^= 1;
-        assertThatThrownBy(() -> spool.read(0)).hasMessageContaining("damaged");
+        assertThatThrownBy(() -> spool.read(0)).hasMessageContaining("corrupt");
         spool.close();
         assertThat(disk.files).isEmpty();
     }
@@ -49,7 +49,7 @@ class ChunkSpoolTest {
     void theFileTakesCapacityOfThePayerUntilItIsClosed() throws IOException {
         int room = 3 << 19;
         disk.capacity.set(room);
-        assertThatThrownBy(this::fill).hasMessageContaining("town has used up its share");
+        assertThatThrownBy(this::fill).hasMessageContaining("town has used up its quota");
         spool.close();
         assertThatThrownBy(() -> shares.requireCapacity("town", 0, room + 1)).isInstanceOf(IOException.class);
         shares.requireCapacity("town", 0, room);

@@ -59,7 +59,7 @@ class CustodianRuntimeTest {
     }
 
     @Test
-    void closingWaitsForATaskThatHasBegunButNotForTheOneThatCloses() throws Exception {
+    void closingWaitsForATaskThatHasStartedButNotForTheOneThatCloses() throws Exception {
         try (SystemRuntime threads = new SystemRuntime("test", (thread, thrown) -> {})) {
             CustodianRuntime runtime = new CustodianRuntime(threads);
             CompletableFuture<Void> begun = new CompletableFuture<>();

@@ -135,7 +135,7 @@ class CustodianStoreTest {
         checkIn();
     }
 
-    private StoreLossException refusal(String... declared) {
+    private StoreLossException openFailure(String... declared) {
         StoreLossException loss = catchThrowableOfType(StoreLossException.class, () -> open(onLedger, declared));
         assertThat(loss).isNotNull();
         return loss;
@@ -175,7 +175,7 @@ class CustodianStoreTest {
         suffer(mishap);
         Map<String, byte[]> files = Map.copyOf(volume.files);
         Optional<Bytes> root = vault.root().map(Bytes::copyOf);
-        String code = refusal("another code").code();
+        String code = openFailure("another code").code();
         assertThat(volume.files).isEqualTo(files);
         assertThat(vault.root().map(Bytes::copyOf)).isEqualTo(root);
 
@@ -219,7 +219,7 @@ class CustodianStoreTest {
         suffer(Mishap.OLDER_BOTH);
         assertThatThrownBy(() -> running.files().requirePresent()).isInstanceOf(KeyRing.VolumeChangedException.class);
         assertThatThrownBy(this::put).isInstanceOf(KeyRing.VolumeChangedException.class);
-        assertThat(refusal().code()).isEqualTo(onLedger.lossCode());
+        assertThat(openFailure().code()).isEqualTo(onLedger.lossCode());
         start(onLedger.lossCode());
         start();
         assertThat(declarations).isEqualTo(1);
@@ -250,7 +250,7 @@ class CustodianStoreTest {
     void aFileThatIsDeclaredLostCostsNoOtherAndDeclaresNoLaterLoss() throws IOException {
         Hash stays = put();
         removeFileOfHeld();
-        String code = refusal().code();
+        String code = openFailure().code();
 
         start(code);
         start();
@@ -259,7 +259,7 @@ class CustodianStoreTest {
         assertThat(declarations).isZero();
         held = stays;
         removeFileOfHeld();
-        assertThat(refusal(code)).hasMessageContaining("1 of the 2 files");
+        assertThat(openFailure(code)).hasMessageContaining("1 of the 2 files");
     }
 
     @Test
@@ -317,8 +317,8 @@ class CustodianStoreTest {
         copyNow();
         read("appeal");
         suffer(Mishap.OLDER_BOTH);
-        assertThat(refusal()).hasMessageContaining("access log");
-        start(refusal().code());
+        assertThat(openFailure()).hasMessageContaining("access log");
+        start(openFailure().code());
         start();
         assertThat(declarations).isZero();
     }
@@ -327,7 +327,7 @@ class CustodianStoreTest {
     @EnumSource
     void aCrashAtAnyStepOfADeclaredLossStillSignsIt(Mishap mishap) throws IOException {
         suffer(mishap);
-        StoreLossException loss = refusal();
+        StoreLossException loss = openFailure();
         for (int steps = 0; loss != null; steps++) { // each start gets a step further
             String code = loss.code();
             volume.stepsLeft.set(steps);
@@ -355,7 +355,7 @@ class CustodianStoreTest {
     void aLedgerThatIsBehindOrWasSetBackIsNoLoss() throws IOException {
         StoreMark ofLostStore = onLedger;
         suffer(Mishap.NEITHER);
-        start(refusal().code());
+        start(openFailure().code());
         open(ofLostStore);
         checkIn();
         onLedger = new StoreMark(onLedger.id(), 1);
@@ -414,7 +414,7 @@ class CustodianStoreTest {
                     .isTrue();
             mishap.run();
             now = now.plusSeconds(100);
-            start(refusal().code());
+            start(openFailure().code());
             assertThat(AttachmentAccessLog.isComplete(running.log().about(Set.of(held)), before))
                     .isFalse();
         }
@@ -429,7 +429,7 @@ class CustodianStoreTest {
 
         for (int length = 0; length < whole.length; length++) {
             volume.files.put(DerivedDataLocations.FILE, Arrays.copyOf(whole, length));
-            assertThat(refusal()).hasMessageContaining("the file derived is missing or damaged");
+            assertThat(openFailure()).hasMessageContaining("the file derived is missing or corrupt");
         }
         volume.files.put(DerivedDataLocations.FILE, whole);
         start();
@@ -441,7 +441,7 @@ class CustodianStoreTest {
         read("assessment");
         volume.files.keySet().removeIf(name -> name.matches("log-[0-9]+"));
         assertThatThrownBy(() -> read("appeal")).isInstanceOf(IOException.class);
-        assertThat(refusal()).hasMessageContaining("access log");
+        assertThat(openFailure()).hasMessageContaining("access log");
     }
 
     @Test
@@ -454,7 +454,7 @@ class CustodianStoreTest {
             log.add(entry(), reader, "purpose " + line, "hostile");
         }
         assertThatThrownBy(() -> log.add(entry(), reader, "one more", "hostile"))
-                .hasMessageContaining("its share");
+                .hasMessageContaining("its quota");
         log.add(entry(), reader, "assessment", "town");
         now = now.plusSeconds(86_400);
         log.add(entry(), reader, "one more", "hostile");

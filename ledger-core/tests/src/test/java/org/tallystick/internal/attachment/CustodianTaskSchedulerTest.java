@@ -23,15 +23,15 @@ class CustodianTaskSchedulerTest {
 
     private final SimulatedTime time = new SimulatedTime();
     private final ScriptedLink link = new ScriptedLink();
-    private final List<ErasureOrder> told = new ArrayList<>();
+    private final List<ErasureOrder> notified = new ArrayList<>();
     private CustodianContext parts;
-    private CustodianTaskScheduler duties;
+    private CustodianTaskScheduler taskScheduler;
 
     @BeforeEach
     void start() throws IOException {
         link.isInvited = false;
         InMemoryAttachments disk = new InMemoryAttachments();
-        CustodianOptions options = new CustodianOptions(Set.of(), Duration.ofDays(1), Set.of(), List.of(told::add));
+        CustodianOptions options = new CustodianOptions(Set.of(), Duration.ofDays(1), Set.of(), List.of(notified::add));
         CustodianStore store = CustodianStore.open(
                 new CustodianSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options),
                 link.markerRecord(),
@@ -48,8 +48,8 @@ class CustodianTaskSchedulerTest {
                 new TransferLimiter(runtime),
                 store,
                 new CustodianClient(new SealedChannel(link::send, runtime, link.chainId()), runtime));
-        duties = new CustodianTaskScheduler(parts, options, new AttachmentCopier(parts), new UnreferencedDeposits(store.files()));
-        duties.start();
+        taskScheduler = new CustodianTaskScheduler(parts, options, new AttachmentCopier(parts), new UnreferencedDeposits(store.files()));
+        taskScheduler.start();
         time.pass(SECOND);
     }
 
@@ -79,17 +79,17 @@ class CustodianTaskSchedulerTest {
     @Test
     void anOrderIsCarriedOutWithItsBlock() {
         ErasureOrder order = link.order(ScriptedLink.ARCHIVE);
-        duties.onFinalBlocks();
+        taskScheduler.onFinalBlocks();
         time.passMoment();
 
-        assertThat(told).containsExactly(order);
+        assertThat(notified).containsExactly(order);
         assertThat(link.calls).isEmpty();
     }
 
     @Test
     void anInvitationIsFollowedWithItsBlockAndTheLeaseIsKeptFromThen() {
         link.invite();
-        duties.onFinalBlocks();
+        taskScheduler.onFinalBlocks();
         time.passMoment();
         assertThat(parts.lease().isCurrent()).isTrue();
         time.pass(SECOND);

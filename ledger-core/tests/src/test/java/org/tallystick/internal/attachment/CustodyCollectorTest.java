@@ -88,7 +88,7 @@ class CustodyCollectorTest {
     }
 
     @Test
-    void aWrongSignatureCountsAsARefusalAndEachRefusalIsNamed() {
+    void aWrongSignatureCountsAsARejectionAndEachRejectionIsNamed() {
         CompletableFuture<List<TransactionSignature>> custody =
                 collectorAt(SELF).collect(DEPOSIT, RULES);
         offers.get(ARCHIVE.node()).complete(THIRD_CUSTODIAN.sign(MESSAGE));

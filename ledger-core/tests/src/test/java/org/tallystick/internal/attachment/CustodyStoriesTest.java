@@ -16,7 +16,7 @@ import org.tallystick.testkit.sim.SimCustodians;
 
 /** {@link Depositor}, {@link OfferAcceptor}, {@link Replicator} and {@link CustodyAuditor} on simulated nodes. */
 @Tag("slow")
-class CustodyStoriesTest extends HolderStories {
+class CustodyScenariosTest extends CustodianScenarioFixture {
 
     private CompletableFuture<Hash> depositAt(int machine) {
         return sim.deposit(machine, SimCustodians.SimDocument.of(CHILD, 0));

@@ -19,7 +19,7 @@ import org.tallystick.testkit.sim.SimCustodians;
 
 /** {@link CustodianReconciler}, {@link ErasureExecutor}, {@link ErasureConfirmer} and {@link RetentionEnforcer} on simulated nodes. */
 @Tag("slow")
-class ErasureStoriesTest extends HolderStories {
+class ErasureScenariosTest extends CustodianScenarioFixture {
 
     private static final Duration A_WHILE = Duration.ofSeconds(4);
 
@@ -55,7 +55,7 @@ class ErasureStoriesTest extends HolderStories {
         cluster.partition(true, new int[] {TOWN, NEIGHBOUR, AUDITOR});
         cluster.start(ARCHIVE);
 
-        assertThatThrownBy(() -> read(ARCHIVE, goes)).hasMessageContaining("has carried out all erasure orders");
+        assertThatThrownBy(() -> read(ARCHIVE, goes)).hasMessageContaining("has executed all erasure orders");
         assertThat(holds(ARCHIVE, goes)).isTrue();
 
         cluster.healNetwork();
@@ -97,7 +97,7 @@ class ErasureStoriesTest extends HolderStories {
     }
 
     @Test
-    void aCopyThatIsUnderWayDelaysTheConfirmationAndDoesNotOutliveIt() {
+    void aCopyThatIsInFlightDelaysTheConfirmationAndDoesNotOutliveIt() {
         cluster.crash(ARCHIVE);
         Hash goes = deposit(0);
         cluster.start(ARCHIVE);

@@ -20,7 +20,7 @@ import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimCustodians;
 
 /** Four simulated nodes with the production code: town, neighbour and archive hold a class, the auditor does not. */
-abstract class HolderStories {
+abstract class CustodianScenarioFixture {
 
     static final int TOWN = 0;
     static final int NEIGHBOUR = 1;
@@ -38,11 +38,11 @@ abstract class HolderStories {
     final SimCustodians sim;
     final SimCluster cluster;
 
-    HolderStories() {
+    CustodianScenarioFixture() {
         this(false);
     }
 
-    HolderStories(boolean isClosedNetwork) {
+    CustodianScenarioFixture(boolean isClosedNetwork) {
         FirstValidatorEngine engine = new FirstValidatorEngine();
         SimCluster.Shape shape = new SimCluster.Shape(4, 0, 0, List.of(), Parameters.DEFAULT, engine.name());
         sim = new SimCustodians(shape, engine, isClosedNetwork, 1);

@@ -53,7 +53,7 @@ class PeerQueuesTest {
     }
 
     @Test
-    void aRequestBeginsWhenTheOneBeforeItHasEndedAlsoInAFailure() {
+    void aRequestStartsWhenTheOneBeforeItHasEndedAlsoInAFailure() {
         CompletableFuture<Void> first = new CompletableFuture<>();
         queues.add(member, false, pace -> first);
         queues.add(member, false, pace -> serve("second"));

@@ -27,9 +27,9 @@ import org.tallystick.testkit.sim.SimCustodians;
 
 /** {@link AttachmentReader}, {@link AttachmentServer} and {@link SubjectAccess} on simulated nodes of a closed network. */
 @Tag("slow")
-class ReadingStoriesTest extends HolderStories {
+class ReadScenariosTest extends CustodianScenarioFixture {
 
-    ReadingStoriesTest() {
+    ReadScenariosTest() {
         super(true);
     }
 
@@ -103,13 +103,13 @@ class ReadingStoriesTest extends HolderStories {
     }
 
     @Test
-    void aClosedNodeFailsWhatIsUnderWayAndAllThatFollows() {
+    void aClosedNodeFailsWhatIsInFlightAndAllThatFollows() {
         Hash commitment = depositEverywhere(0);
         AttachmentService service = service(TOWN);
-        CompletableFuture<Hash> underWay = sim.deposit(TOWN, SimCustodians.SimDocument.of(CHILD, 0));
+        CompletableFuture<Hash> inFlight = sim.deposit(TOWN, SimCustodians.SimDocument.of(CHILD, 0));
         service.close();
 
-        assertThatThrownBy(() -> sim.await(underWay)).hasCauseInstanceOf(LedgerClosedException.class);
+        assertThatThrownBy(() -> sim.await(inFlight)).hasCauseInstanceOf(LedgerClosedException.class);
         assertThatThrownBy(() -> service.read(commitment, sim.clerkId(), "")).isInstanceOf(LedgerClosedException.class);
         assertThatThrownBy(() -> deposit(0)).hasCauseInstanceOf(LedgerClosedException.class);
     }

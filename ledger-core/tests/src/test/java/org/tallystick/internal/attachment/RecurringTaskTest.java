@@ -81,7 +81,7 @@ class RecurringTaskTest {
     }
 
     @Test
-    void callsThatExpireAreMadeAgainAndAreAProblemOnlyWhenThatGoesOn() {
+    void callsThatExpireAreMadeAgainAndAreAProblemOnlyWhenThatContinues() {
         task.wake();
         time.passMoment();
         endRound(rejected(Rejection.Reason.EXPIRED));

@@ -85,7 +85,7 @@ class SealedFilesTest {
                         stored.add(put(files, payer, new byte[size]));
                     }
                 })
-                .hasMessageContaining(payer + " has used up its share");
+                .hasMessageContaining(payer + " has used up its quota");
         return stored;
     }
 

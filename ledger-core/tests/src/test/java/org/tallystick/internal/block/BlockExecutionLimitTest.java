@@ -126,7 +126,7 @@ class BlockExecutionLimitTest {
     }
 
     @Test
-    void votersRefuseACallAboveTheLimitUnlessAQuorumHasExecutedIt() {
+    void votersRejectACallAboveTheLimitUnlessAQuorumHasExecutedIt() {
         List<EncodedTransaction> call = calls(1, 1.25);
 
         assertThat(verdictOn(call, false)).isInstanceOf(Verdict.ContractError.class);

@@ -62,7 +62,7 @@ class BlockHashesTest {
     }
 
     @Test
-    void damageOfOneHeaderIsBorneAndTold() {
+    void corruptionOfOneHeaderIsBorneAndTold() {
         for (long damaged : List.of(ASKED, ASKED + 1)) {
             byte[] before = store.get(ColumnFamily.HEADERS, Columns.height(damaged));
             disk.makeUnreadable(ColumnFamily.HEADERS, Columns.height(damaged));
@@ -101,7 +101,7 @@ class BlockHashesTest {
     }
 
     @Test
-    void hashThatNothingTellsIsRefused() {
+    void hashThatNothingTellsIsRejected() {
         disk.makeUnreadable(ColumnFamily.HEADERS, Columns.height(ASKED));
         disk.makeUnreadable(ColumnFamily.HEADERS, Columns.height(ASKED + 1));
         assertThatThrownBy(() -> chain.head().hashAt(ASKED)).isInstanceOf(StorageException.class);

@@ -30,7 +30,7 @@ class ChainReaderTest {
     }
 
     @Test
-    void rangeGoesOnToTheNextCertificate() {
+    void rangeContinuesToTheNextCertificate() {
         for (int height = 1; height <= 20; height++) {
             put(height, 100, height == 12);
         }

@@ -79,7 +79,7 @@ class ChangeLogTest {
     }
 
     @Test
-    void onlyTheRowsAboveAMissingDamagedOrForeignOneAreUsed() {
+    void onlyTheRowsAboveAMissingCorruptOrForeignOneAreUsed() {
         FinalChain chain = open(true);
         grow(chain, 8);
 

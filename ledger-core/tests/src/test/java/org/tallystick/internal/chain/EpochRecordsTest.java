@@ -105,7 +105,7 @@ class EpochRecordsTest {
     }
 
     @Test
-    void whereBothAreDamagedItComesFromAPeer() {
+    void whereBothAreCorruptItComesFromAPeer() {
         KEYS.forEach(key -> disk.makeUnreadable(ColumnFamily.META, key));
         assertThat(examine(Optional.empty()).unrepaired()).containsExactly("the configuration of the next epoch");
         assertRepaired(ofAPeer());
@@ -127,7 +127,7 @@ class EpochRecordsTest {
     }
 
     @Test
-    void configurationIsGivenWhenOneCopyIsDamaged() {
+    void configurationIsGivenWhenOneCopyIsCorrupt() {
         LedgerConfig before = chain.reader().config(EPOCH).orElseThrow();
         disk.makeUnreadable(ColumnFamily.META, Columns.config(EPOCH));
         assertThat(chain.reader().config(EPOCH)).contains(before);

@@ -30,7 +30,7 @@ class GenesisAccountsTest {
     void anAccountWithoutAFirstKeyGetsNoKeys() {
         AccountRecord keys = new AccountRecord(List.of(AUTHOR), 1, List.of());
         Stream.of(GovernanceContract.ACCOUNT, StakingContract.ACCOUNT, AttachmentsContract.addressee("town"))
-                .forEach(account -> assertNoNodeStarts(account, keys, "follows from none of its keys"));
+                .forEach(account -> assertNoNodeStarts(account, keys, "is not derived from any of its keys"));
     }
 
     @Test

@@ -32,7 +32,7 @@ class PrunerTest {
     }
 
     @Test
-    void ageOfABlockWithADamagedHeaderIsToldFromTheNextOne() {
+    void ageOfABlockWithACorruptHeaderIsToldFromTheNextOne() {
         FinalChain chain = FinalChain.open(store, GENESIS, Retention.ofAge(Duration.ofMillis(300)));
         grow(chain, 10);
         medium.makeUnreadable(ColumnFamily.HEADERS, Columns.height(5));

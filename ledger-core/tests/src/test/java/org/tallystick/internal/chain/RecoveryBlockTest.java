@@ -91,13 +91,13 @@ class RecoveryBlockTest {
     }
 
     @Test
-    void itIsRefusedWhereAHigherBlockIsKnownToBeFinalThoughItIsNotHereYet() {
+    void itIsRejectedWhereAHigherBlockIsKnownToBeFinalThoughItIsNotHereYet() {
         assertThat(objection(signed(statement, 0, 2), 1, ANY))
                 .hasValueSatisfying(reason -> assertThat(reason).contains("block 1 is final already"));
     }
 
     @Test
-    void itIsRefusedWhenTheEngineCannotRunWithWhatItSays() {
+    void itIsRejectedWhenTheEngineCannotRunWithWhatItSays() {
         assertThat(objection(signed(statement, 0, 2), 0, config -> {
                     throw new IllegalArgumentException("too many validators");
                 }))
@@ -105,7 +105,7 @@ class RecoveryBlockTest {
     }
 
     @Test
-    void itIsRefusedWhenItLeavesTheLedgerWithoutGovernors() {
+    void itIsRejectedWhenItLeavesTheLedgerWithoutGovernors() {
         LedgerConfig ungoverned = new LedgerConfig(next.validators(), next.parameters());
         RecoveryStatement careless = new RecoveryStatement(0, head.hash(), statement.timestamp(), ungoverned);
         assertThat(objection(signed(careless, 0, 2), 0, ANY))

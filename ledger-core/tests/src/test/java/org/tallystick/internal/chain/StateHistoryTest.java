@@ -161,7 +161,7 @@ class StateHistoryTest {
     }
 
     @Test
-    void nodeThatStopsKeepingRemovesAllAndLaterBeginsAnew() {
+    void nodeThatStopsKeepingRemovesAllAndLaterStartsOver() {
         Random random = new Random(3);
         open(Retention.ARCHIVE);
         grow(100, random);
@@ -185,7 +185,7 @@ class StateHistoryTest {
     }
 
     @Test
-    void storeFromBeforeOldStateWasKeptBeginsWithItsLastBlock() {
+    void storeFromBeforeOldStateWasKeptStartsWithItsLastBlock() {
         Random random = new Random(4);
         open(Retention.ALL_BLOCKS);
         grow(60, random);
@@ -213,7 +213,7 @@ class StateHistoryTest {
     }
 
     @Test
-    void storeIsSoundAgainOnceDamagedRowsWereRemovedWithAllOthers() {
+    void storeIsSoundAgainOnceCorruptRowsWereRemovedWithAllOthers() {
         Random random = new Random(7);
         open(Retention.ARCHIVE);
         grow(30, random);
@@ -242,7 +242,7 @@ class StateHistoryTest {
 
     @Test
     @Tag("slow")
-    void damagedRowThatIsTooOldStopsNothingAndIsWentAround() {
+    void corruptRowThatIsTooOldStopsNothingAndIsWentAround() {
         Random random = new Random(7);
         open(LEAST);
         grow(200, random);

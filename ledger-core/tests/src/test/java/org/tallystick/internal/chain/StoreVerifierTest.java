@@ -128,7 +128,7 @@ class StoreVerifierTest {
     }
 
     @Test
-    void damageIsNamedByItsPlace() {
+    void corruptionIsNamedByItsPlace() {
         try (LedgerStore store = open(medium)) {
             store.commit(new WriteBatch().delete(ColumnFamily.BODIES, Columns.height(7)));
             assertThat(StoreVerifier.full(store, GENESIS).findings())
@@ -174,7 +174,7 @@ class StoreVerifierTest {
     }
 
     @Test
-    void damagedBlockThatIsNotWantedAnyMoreIsRemovedAsTheOthersAre() {
+    void corruptBlockThatIsNotWantedAnyMoreIsRemovedAsTheOthersAre() {
         medium.makeUnreadable(ColumnFamily.BODIES, Columns.height(7));
         medium.makeUnreadable(ColumnFamily.RECEIPTS, Columns.height(8));
         medium.corrupt(ColumnFamily.BODIES, Columns.height(9), body -> new byte[] {1});
@@ -203,7 +203,7 @@ class StoreVerifierTest {
     }
 
     @Test
-    void closedStoreIsNoDamage() {
+    void closedStoreIsNoCorruption() {
         LedgerStore store = open(medium);
         store.close();
         assertThatThrownBy(() -> StoreVerifier.full(store, GENESIS)).isInstanceOf(StorageException.class);

@@ -21,7 +21,7 @@ import org.tallystick.samples.Hazards.Hazard;
 
 /** Loaded code ends, whatever it does. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class BrakeTest {
+class InstrumentedCodeLimitsTest {
     private static final Hazards OWN = new Hazards();
     private static final Contract<?> LOADED = LoadedCode.load(CodePackager.of(OWN));
 

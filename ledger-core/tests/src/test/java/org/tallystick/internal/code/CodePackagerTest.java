@@ -93,7 +93,7 @@ class CodePackagerTest {
             }
             """);
 
-    private static void assertRefused(ThrowingCallable packaging, String problem) {
+    private static void assertRejected(ThrowingCallable packaging, String problem) {
         assertThatExceptionOfType(InvalidCodeException.class)
                 .isThrownBy(packaging)
                 .withMessageContaining(problem);
@@ -167,7 +167,7 @@ class CodePackagerTest {
     }
 
     @Test
-    void anEnumThatDeclaresItsConstantsInAnotherOrderThanItMakesThemIsRefused() {
+    void anEnumThatDeclaresItsConstantsInAnotherOrderThanItMakesThemIsRejected() {
         ContractCode code = fee("Graded", "{\"grade\": \"HIGH\"}");
         ClassWriter forged = new ClassWriter(0);
         ClassVisitor swapper = new ClassVisitor(Opcodes.ASM9, forged) {
@@ -183,7 +183,7 @@ class CodePackagerTest {
         ContractCode lying =
                 new ContractCode(code.id(), code.version(), code.schema(), code.mainClass(), code.settings(), classes);
 
-        assertRefused(() -> LoadedCode.load(lying), "other constants than its class declares");
+        assertRejected(() -> LoadedCode.load(lying), "other constants than its class declares");
     }
 
     @ParameterizedTest
@@ -195,14 +195,14 @@ class CodePackagerTest {
         "Missing, must name exactly one of its contracts"
     })
     void nothingButSettingsConfiguresAContract(String name, String problem) {
-        assertRefused(() -> FEES.code(name), problem);
+        assertRejected(() -> FEES.code(name), problem);
     }
 
     @Test
     void wrongSettingsAreNamed() {
-        assertRefused(() -> fee("Fee", "{\"euros\": 1}"), "has only the fields [cents]");
-        assertRefused(() -> CodePackager.ofJar(ONE_SHOP.jar(), Map.of("Shop", "{}")), "it takes no settings");
-        assertRefused(() -> CodePackager.ofJar(ONE_SHOP.jar(), Map.of("Fee", "{}")), "there are settings for [Fee]");
+        assertRejected(() -> fee("Fee", "{\"euros\": 1}"), "has only the fields [cents]");
+        assertRejected(() -> CodePackager.ofJar(ONE_SHOP.jar(), Map.of("Shop", "{}")), "it takes no settings");
+        assertRejected(() -> CodePackager.ofJar(ONE_SHOP.jar(), Map.of("Fee", "{}")), "there are settings for [Fee]");
     }
 
     @Test
@@ -236,7 +236,7 @@ class CodePackagerTest {
         Map<String, Bytes> entries = new TreeMap<>();
         ONE_SHOP.entries().forEach((path, classFile) -> entries.put("BOOT-INF/classes/" + path, classFile));
         Bytes item = entries.remove("BOOT-INF/classes/shop/Item.class");
-        assertRefused(() -> CodePackager.ofJar(Compiled.zip(entries), Map.of()), "the class file of shop.Item, which");
+        assertRejected(() -> CodePackager.ofJar(Compiled.zip(entries), Map.of()), "the class file of shop.Item, which");
 
         entries.put("BOOT-INF/lib/items.jar", Compiled.zip(Map.of("shop/Item.class", item)));
 
@@ -249,30 +249,30 @@ class CodePackagerTest {
     }
 
     @Test
-    void aJarThatIsNotClearAboutAClassIsRefused() {
+    void aJarThatIsNotClearAboutAClassIsRejected() {
         Bytes item = ONE_SHOP.entries().get("shop/Item.class");
         String twice = new String(shopWith("shop/Itex.class", item).toArray(), StandardCharsets.ISO_8859_1)
                 .replace("shop/Itex", "shop/Item");
 
-        assertRefused(
+        assertRejected(
                 () -> ContractJar.read(Bytes.wrap(twice.getBytes(StandardCharsets.ISO_8859_1))), "shop.Item twice");
-        assertJarRefused(shopWith("META-INF/versions/21/shop/Item.class", item), "the same classes on every JDK");
-        assertJarRefused(shopWith("shop/Kind.class", item), "holds the class shop/Item");
-        assertJarRefused(shopWith("shop/Kind.class", Bytes.utf8("no class")), "malformed");
-        assertJarRefused(shopWith("shop/Kind.class", Bytes.wrap(new byte[2 << 20])), "has more than 1048576 bytes");
-        assertJarRefused(Bytes.utf8("no jar"), "it is not a jar");
-        assertJarRefused(ONE_SHOP.jar().slice(0, 100), "it is corrupt");
-        assertJarRefused(Compiled.zip(Map.of("shop/Item.class", item)), "none of its classes");
+        assertJarRejected(shopWith("META-INF/versions/21/shop/Item.class", item), "the same classes on every JDK");
+        assertJarRejected(shopWith("shop/Kind.class", item), "holds the class shop/Item");
+        assertJarRejected(shopWith("shop/Kind.class", Bytes.utf8("no class")), "malformed");
+        assertJarRejected(shopWith("shop/Kind.class", Bytes.wrap(new byte[2 << 20])), "has more than 1048576 bytes");
+        assertJarRejected(Bytes.utf8("no jar"), "it is not a jar");
+        assertJarRejected(ONE_SHOP.jar().slice(0, 100), "it is corrupt");
+        assertJarRejected(Compiled.zip(Map.of("shop/Item.class", item)), "none of its classes");
     }
 
-    private static void assertJarRefused(Bytes jar, String problem) {
-        assertRefused(() -> CodePackager.ofJar(jar, Map.of()), problem);
+    private static void assertJarRejected(Bytes jar, String problem) {
+        assertRejected(() -> CodePackager.ofJar(jar, Map.of()), problem);
     }
 
     @ParameterizedTest
     @CsvSource({"txt, inflates to more than", "class, its classes have more than"})
     @Tag("slow")
-    void aZipBombIsRefused(String ending, String problem) throws Exception {
+    void aZipBombIsRejected(String ending, String problem) throws Exception {
         ByteArrayOutputStream one = new ByteArrayOutputStream();
         ZipOutputStream zip = new ZipOutputStream(one);
         zip.setLevel(Deflater.BEST_SPEED);
@@ -285,6 +285,6 @@ class CodePackagerTest {
         }
         zip.close();
 
-        assertRefused(() -> ContractJar.read(Bytes.wrap(bomb.toByteArray())), problem);
+        assertRejected(() -> ContractJar.read(Bytes.wrap(bomb.toByteArray())), problem);
     }
 }

@@ -102,14 +102,14 @@ class HostileCodeTest {
     @ParameterizedTest
     @ValueSource(strings = {"equalExceptions", "equalIterators", "equalLambdas", "equalArrays", "equalViews"})
     void equalsCannotShowWhichObjectsTheJvmShares(String name) {
-        assertStopped(name, "which is no value");
+        assertStopped(name, "which is not a value type");
     }
 
     @ParameterizedTest
     @CsvSource({
         "nameOfLambda, a reason must be a record",
-        "tableOfHelper, are registered in the constructor",
-        "indexByHelper, only the contract that has made a table",
+        "tableOfHelper, must be registered in the constructor",
+        "indexByHelper, only the contract that created a table",
         "printedByCodec, not class java.util"
     })
     void theLibraryKeepsAndShowsNothingForAContract(String name, String message) {

@@ -128,7 +128,7 @@ class LoadedCodeTest {
         return ExecutionLimiter.forQuery().run(() -> contract.query(query, key -> Optional.empty()));
     }
 
-    private static void assertRefused(ContractCode code, String problem) {
+    private static void assertRejected(ContractCode code, String problem) {
         assertThatExceptionOfType(InvalidCodeException.class)
                 .isThrownBy(() -> LoadedCode.load(code))
                 .withMessageContaining(problem);
@@ -175,7 +175,7 @@ class LoadedCodeTest {
                 ClassClosure.of(main, ContractJar.read(CLASSES.jar())::find));
 
         assertThat(LoadedCode.problems(code)).isEmpty();
-        assertRefused(code, problem);
+        assertRejected(code, problem);
     }
 
     @Test
@@ -194,7 +194,7 @@ class LoadedCodeTest {
     }
 
     @Test
-    void aFewRecordsWithMillionsOfPartsAreRefused() {
+    void aFewRecordsWithMillionsOfPartsAreRejected() {
         StringBuilder source = new StringBuilder("""
                 final class Wide extends RecordContract { Wide() { super("shop", 1); value("all", Part0.class); } }
                 record Part6(boolean set) {}
@@ -208,7 +208,7 @@ class LoadedCodeTest {
 
         assertThatExceptionOfType(InvalidCodeException.class)
                 .isThrownBy(() -> Compiled.of(source.toString()).code("Wide"))
-                .withMessageContaining("written out in full, the records have more than");
+                .withMessageContaining("when expanded, the records have more than");
     }
 
     @Test
@@ -224,13 +224,13 @@ class LoadedCodeTest {
         Bytes otherSchema = Bytes.utf8(schema.toUtf8().replace("Ask", "Tell"));
         String main = PLAIN.mainClass();
 
-        assertRefused(
+        assertRejected(
                 new ContractCode(new ContractId("x"), 1, schema, main, Bytes.EMPTY, PLAIN.classes()), "declared as");
-        assertRefused(new ContractCode(PLAIN.id(), 2, schema, main, Bytes.EMPTY, PLAIN.classes()), "declared as");
-        assertRefused(new ContractCode(PLAIN.id(), 1, schema, main, ASK, PLAIN.classes()), "other settings");
-        assertRefused(
-                new ContractCode(PLAIN.id(), 1, otherSchema, main, Bytes.EMPTY, PLAIN.classes()), "another schema");
-        assertRefused(
+        assertRejected(new ContractCode(PLAIN.id(), 2, schema, main, Bytes.EMPTY, PLAIN.classes()), "declared as");
+        assertRejected(new ContractCode(PLAIN.id(), 1, schema, main, ASK, PLAIN.classes()), "settings differ");
+        assertRejected(
+                new ContractCode(PLAIN.id(), 1, otherSchema, main, Bytes.EMPTY, PLAIN.classes()), "do not match the declared schema");
+        assertRejected(
                 new ContractCode(PLAIN.id(), 1, schema, "shop.Plain$Ask", Bytes.EMPTY, PLAIN.classes()), "not a contract");
     }
 
@@ -284,22 +284,22 @@ class LoadedCodeTest {
             method.visitInsn(Opcodes.LRETURN);
         });
 
-        assertRefused(code, "more variables than it declares");
+        assertRejected(code, "more variables than it declares");
     }
 
     @Test
-    void aClassThatFailsVerificationIsRefusedBeforeAnythingRuns() {
+    void aClassThatFailsVerificationIsRejectedBeforeAnythingRuns() {
         ContractCode code = withWork(2, method -> {
             method.visitInsn(Opcodes.ICONST_0);
             method.visitInsn(Opcodes.IRETURN);
         });
 
         assertThat(LoadedCode.problems(code)).singleElement().asString().contains("VerifyError");
-        assertRefused(code, "the JVM rejects a class");
+        assertRejected(code, "the JVM rejects a class");
     }
 
     @Test
-    void aMethodThatIsTooLargeOnceInstrumentedIsRefusedBeforeAnythingRuns() {
+    void aMethodThatIsTooLargeOnceInstrumentedIsRejectedBeforeAnythingRuns() {
         ContractCode code = withWork(2, method -> {
             for (int i = 0; i < 5_000; i++) {
                 method.visitInsn(Opcodes.ICONST_1);
@@ -312,7 +312,7 @@ class LoadedCodeTest {
 
         assertThat(LoadedCode.problems(code))
                 .containsExactly(
-                        "the method shop.Plain.work is too large once its steps are counted; split it into smaller ones");
+                        "the method shop.Plain.work is too large after instrumentation; split it into smaller ones");
     }
 
     /** A debugger finds a line by the one table, and the variables that it shows there by the other. */

@@ -115,13 +115,13 @@ class QueriesAcrossLoadersTest {
 
     @ParameterizedTest
     @CsvSource({"'long cents, long fee', 'long fee, long cents'", "'PIECE, KILO', 'KILO, PIECE'"})
-    void aCopyOfAnotherFormIsRefusedThoughItsBytesWouldFit(String before, String after) throws Exception {
+    void aCopyOfAnotherFormIsRejectedThoughItsBytesWouldFit(String before, String after) throws Exception {
         ring(0, PRICES);
         Contract<?> changed = pricesWith(before, after);
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ring(0, changed))
-                .withMessageContaining("has another form in version 1 of prices");
+                .withMessageContaining("has a different type in version 1 of prices");
     }
 
     @Test
@@ -131,7 +131,7 @@ class QueriesAcrossLoadersTest {
         assertThat(ring(1, grown)).isEqualTo(65);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ring(2, grown))
-                .withMessageContaining("do not know the same values");
+                .withMessageContaining("have incompatible values");
     }
 
     @Test

@@ -43,8 +43,8 @@ class BlockCodecTest {
         int largest =
                 transactions.stream().mapToInt(EncodedTransaction::size).max().orElseThrow();
         assertThat(BlockCodec.decodeBody(body, 9, largest)).hasSize(9);
-        assertRefused(body, 8, largest, "number of transactions is 9, at most 8");
-        assertRefused(body, 9, largest - 1, "length of a transaction is " + largest + ", at most " + (largest - 1));
+        assertRejected(body, 8, largest, "number of transactions is 9, at most 8");
+        assertRejected(body, 9, largest - 1, "length of a transaction is " + largest + ", at most " + (largest - 1));
     }
 
     @Test
@@ -67,8 +67,8 @@ class BlockCodecTest {
         Bytes many = new CanonicalWriter(8).u32(100_000).u32(0).toBytes();
         Bytes large = new CanonicalWriter(8).u32(1).u32(32 << 20).toBytes();
         long allocated = Allocation.during(() -> {
-            assertRefused(many, 100_000, 32 << 20, "a transaction of 0 bytes");
-            assertRefused(large, 100_000, 32 << 20, "transaction needs 33554432 bytes, but only 0 are left");
+            assertRejected(many, 100_000, 32 << 20, "a transaction of 0 bytes");
+            assertRejected(large, 100_000, 32 << 20, "transaction needs 33554432 bytes, but only 0 are left");
         });
         assertThat(allocated).isLessThan(1 << 20);
     }
@@ -81,7 +81,7 @@ class BlockCodecTest {
         return out;
     }
 
-    private static void assertRefused(Bytes body, int maxTransactions, int maxBytes, String message) {
+    private static void assertRejected(Bytes body, int maxTransactions, int maxBytes, String message) {
         assertThatExceptionOfType(MalformedException.class)
                 .isThrownBy(() -> BlockCodec.decodeBody(body, maxTransactions, maxBytes))
                 .withMessageContaining(message);

@@ -118,7 +118,7 @@ class GenesisJsonTest {
                 "2000, | 0, | 11:17 at $.parameters: max_block_transactions must be from 1 to 100000, not 0",
                 "1048576 | 4294967296 | 13:24 at $.parameters.max_block_bytes: expected a whole number from 0 to 2147483647, but found 4294967296",
                 "\"token\" | \"Token\" | 23:24 at $.contracts[0].id: a contract id is a lower-case letter",
-                "\"version\": 1 | \"version\": 0 | 23:17 at $.contracts[0]: a contract's version counts from 1",
+                "\"version\": 1 | \"version\": 0 | 23:17 at $.contracts[0]: a contract version must be at least 1",
                 "\"threshold\": 2 | \"threshold\": 3 | 24:16 at $.accounts[0]: threshold must be from 1 to the number of keys",
                 "\"delegates\": [] | \"delegates\": [[]] | at $.accounts[0].delegates[0]: expected a text \"…\", but found a list",
                 "\"delegates\": [] | \"delegates\": [\"12\"] | expected an account id of 64 hexadecimal digits, but found \"12\"",
@@ -130,12 +130,12 @@ class GenesisJsonTest {
             })
     void mistakeIsNamedWithItsPlaceAndWhatWouldBeRight(String good, String bad, String message) {
         assertThat(GOOD).contains(good);
-        assertRefused(GOOD.replaceFirst(Pattern.quote(good), bad == null ? "" : bad), message);
+        assertRejected(GOOD.replaceFirst(Pattern.quote(good), bad == null ? "" : bad), message);
     }
 
     @ParameterizedTest
     @CsvSource({"demo", "bft", "token", "node", "ed25519:1"})
-    void aRefusalRepeatsLittleOfTheFileAndNoneOfItsPadding(String good) {
+    void aRejectionRepeatsLittleOfTheFileAndNoneOfItsPadding(String good) {
         String hostile = GOOD.replaceFirst('"' + good, "\"" + " ".repeat(5_000) + "Your card is in it unchanged");
 
         assertThatExceptionOfType(MalformedException.class)
@@ -145,37 +145,37 @@ class GenesisJsonTest {
 
     @Test
     void mistakesInTheTextItselfAreNamed() {
-        assertRefused("", "1:1 at $: expected a value, but found the end of the text");
-        assertRefused("[1, 2", "1:6 at $: expected ',' or ']', but found the end of the text");
-        assertRefused("[]\n []", "2:2 at $: expected the end of the text after the value, but found '['");
-        assertRefused(GOOD + "x", "expected the end of the text after the value, but found 'x'");
-        assertRefused("\uFEFF{}", "1:1 at $: a byte order mark");
-        assertRefused("{\"a\" 1}", "1:6 at $.a: expected ':' after the name, but found '1'");
-        assertRefused("{\"a\": \"b", "1:7 at $.a: the text that starts here has no closing '\"'");
-        assertRefused("[\"a\nb\"]", "1:4 at $[0]: a control character inside a text");
-        assertRefused("[\"\u0000\"]", "1:3 at $[0]: a control character inside a text");
-        assertRefused("[\"a\\x\"]", "1:4 at $[0]: an unknown escape");
-        assertRefused("[\"\\u12g4\"]", "1:7 at $[0]: expected four hexadecimal digits after \\u, but found 'g'");
-        assertRefused("[\"\\ud83d\"]", "1:2 at $[0]: the text that starts here has an unpaired surrogate");
-        assertRefused("[\"\\ude00\\ud83d\"]", "an unpaired surrogate");
-        assertRefused("['a']", "1:2 at $[0]: expected a value, but found '''");
-        assertRefused("// a remark\n{}", "1:1 at $: expected a value, but found '/'");
-        assertRefused("[NaN]", "expected a value, but found 'N'");
-        assertRefused("[+1]", "expected a value, but found '+'");
-        assertRefused("[01]", "expected a whole number");
-        assertRefused("[--1]", "expected a whole number");
-        assertRefused("[0.21]", "a decimal stands in quotes");
+        assertRejected("", "1:1 at $: expected a value, but found the end of the text");
+        assertRejected("[1, 2", "1:6 at $: expected ',' or ']', but found the end of the text");
+        assertRejected("[]\n []", "2:2 at $: expected the end of the text after the value, but found '['");
+        assertRejected(GOOD + "x", "expected the end of the text after the value, but found 'x'");
+        assertRejected("\uFEFF{}", "1:1 at $: a byte order mark");
+        assertRejected("{\"a\" 1}", "1:6 at $.a: expected ':' after the name, but found '1'");
+        assertRejected("{\"a\": \"b", "1:7 at $.a: the text that starts here has no closing '\"'");
+        assertRejected("[\"a\nb\"]", "1:4 at $[0]: a control character inside a text");
+        assertRejected("[\"\u0000\"]", "1:3 at $[0]: a control character inside a text");
+        assertRejected("[\"a\\x\"]", "1:4 at $[0]: an unknown escape");
+        assertRejected("[\"\\u12g4\"]", "1:7 at $[0]: expected four hexadecimal digits after \\u, but found 'g'");
+        assertRejected("[\"\\ud83d\"]", "1:2 at $[0]: the text that starts here has an unpaired surrogate");
+        assertRejected("[\"\\ude00\\ud83d\"]", "an unpaired surrogate");
+        assertRejected("['a']", "1:2 at $[0]: expected a value, but found '''");
+        assertRejected("// a remark\n{}", "1:1 at $: expected a value, but found '/'");
+        assertRejected("[NaN]", "expected a value, but found 'N'");
+        assertRejected("[+1]", "expected a value, but found '+'");
+        assertRejected("[01]", "expected a whole number");
+        assertRejected("[--1]", "expected a whole number");
+        assertRejected("[0.21]", "a decimal stands in quotes");
     }
 
     @Test
     void depthAndSizeAreBounded() throws MalformedException {
         StrictJson.parse("[".repeat(16) + "]".repeat(16));
-        assertRefused("[".repeat(17) + "]".repeat(17), "more than 16 nested objects and lists");
-        assertRefused("[".repeat(1_000_000), "more than 16 nested objects and lists");
+        assertRejected("[".repeat(17) + "]".repeat(17), "more than 16 nested objects and lists");
+        assertRejected("[".repeat(1_000_000), "more than 16 nested objects and lists");
         String largest = "[" + " ".repeat(GenesisJson.MAX_BYTES - 2) + "]";
         StrictJson.parse(largest);
-        assertRefused(largest + " ", "the JSON has more than 4194304 bytes");
-        assertRefused("é".repeat(GenesisJson.MAX_BYTES / 2 + 1), "the JSON has more than 4194304 bytes");
+        assertRejected(largest + " ", "the JSON has more than 4194304 bytes");
+        assertRejected("é".repeat(GenesisJson.MAX_BYTES / 2 + 1), "the JSON has more than 4194304 bytes");
     }
 
     @Test
@@ -192,23 +192,23 @@ class GenesisJsonTest {
     }
 
     @Test
-    void sameEntryTwiceIsRefused() {
-        assertRefused(
+    void sameEntryTwiceIsRejected() {
+        assertRejected(
                 GOOD.replace(KEY_3 + "\", \"" + KEY_1, KEY_3 + "\", \"" + KEY_3),
                 "10:89 at $.nodes[1]: " + KEY_3 + " is in this list twice");
-        assertRefused(
+        assertRejected(
                 GOOD.replace(
                         "{\"id\": \"token\", \"version\": 1}",
                         "{\"id\": \"token\", \"version\": 1}, {\"id\": \"token\", \"version\": 2}"),
                 "at $.contracts[1].id: token is in this list twice");
-        assertRefused(
+        assertRejected(
                 GOOD.replace(KEY_2, KEY_1),
                 "at $.validators: validator amsterdam has a key or node that is in this set already");
     }
 
     @Test
     @LongRun
-    void noChangeOfATextMakesItFailOtherwiseThanByRefusal() {
+    void noChangeOfATextMakesItFailOtherwiseThanByRejection() {
         Generators make = new Generators(8);
         Bytes text = Bytes.utf8(GOOD);
         for (int i = 0; i < RunLength.of(2_000, 20_000); i++) {
@@ -253,7 +253,7 @@ class GenesisJsonTest {
                 .withMessageContaining("a genesis text has at most 4194304 bytes");
     }
 
-    private static void assertRefused(String json, String message) {
+    private static void assertRejected(String json, String message) {
         assertThatExceptionOfType(MalformedException.class)
                 .isThrownBy(() -> GenesisJson.parse(json))
                 .withMessageContaining(message);

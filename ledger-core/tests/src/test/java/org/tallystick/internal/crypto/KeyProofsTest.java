@@ -61,7 +61,7 @@ class KeyProofsTest {
     }
 
     @Test
-    void anyChangedByteIsRefused() {
+    void anyChangedByteIsRejected() {
         StateTree tree = tree(40);
         List<Hash> keys = new ArrayList<>(content.keySet());
         keys.add(key());
@@ -101,7 +101,7 @@ class KeyProofsTest {
     }
 
     @Test
-    void tooManySiblingsAreRefused() {
+    void tooManySiblingsAreRejected() {
         Bytes encoded = KeyProofCodec.encode(new KeyProof(new KeyProof.Nothing(), List.of()));
         byte[] claim = encoded.toArray();
         claim[1] = 1;

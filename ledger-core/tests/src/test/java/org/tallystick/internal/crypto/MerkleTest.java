@@ -57,7 +57,7 @@ class MerkleTest {
     }
 
     @Test
-    void frontierRefusesWhatIsNotItsEncoding() {
+    void frontierRejectsWhatIsNotItsEncoding() {
         byte[] good = MerkleFrontier.EMPTY
                 .append(hashes.get(0))
                 .append(hashes.get(1))
@@ -164,7 +164,7 @@ class MerkleTest {
     }
 
     @Test
-    void proofsOutsideTheTreeAreRefused() {
+    void proofsOutsideTheTreeAreRejected() {
         List<Hash> two = hashes.subList(0, 2);
         Hash root = MerkleTree.root(two);
         assertThatExceptionOfType(IndexOutOfBoundsException.class).isThrownBy(() -> MerkleProofs.inclusion(two, 2));

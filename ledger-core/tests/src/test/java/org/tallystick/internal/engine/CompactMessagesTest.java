@@ -98,7 +98,7 @@ class CompactMessagesTest {
     }
 
     @Test
-    void whatIsLackingIsAskedForAndBrought() throws MalformedException {
+    void whatIsLackingIsRequestedAndBrought() throws MalformedException {
         makeBlock(50);
         SplittableRandom random = new SplittableRandom(1);
         block.stream().filter(each -> random.nextInt(3) > 0).forEach(each -> hold(there, each, NOW));
@@ -207,7 +207,7 @@ class CompactMessagesTest {
     }
 
     @Test
-    void aFalseFillIsRefused() throws MalformedException {
+    void aFalseFillIsRejected() throws MalformedException {
         makeBlock(20);
         byte[] payload = sender.compact(message()).orElseThrow();
         receiver.received(SENDER, payload);
@@ -276,7 +276,7 @@ class CompactMessagesTest {
     }
 
     @Test
-    void noiseIsRefusedAndDoesNoHarm() throws MalformedException {
+    void noiseIsRejectedAndDoesNoHarm() throws MalformedException {
         makeBlock(20);
         byte[] compact = sender.compact(message()).orElseThrow();
         receiver.received(SENDER, compact);

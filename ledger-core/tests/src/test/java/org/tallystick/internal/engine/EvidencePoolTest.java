@@ -134,7 +134,7 @@ class EvidencePoolTest {
     }
 
     @Test
-    void proofsOfAnEpochThatHasNotBegunAreLeftAlone() {
+    void proofsOfAnEpochThatHasNotStartedAreLeftAlone() {
         Evidence now = evidence(GUILTY, "proven", 1);
         Evidence later = new Evidence(now.chainId(), now.engine(), 7, GUILTY, "proven", now.first(), now.second());
         offer(later);

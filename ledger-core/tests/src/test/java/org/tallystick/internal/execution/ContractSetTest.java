@@ -40,7 +40,7 @@ class ContractSetTest {
     }
 
     @Test
-    void aCallThatTwoContractsTakeIsRefused() {
+    void aCallThatTwoContractsTakeIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ContractSet.of(List.of(new Mine(), new Yours()), new MockVerifier()))
                 .withMessageContaining("contracts mine and yours both have the record");

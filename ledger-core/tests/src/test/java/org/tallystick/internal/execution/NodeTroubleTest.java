@@ -17,20 +17,20 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.RawContract;
 
-/** What fails here only is this node's trouble, and never becomes the outcome of a call, which is the same on all nodes. */
-class NodeTroubleTest {
+/** A node-local failure never becomes the outcome of a call, which must be the same on all nodes. */
+class NodeLocalFailureTest {
     private static final ContractId READER = new ContractId("reader");
 
-    private final StorageException damage = new StorageException(StorageException.Kind.CORRUPT, "the disk is damaged");
+    private final StorageException corruption = new StorageException(StorageException.Kind.CORRUPT, "the disk is damaged");
 
-    /** What a contract can ask that this node cannot tell. */
+    /** Reads that fail on this node. */
     private enum Question {
         VALUE,
         HASH,
         SIGNATURE
     }
 
-    /** Asks, and makes the best of what that throws if it is told to. */
+    /** Returns a contract that performs the read, and optionally swallows its exception. */
     private static Contract<?> reader(Question question, boolean forgiving) {
         return new RawContract(READER, (call, context) -> {
             try {
@@ -54,7 +54,7 @@ class NodeTroubleTest {
             for (boolean forgiving : new boolean[] {false, true}) {
                 Execution execution = execution(reader(question, forgiving), true);
                 assertThatThrownBy(() -> execution.add(ExecutionFixture.call(1, READER)))
-                        .isSameAs(damage);
+                        .isSameAs(corruption);
                 assertThat(execution.size()).isZero();
             }
         }
@@ -73,19 +73,19 @@ class NodeTroubleTest {
     private Execution execution(Contract<?> contract, boolean damaged) {
         StateReads store = key -> {
             if (damaged && key.key().space().equals(READER.name())) {
-                throw damage;
+                throw corruption;
             }
             return null;
         };
         LongFunction<Hash> hashes = height -> {
             if (damaged) {
-                throw damage;
+                throw corruption;
             }
             return Hash.ZERO;
         };
         SignatureVerifier verifier = (key, message, signature) -> {
             if (damaged) {
-                throw damage;
+                throw corruption;
             }
             return true;
         };

@@ -82,7 +82,7 @@ class MempoolTest {
     }
 
     @Test
-    void theSameAgainIsKnownAndAnotherWithItsNumberRefused() {
+    void theSameAgainIsKnownAndAnotherWithItsNumberRejected() {
         add(transaction(1, 0));
         assertThat(add(transaction(1, 0))).isEqualTo(new Admission.Known());
         assertThat(reason(add(transaction(1, 0, 0, NOW + 1_000, "other")))).isEqualTo(Reason.SEQUENCE_TAKEN);
@@ -111,7 +111,7 @@ class MempoolTest {
     }
 
     @Test
-    void boundsRefuseTheNewAndKeepTheOld() {
+    void boundsRejectTheNewAndKeepTheOld() {
         for (int i = 0; i < 10; i++) {
             add(transaction(1, i, 0, NOW + 1_000, "x"));
         }

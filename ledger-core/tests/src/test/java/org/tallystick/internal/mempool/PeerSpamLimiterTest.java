@@ -23,7 +23,7 @@ class PeerSpamLimiterTest {
     }
 
     @Test
-    void aFloodIsMutedForASecondAndReportedIfItGoesOn() {
+    void aFloodIsMutedForASecondAndReportedIfItContinues() {
         IntStream.rangeClosed(0, PeerSpamLimiter.BURST).forEach(unpaid -> conduct.recordUnpaid(PEER, 300, 0));
 
         assertThat(Stream.generate(() -> conduct.decide(PEER, 300, 999)).limit(PeerSpamLimiter.IGNORED_PER_REPORT))

@@ -130,7 +130,7 @@ class UnpaidSlotsTest {
     }
 
     @Test
-    void aSenderWhoseCallsExpiredInAnOutageGoesOnAtOnce() {
+    void aSenderWhoseCallsExpiredInAnOutageContinuesAtOnce() {
         fill(0);
         expireAfter(200);
 

@@ -258,7 +258,7 @@ class BatchTest {
                 .bytes16(call)
                 .toBytes();
 
-        assertThat(rejectionOf(ASSEN, forged).message()).contains("a transaction of its own");
+        assertThat(rejectionOf(ASSEN, forged).message()).contains("a separate transaction");
         assertThatThrownBy(() -> new BatchContract.RunDue(contract, call)).hasMessageContaining("of its own");
     }
 
@@ -332,6 +332,6 @@ class BatchTest {
         assertThatThrownBy(() -> new SoloLedger()
                         .listed(List.of(new ContractRef(new ContractId("batch"), 1)))
                         .genesis())
-                .hasMessageContaining("every ledger has the contract batch");
+                .hasMessageContaining("the contract name batch is reserved");
     }
 }

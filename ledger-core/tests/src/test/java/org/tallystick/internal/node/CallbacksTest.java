@@ -226,7 +226,7 @@ class CallbacksTest {
     }
 
     @Test
-    void blocksThatAreRemovedEndASubscriptionThatIsTooSlowAndRefuseANewOne() {
+    void blocksThatAreRemovedEndASubscriptionThatIsTooSlowAndRejectANewOne() {
         ledger.close();
         ledger = SoloLedger.open(solo.config(), Retention.ofBlocks(Retention.MIN_BLOCKS));
         account = ledger.account(MockSigner.numbered(1));

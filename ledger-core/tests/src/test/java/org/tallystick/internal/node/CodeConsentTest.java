@@ -249,7 +249,7 @@ class CodeConsentTest {
 
         assertThatThrownBy(fees.solo.listed(genesis.withoutClasses().contracts())::open)
                 .isInstanceOf(LedgerException.class)
-                .hasMessageContaining("a node needs the founders' genesis file");
+                .hasMessageContaining("a node needs the full genesis file");
     }
 
     @Test

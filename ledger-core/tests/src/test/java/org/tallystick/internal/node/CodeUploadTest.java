@@ -180,7 +180,7 @@ class CodeUploadTest {
     }
 
     @Test
-    void anUploadFitsTheSmallestTransactionsAndGoesOnWhereItBrokeOff() {
+    void anUploadFitsTheSmallestTransactionsAndContinuesWhereItBrokeOff() {
         fees.solo.parameters(Parameters.DEFAULT.toBuilder()
                 .maxTransactionBytes(4_096)
                 .maxResourceLimit(100_000)
@@ -218,12 +218,12 @@ class CodeUploadTest {
     }
 
     @Test
-    void whatCannotBeReleasedIsRefusedBeforeAnythingIsUploaded() {
+    void whatCannotBeReleasedIsRejectedBeforeAnythingIsUploaded() {
         Ledger ledger = fees.open();
         ContractCode counter = SimContracts.code(1);
 
         assertThatThrownBy(ledger.governance().release(ledger.account(OWN), List.of(counter, code(1, 2)))::join)
-                .hasMessageContaining("version 1 is active; give the contract the number 2");
+                .hasMessageContaining("version 1 is active; set the contract's version to 2");
         assertThat(ledger.query(new UploadsOf(id(OWN))).join()).isEmpty();
     }
 
@@ -267,7 +267,7 @@ class CodeUploadTest {
         assertThat(governance.review(namesake, Locale.ENGLISH).join().problems())
                 .singleElement()
                 .asString()
-                .contains("asking asks fee with the class " + Fee.Total.class.getName());
+                .contains("asking queries fee with the class " + Fee.Total.class.getName());
     }
 
     @Test
@@ -280,7 +280,7 @@ class CodeUploadTest {
         assertThat(governance.review(namesake, Locale.ENGLISH).join().problems())
                 .singleElement()
                 .asString()
-                .contains("asking asks fee");
+                .contains("asking queries fee");
     }
 
     @Test
@@ -294,14 +294,14 @@ class CodeUploadTest {
                 .flatMap(Preview.CodeReview::problems)
                 .isEmpty();
         assertThatThrownBy(governance.release(ledger.account(OWN), List.of(namesake, asking))::join)
-                .hasMessageContaining("asking asks fee with the class");
+                .hasMessageContaining("asking queries fee with the class");
         assertThat(governance.code(namesake.hash()).join()).isEmpty();
 
         var proposal = governance.proposal(uploadUnchecked(asking), fees.upload(SECOND, namesake));
         assertThat(governance.preview(proposal, Locale.ENGLISH).join().releases())
                 .flatMap(Preview.CodeReview::problems)
                 .satisfiesExactly(
-                        ofAsking -> assertThat(ofAsking).contains("asks fee and namesake", "only one of them"),
+                        ofAsking -> assertThat(ofAsking).contains("queries fee and namesake", "only one of them"),
                         ofNamesake -> assertThat(ofNamesake).contains("give your query another class name"));
     }
 

@@ -34,7 +34,7 @@ import org.tallystick.testkit.RawContract;
 import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-/** Whatever a contract throws, a single node goes on, and says what became of the call. */
+/** A single node survives any exception from a contract, and reports the outcome of the call. */
 @Timeout(60)
 class ContractFaultTest {
     private static final ContractId ODD = new ContractId("odd");
@@ -83,7 +83,7 @@ class ContractFaultTest {
         assertThat(result(ledger.submit(bad)))
                 .isInstanceOfSatisfying(
                         SubmitResult.Indeterminate.class,
-                        told -> assertThat(told.reason()).contains("contract odd ends with"));
+                        told -> assertThat(told.reason()).contains("contract odd failed with"));
         assertThat(result(ledger.submit(bad)))
                 .isInstanceOfSatisfying(
                         SubmitResult.Rejected.class,
@@ -108,7 +108,7 @@ class ContractFaultTest {
 
     @ParameterizedTest
     @EnumSource
-    void aCallThatCannotBeDecodedIsRefusedAndAQueryFailsAlone(Fault fault) throws Exception {
+    void aCallThatCannotBeDecodedIsRejectedAndAQueryFailsAlone(Fault fault) throws Exception {
         Ledger ledger = open();
         assertThat(result(ledger.submit(sign(ledger, 0, fault.whenDecoded()))))
                 .isInstanceOfSatisfying(

@@ -141,7 +141,7 @@ class GivenUpNodeTest {
     }
 
     @Test
-    void aPassingFaultWhileADamagedStoreIsReplacedIsNotTheEnd() throws Exception {
+    void aPassingFaultWhileACorruptStoreIsReplacedIsNotTheEnd() throws Exception {
         AtomicBoolean full = new AtomicBoolean();
         Storage storage = new Storage() {
             @Override

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.StoreDamage;
+import org.tallystick.api.StoreCorruption;
 import org.tallystick.api.StoreReport.BadBlock;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.HeaderCodec;
@@ -42,7 +42,7 @@ class LookBackTest {
     }
 
     @Test
-    void damagedHeaderWithinTheLookBackStopsNothingAndIsSeen() throws Exception {
+    void corruptHeaderWithinTheLookBackStopsNothingAndIsSeen() throws Exception {
         InMemoryStorage disk = new InMemoryStorage();
         try (Ledger ledger = new SoloLedger()
                 .contract(new RawContract(READER, LookBackTest::read))
@@ -56,8 +56,8 @@ class LookBackTest {
             disk.makeUnreadable(ColumnFamily.HEADERS, height(5));
             SubmitResult.Final ended = (SubmitResult.Final) call(ledger, 5);
             assertThat(ended.receipt().outcome()).isEqualTo(new Outcome.Succeeded(hash.toBytes()));
-            await().untilAsserted(() -> assertThat(ledger.health().warningsOf(StoreDamage.class))
-                    .flatExtracting(StoreDamage::left)
+            await().untilAsserted(() -> assertThat(ledger.health().warningsOf(StoreCorruption.class))
+                    .flatExtracting(StoreCorruption::left)
                     .extracting(finding -> ((BadBlock) finding).height())
                     .isEqualTo(List.of(5L)));
         }

@@ -34,7 +34,7 @@ import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.store.InMemoryStorage;
 import org.tallystick.testkit.store.StorageFaults;
 
-/** A node whose disk fails for a time, and goes on without a restart. */
+/** A node recovers from a temporary disk failure without a restart. */
 @Tag("slow")
 class NodeSupervisorTest {
     private final InMemoryStorage disk = new InMemoryStorage();
@@ -118,17 +118,17 @@ class NodeSupervisorTest {
     }
 
     @Test
-    void goesOnAfterCommitsThatFailedAndAreLost() throws Exception {
+    void continuesAfterCommitsThatFailedAndAreLost() throws Exception {
         failAndHeal(commits(StorageFaults.Commit.FAILS_LOST));
     }
 
     @Test
-    void goesOnAfterCommitsThatFailedAndAreYetThere() throws Exception {
+    void continuesAfterCommitsThatFailedAndAreYetThere() throws Exception {
         failAndHeal(commits(StorageFaults.Commit.FAILS_KEPT));
     }
 
     @Test
-    void goesOnAfterVotesThatCouldNotBeWritten() throws Exception {
+    void continuesAfterVotesThatCouldNotBeWritten() throws Exception {
         failAndHeal(new StorageFaults() {
             @Override
             public Append onAppend(List<VoteJournal.Entry> entries) {
@@ -184,7 +184,7 @@ class NodeSupervisorTest {
     }
 
     @Test
-    void goesOnAfterMemoryWasShortOnItsOwnThread() throws Exception {
+    void continuesAfterMemoryWasShortOnItsOwnThread() throws Exception {
         issue();
         disk.faults(new StorageFaults() {
             @Override
@@ -226,7 +226,7 @@ class NodeSupervisorTest {
     }
 
     @Test
-    void damageIsNoPassingTrouble() throws Exception {
+    void corruptionIsNoPassingTrouble() throws Exception {
         disk.faults(new StorageFaults() {
             @Override
             public Commit onCommit(WriteBatch batch) {

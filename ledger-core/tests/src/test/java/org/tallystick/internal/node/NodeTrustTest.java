@@ -131,7 +131,7 @@ class NodeTrustTest {
 
         assertThatThrownBy(() -> open(governed(0).storage(branch), trusted).close())
                 .isInstanceOf(LedgerException.class)
-                .hasMessageContaining("by the checkpoint");
+                .hasMessageContaining("in the checkpoint");
     }
 
     @Test
@@ -148,7 +148,7 @@ class NodeTrustTest {
         dropHeader(branch, trusted);
 
         assertThatThrownBy(() -> open(governed(0).storage(branch), trusted).close())
-                .hasMessageContaining("by the checkpoint");
+                .hasMessageContaining("in the checkpoint");
     }
 
     /** As after pruning, or after a start from a later snapshot. */
@@ -178,7 +178,7 @@ class NodeTrustTest {
         assertThatThrownBy(
                         () -> open(solo, new Checkpoint(trusted.chainId(), trusted.height(), trusted.block(), forged))
                                 .close())
-                .hasMessageContaining("by the checkpoint");
+                .hasMessageContaining("in the checkpoint");
     }
 
     @Test

@@ -106,7 +106,7 @@ class ProveTest {
         assertThat(proven(request).answer(token, balance)).isEqualTo(Amount.of(111));
         assertThatExceptionOfType(LedgerException.class)
                 .isThrownBy(() -> proven(request).answer(token, new TokenContract.BalanceOf(asset, bobId)))
-                .withMessageContaining("does not have all values");
+                .withMessageContaining("lacks state values");
         Bytes key = token.balances().stateKey(new TokenContract.Holding(asset, bobId));
         assertThat(held(ProofRequest.value(token.id(), key))).isEmpty();
         assertThat(held(ProofRequest.ledgerValue(StateKeys.account(aliceId)))).isEmpty();
@@ -117,7 +117,7 @@ class ProveTest {
     }
 
     @Test
-    void whatCannotBeProvenIsRefusedByKind() throws Exception {
+    void whatCannotBeProvenIsRejectedByKind() throws Exception {
         assertThat(prove(ProofRequest.block(0))).isInstanceOf(ProofResult.NotFinalYet.class);
         issue(100);
         assertThat(prove(ProofRequest.block(100))).isInstanceOf(ProofResult.NotFinalYet.class);

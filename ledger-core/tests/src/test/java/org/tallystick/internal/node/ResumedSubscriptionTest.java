@@ -70,12 +70,12 @@ class ResumedSubscriptionTest {
                 List.of(Position.after(1, LOST), Position.after(head, LOST), new Position(2, 1, Optional.of(LOST)))) {
             try (Subscription subscription = resume(lost)) {
                 assertThatThrownBy(subscription.ended()::join).hasCauseInstanceOf(HistoryMismatchException.class);
-                await().until(() -> ledger.health().describe().contains("another block " + lost.height()));
+                await().until(() -> ledger.health().describe().contains("terminated because this node's block " + lost.height()));
             }
         }
 
         assertThat(heard).isEmpty();
-        assertThat(ledger.health().describe()).doesNotContain("another block");
+        assertThat(ledger.health().describe()).doesNotContain("terminated because this node's block");
     }
 
     @Test

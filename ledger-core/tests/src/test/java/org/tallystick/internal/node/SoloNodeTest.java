@@ -186,7 +186,7 @@ class SoloNodeTest {
     }
 
     @Test
-    void badTransactionsAreRefusedWithTheirReason() throws Exception {
+    void badTransactionsAreRejectedWithTheirReason() throws Exception {
         Ledger ledger = open(new SoloLedger().contract(new OddContract()));
         long now = System.currentTimeMillis();
         Bytes issue = TokenCalls.issue("EUR", aliceId, 1);
@@ -222,7 +222,7 @@ class SoloNodeTest {
     }
 
     @Test
-    void fullPoolRefusesAndLosesNothingItAccepted() throws Exception {
+    void fullPoolRejectsAndLosesNothingItAccepted() throws Exception {
         Ledger ledger = open(new SoloLedger().limits(new MempoolLimits(4, 1 << 20, 10, 100)));
         Bytes issue = TokenCalls.issue("EUR", aliceId, 1);
         CompletableFuture<SubmitResult> third = ledger.submit(sign(ledger, 2, TOKEN, issue)); // waits for 0 and 1
@@ -278,7 +278,7 @@ class SoloNodeTest {
     }
 
     @Test
-    void reopenedNodeGoesOnWhereItStopped() throws Exception {
+    void reopenedNodeContinuesWhereItStopped() throws Exception {
         InMemoryStorage storage = new InMemoryStorage();
         Ledger first = open(new SoloLedger().storage(storage));
         Receipt receipt = receipt(first.submit(sign(first, 0, TOKEN, TokenCalls.issue("EUR", aliceId, 5))));

@@ -42,7 +42,7 @@ class StakingMaintenanceTaskTest {
     }
 
     @Test
-    void oneCallIsUnderWayAtATime() {
+    void oneCallIsInFlightAtATime() {
         CompletableFuture<Bytes> pending = new CompletableFuture<>();
         outcome = () -> pending;
         assertThat(looksInTenSeconds()).isOne();

@@ -87,7 +87,7 @@ class AccountClientTest {
     }
 
     @Test
-    void lanesOfRefusedTransactionsComeBack() {
+    void lanesOfRejectedTransactionsComeBack() {
         for (int i = 0; i < 3 * LANES; i++) {
             SignedTransaction signed =
                     await(ledger.account(alice).signTransaction(new ContractId("none"), issue, MINUTE), MINUTE);
@@ -133,7 +133,7 @@ class AccountClientTest {
     }
 
     @Test
-    void burstWaitsForLanesAndWhatIsBeyondTheBoundIsRefused() {
+    void burstWaitsForLanesAndWhatIsBeyondTheBoundIsRejected() {
         IntStream.range(0, LANES).forEach(i -> sign(Duration.ofSeconds(5)));
         List<CompletableFuture<SubmitResult>> calls =
                 IntStream.range(0, 10_001).mapToObj(i -> call()).toList();

@@ -74,7 +74,7 @@ class BackupTest {
     }
 
     @Test
-    void backupTakenUnderLoadIsAConsistentLedgerThatGoesOn() throws Exception {
+    void backupTakenUnderLoadIsAConsistentLedgerThatContinues() throws Exception {
         Path file = directory.resolve("ledger.backup");
         BlockRef saved;
         Receipt early;
@@ -116,7 +116,7 @@ class BackupTest {
 
     @Test
     @LongRun
-    void noDamageIsOverlooked() throws Exception {
+    void noCorruptionIsOverlooked() throws Exception {
         byte[] whole;
         try (Ledger ledger = solo.open()) {
             last(issue(ledger, 5));
@@ -125,13 +125,13 @@ class BackupTest {
         for (int at = 0; at < whole.length; at += 1 + whole.length / RunLength.of(40, 200)) {
             byte[] changed = whole.clone();
             changed[at] ^= 1;
-            assertRefused(Files.write(directory.resolve("changed"), changed));
-            assertRefused(Files.write(directory.resolve("cut"), Arrays.copyOf(whole, at)));
+            assertRejected(Files.write(directory.resolve("changed"), changed));
+            assertRejected(Files.write(directory.resolve("cut"), Arrays.copyOf(whole, at)));
         }
-        assertRefused(Files.write(directory.resolve("longer"), Arrays.copyOf(whole, whole.length + 1)));
+        assertRejected(Files.write(directory.resolve("longer"), Arrays.copyOf(whole, whole.length + 1)));
     }
 
-    private void assertRefused(Path file) {
+    private void assertRejected(Path file) {
         InMemoryStorage place = new InMemoryStorage();
         assertThatThrownBy(() -> restore(file, place)).isInstanceOf(StorageException.class);
         boolean begun;
@@ -168,7 +168,7 @@ class BackupTest {
     }
 
     @Test
-    void whatCannotBeDoneIsRefused() throws Exception {
+    void whatCannotBeDoneIsRejected() throws Exception {
         InMemoryStorage used = new InMemoryStorage();
         Path file;
         try (Ledger ledger = solo.storage(used).open()) {

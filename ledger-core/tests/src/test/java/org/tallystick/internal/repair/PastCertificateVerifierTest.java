@@ -29,7 +29,7 @@ class PastCertificateVerifierTest {
     private final Generators generators = new Generators(1);
 
     @Test
-    void damagedConfigurationOfAnEpochSaysNothingOfItsCertificates() {
+    void corruptConfigurationOfAnEpochSaysNothingOfItsCertificates() {
         try (LedgerStore store = medium.open(GenesisCodec.chainId(GENESIS), 1)) {
             FinalChain chain = FinalChain.open(store, GENESIS);
             for (long epoch = 1; epoch <= 3; epoch++) {

@@ -86,7 +86,7 @@ class ValueCodecTest {
     /** Each record has forty of the next, so that the last would be used 40¹⁵ times. */
     @Test
     @Timeout(20)
-    void aSmallSchemaOfEndlessSizeIsRefused() {
+    void aSmallSchemaOfEndlessSizeIsRejected() {
         StringBuilder types = new StringBuilder();
         for (int i = 0; i < 15; i++) {
             String next = i == 14 ? "long" : "T" + (i + 1);

@@ -191,7 +191,7 @@ class CatchingUpTest {
     }
 
     @Test
-    void blockWithABadSignatureIsRefusedHoweverManyBlocksAreUnderWayAndFetchedFromAnother() {
+    void blockWithABadSignatureIsRejectedHoweverManyBlocksAreInFlightAndFetchedFromAnother() {
         openFollower();
         peers.lies = chain.size() / 2;
         connect(ATTACKER);

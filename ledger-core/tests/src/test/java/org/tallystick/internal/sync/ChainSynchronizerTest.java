@@ -24,43 +24,43 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     void peerThatWasSlowOnceIsAskedAgainThoughItSaysNothingNew() {
         connect(FIRST, 5);
         run(Duration.ofSeconds(20));
-        assertThat(asked).hasSizeGreaterThan(2);
-        assertThat(asked).hasSizeLessThan(10);
+        assertThat(sentRequests).hasSizeGreaterThan(2);
+        assertThat(sentRequests).hasSizeLessThan(10);
     }
 
     @Test
     void requestsShrinkWhenResponsesAreLate() {
         connect(FIRST, 5_000);
         run(Duration.ofSeconds(20));
-        assertThat(asked.get(1).request().maxBlocks())
-                .isLessThan(asked.get(0).request().maxBlocks());
+        assertThat(sentRequests.get(1).request().maxBlocks())
+                .isLessThan(sentRequests.get(0).request().maxBlocks());
     }
 
     private void respondEmptyToAll() {
-        for (int i = 0; i < asked.size() && i < 20; i++) {
-            respond(asked.get(i));
+        for (int i = 0; i < sentRequests.size() && i < 20; i++) {
+            respond(sentRequests.get(i));
             run(Duration.ofSeconds(1));
         }
     }
 
     @Test
-    void blockThatNoPeerKeepsAnyMoreIsNamedAndNotAskedForAgain() {
+    void blockThatNoPeerKeepsAnyMoreIsNamedAndNotRequestedAgain() {
         NodeId validator = new SoloLedger().genesis().validators().get(0).node();
         connect(validator, 5_000);
         connect(SECOND, 6_000);
         run(Duration.ofSeconds(1));
         respondEmptyToAll();
-        assertThat(asked).hasSizeLessThan(8);
+        assertThat(sentRequests).hasSizeLessThan(8);
         assertThat(syncer.blocksRemoved()).isTrue();
         assertThat(syncer.target()).isEqualTo(5_000);
-        int before = asked.size();
+        int before = sentRequests.size();
         syncer.status(SECOND, SyncCodec.status(6_001, Hash.ZERO, new BitSet()), (by, at, block) -> {});
         run(Duration.ofSeconds(60));
-        assertThat(asked).hasSize(before);
+        assertThat(sentRequests).hasSize(before);
         connect(peer(3), 5_000);
         run(Duration.ofSeconds(1));
-        assertThat(asked).hasSizeGreaterThan(before);
-        assertThat(asked.get(before).request().from()).isEqualTo(1);
+        assertThat(sentRequests).hasSizeGreaterThan(before);
+        assertThat(sentRequests.get(before).request().from()).isEqualTo(1);
         assertThat(syncer.blocksRemoved()).isFalse();
         assertThat(penalized).isEmpty();
     }
@@ -73,14 +73,14 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         respondEmptyToAll();
         assertThat(syncer.blocksRemoved()).isFalse();
         assertThat(syncer.target()).isZero();
-        assertThat(asked).hasSizeLessThan(8);
+        assertThat(sentRequests).hasSizeLessThan(8);
     }
 
     @Test
     void heightThatOnlyLiarsMayClaimIsNotSaidToBeCaughtUpTo() {
         connect(FIRST, 1L << 50);
         run(Duration.ofSeconds(1));
-        assertThat(asked).as("it may be true").isNotEmpty();
+        assertThat(sentRequests).as("it may be true").isNotEmpty();
         assertThat(syncer.target()).isZero();
         connect(new SoloLedger().genesis().validators().get(0).node(), 5_000);
         run(Duration.ofSeconds(1));
@@ -135,7 +135,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         assertThat(syncer.blocksRemoved()).isFalse();
         syncer.status(FIRST, SyncCodec.status(6, Hash.ZERO, new BitSet()), (by, at, block) -> {});
         run(Duration.ofSeconds(1));
-        assertThat(asked).hasSize(2);
+        assertThat(sentRequests).hasSize(2);
     }
 
     @Test
@@ -146,7 +146,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
             run(Duration.ofSeconds(1));
             syncer.status(FIRST, SyncCodec.status(Long.MAX_VALUE - i, Hash.ZERO, new BitSet()), (by, at, block) -> {});
         }
-        assertThat(asked).extracting(Asked::peer).contains(SECOND);
+        assertThat(sentRequests).extracting(SentRequest::peer).contains(SECOND);
     }
 
     /** Advances time while the peers from the second up to a given one keep claiming new heights and never respond. */
@@ -167,7 +167,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         connect(FIRST, 5);
         claimFalseHeightsFor(Duration.ofMillis(1_300), 20);
 
-        assertThat(asked)
+        assertThat(sentRequests)
                 .filteredOn(question -> question.peer().equals(FIRST))
                 .extracting(question -> question.request().from())
                 .containsExactly(1L);
@@ -180,18 +180,18 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         claimFalseHeightsFor(Duration.ofMillis(1_500), 2);
         respond();
         run(Duration.ofMillis(1));
-        asked.clear();
+        sentRequests.clear();
 
         connect(SECOND, 5);
         connect(FIRST, 5);
         run(Duration.ofMillis(300));
 
-        assertThat(asked).extracting(Asked::peer).containsExactly(FIRST);
+        assertThat(sentRequests).extracting(SentRequest::peer).containsExactly(FIRST);
     }
 
     @Test
     void omittedBlocksAreRequestedFromAnotherPeer() {
-        importsAtOnce = false;
+        importsImmediately = false;
         connect(SECOND, 200);
         connect(FIRST, 200);
         run(Duration.ofMillis(300));
@@ -199,8 +199,8 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         respond(chainOf(1, 1));
         run(Duration.ofMillis(1));
 
-        assertThat(asked).extracting(Asked::peer).containsExactly(SECOND, FIRST);
-        assertThat(asked.get(1).request().from()).isEqualTo(2);
+        assertThat(sentRequests).extracting(SentRequest::peer).containsExactly(SECOND, FIRST);
+        assertThat(sentRequests.get(1).request().from()).isEqualTo(2);
     }
 
     @Test
@@ -209,7 +209,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         run(Duration.ofSeconds(1));
         respond(blockAt(400, true));
         run(Duration.ofSeconds(1));
-        assertThat(asked).hasSize(1);
+        assertThat(sentRequests).hasSize(1);
         assertThat(penalized).containsExactly(FIRST);
         assertThat(imported).isEmpty();
     }
@@ -221,11 +221,11 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         respond(blockAt(1, false));
         run(Duration.ofSeconds(1));
         assertThat(penalized).isEmpty();
-        assertThat(asked).hasSize(1);
+        assertThat(sentRequests).hasSize(1);
     }
 
     @Test
-    void blocksThatWereAskedForAreImported() {
+    void blocksThatWereRequestedAreImported() {
         connect(FIRST, 1);
         run(Duration.ofSeconds(1));
         respond(blockAt(1, true));
@@ -240,9 +240,9 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
             connect(peer(i), 10_000);
         }
         run(Duration.ofSeconds(1));
-        assertThat(asked).hasSize(DownloadScheduler.MAX_REQUESTS);
-        assertThat(asked).extracting(Asked::peer).doesNotHaveDuplicates();
-        assertThat(asked).extracting(question -> question.request().from()).containsExactly(1L, 257L, 513L, 769L);
+        assertThat(sentRequests).hasSize(DownloadScheduler.MAX_REQUESTS);
+        assertThat(sentRequests).extracting(SentRequest::peer).doesNotHaveDuplicates();
+        assertThat(sentRequests).extracting(question -> question.request().from()).containsExactly(1L, 257L, 513L, 769L);
     }
 
     @Test
@@ -250,11 +250,11 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         connect(FIRST, 512);
         connect(SECOND, 512);
         run(Duration.ofSeconds(1));
-        assertThat(asked).hasSize(2);
-        respond(asked.get(1), chainOf(257, 512));
+        assertThat(sentRequests).hasSize(2);
+        respond(sentRequests.get(1), chainOf(257, 512));
         run(Duration.ofMillis(100));
         assertThat(imported).isEmpty();
-        respond(asked.get(0), chainOf(1, 256));
+        respond(sentRequests.get(0), chainOf(1, 256));
         run(Duration.ofMillis(100));
         assertThat(imported).extracting(part -> part.get(0).header().height()).containsExactly(1L, 257L);
     }
@@ -264,10 +264,10 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         connect(FIRST, 512);
         connect(SECOND, 512);
         run(Duration.ofSeconds(1));
-        Asked first = asked.get(0);
-        respond(asked.get(1), chainOf(asked.get(1).request().from(), 512));
+        SentRequest first = sentRequests.get(0);
+        respond(sentRequests.get(1), chainOf(sentRequests.get(1).request().from(), 512));
         run(Duration.ofSeconds(9));
-        assertThat(asked)
+        assertThat(sentRequests)
                 .anyMatch(question -> !question.peer().equals(first.peer())
                         && question.request().from() == first.request().from());
     }
@@ -280,9 +280,9 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         StoredBlock[] blocks = chainOf(257, 512);
         StoredBlock last = blocks[blocks.length - 1];
         blocks[blocks.length - 1] = new StoredBlock(last.header(), last.body(), Bytes.utf8("trust me"));
-        respond(asked.get(1), blocks);
+        respond(sentRequests.get(1), blocks);
         run(Duration.ofMillis(100));
-        assertThat(penalized).containsExactly(asked.get(1).peer());
+        assertThat(penalized).containsExactly(sentRequests.get(1).peer());
     }
 
     @Test
@@ -315,26 +315,26 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         int seen = 0;
         for (int i = 0; i < 40; i++) {
             run(Duration.ofSeconds(1));
-            for (; seen < asked.size(); seen++) {
-                Asked question = asked.get(seen);
+            for (; seen < sentRequests.size(); seen++) {
+                SentRequest question = sentRequests.get(seen);
                 long to = question.request().from() + question.request().maxBlocks() - 1;
                 if (question.request().from() > 1) {
                     respond(question, chainOf(question.request().from(), to));
                 }
             }
         }
-        assertThat(asked).allMatch(question -> question.request().from() <= DownloadScheduler.WINDOW);
+        assertThat(sentRequests).allMatch(question -> question.request().from() <= DownloadScheduler.WINDOW);
         assertThat(imported).isEmpty();
     }
 
     /** Four ranges of one part each, of which the first two are handed over. */
     private void fetchFourRanges() {
-        importsAtOnce = false;
+        importsImmediately = false;
         connect(FIRST, 1_024);
         connect(SECOND, 1_024);
         for (int i = 0; i < 4; i++) {
             run(Duration.ofSeconds(1));
-            Asked question = asked.get(i);
+            SentRequest question = sentRequests.get(i);
             respond(
                     question,
                     chainOf(question.request().from(), question.request().from() + 255));
@@ -343,7 +343,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     }
 
     @Test
-    void onePartIsHandedOverWhileTheOneBeforeItIsUnderWayAndNoThird() {
+    void onePartIsHandedOverWhileTheOneBeforeItIsInFlightAndNoThird() {
         fetchFourRanges();
         assertThat(imported).hasSize(2);
         assertThat(imported.get(1).get(0).header().height()).isEqualTo(257);
@@ -354,21 +354,21 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     @Test
     void whatIsBeingImportedIsNotFetchedAgain() {
         fetchFourRanges();
-        assertThat(asked).extracting(question -> question.request().from()).containsExactly(1L, 257L, 513L, 769L);
+        assertThat(sentRequests).extracting(question -> question.request().from()).containsExactly(1L, 257L, 513L, 769L);
     }
 
     @Test
-    void afterAPartThatCameToNothingAllBehindItIsFetchedAgainOnceNothingIsUnderWay() {
+    void afterAPartThatCameToNothingAllBehindItIsFetchedAgainOnceNothingIsInFlight() {
         fetchFourRanges();
-        int before = asked.size();
-        underWay.get(0).accept(new BlockImporter.Result.Invalid("it lacks something"));
+        int before = sentRequests.size();
+        inFlight.get(0).accept(new BlockImporter.Result.Invalid("it lacks something"));
         run(Duration.ofSeconds(1));
         assertThat(imported).as("before the second has ended").hasSize(2);
-        underWay.get(1).accept(new BlockImporter.Result.Done());
+        inFlight.get(1).accept(new BlockImporter.Result.Done());
         run(Duration.ofSeconds(1));
-        assertThat(asked).hasSizeGreaterThan(before);
-        assertThat(asked.get(before).request().from()).isEqualTo(1);
-        Asked again = asked.get(before);
+        assertThat(sentRequests).hasSizeGreaterThan(before);
+        assertThat(sentRequests.get(before).request().from()).isEqualTo(1);
+        SentRequest again = sentRequests.get(before);
         respond(again, chainOf(1, again.request().maxBlocks()));
         run(Duration.ofSeconds(1));
         assertThat(imported.get(2).get(0).header().height()).isEqualTo(1);
@@ -376,7 +376,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
 
     @Test
     void liarsThatTakeAllRequestsDoNotDelayBlocksThatAreAnnounced() {
-        importsAtOnce = false;
+        importsImmediately = false;
         connect(FIRST, 0);
         claimFalseHeightsFor(Duration.ofMillis(500), 20);
 

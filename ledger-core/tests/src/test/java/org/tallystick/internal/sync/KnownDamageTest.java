@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Health;
-import org.tallystick.api.StoreDamage;
+import org.tallystick.api.StoreCorruption;
 import org.tallystick.api.StoreReport.BadBlock;
 import org.tallystick.api.StoreReport.BadOldState;
 import org.tallystick.internal.runtime.SystemRuntime;
@@ -25,13 +25,13 @@ import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.testkit.node.SoloLedger;
 
-/** What is said of damage that nobody can put right. */
+/** Tests the reporting of corruption that cannot be repaired. */
 @Timeout(60)
-class KnownDamageTest extends RepairTestBase {
+class UnrepairableCorruptionTest extends RepairTestBase {
     @TempDir
     Path directory;
 
-    private final List<StoreDamage> told = new CopyOnWriteArrayList<>();
+    private final List<StoreCorruption> notified = new CopyOnWriteArrayList<>();
 
     private void reopen(boolean hurried) {
         node.close();
@@ -41,15 +41,15 @@ class KnownDamageTest extends RepairTestBase {
                 .onStoreDamage(damage -> {
                     throw new IllegalStateException("a listener that fails keeps nothing from the next one");
                 })
-                .onStoreDamage(told::add);
+                .onStoreDamage(notified::add);
         node = (hurried ? solo.runtime((name, fault) -> hurried(new SystemRuntime(name, fault))) : solo).openWithAutoRecovery();
         assertThat(node.ready()).succeedsWithin(Duration.ofSeconds(20));
     }
 
-    /** One of which the longest pauses are short. */
+    /** Returns a runtime that shortens long delays. */
     private static NodeRuntime hurried(NodeRuntime runtime) {
         return (NodeRuntime) Proxy.newProxyInstance(
-                KnownDamageTest.class.getClassLoader(), new Class<?>[] {NodeRuntime.class}, (proxy, method, values) -> {
+                UnrepairableCorruptionTest.class.getClassLoader(), new Class<?>[] {NodeRuntime.class}, (proxy, method, values) -> {
                     if (method.getName().equals("schedule")
                             && Duration.ofMinutes(2).compareTo((Duration) values[0]) < 0) {
                         values[0] = Duration.ofMillis(200);
@@ -62,28 +62,28 @@ class KnownDamageTest extends RepairTestBase {
                 });
     }
 
-    private StoreDamage damage() {
+    private StoreCorruption damage() {
         return ((Health.Running) node.health())
-                .warningsOf(StoreDamage.class).stream().findFirst().orElse(StoreDamage.NONE);
+                .warningsOf(StoreCorruption.class).stream().findFirst().orElse(StoreCorruption.NONE);
     }
 
     @Test
     void whatNobodyGivesIsSeenInTheHealthAndToldUntilALaterRepairFindsItGone() throws Exception {
         reopen(false);
-        assertThat(damage()).isEqualTo(StoreDamage.NONE);
+        assertThat(damage()).isEqualTo(StoreCorruption.NONE);
         disk.makeUnreadable(ColumnFamily.BODIES, key(20));
         repair();
         assertThat(damage().left())
                 .singleElement()
                 .isInstanceOfSatisfying(
                         BadBlock.class, bad -> assertThat(bad.height()).isEqualTo(20));
-        StoreDamage first = damage();
+        StoreCorruption first = damage();
         repair();
         peers.connect(FIRST, RepairTestBase::honestly);
         repair();
-        assertThat(damage()).isEqualTo(StoreDamage.NONE);
-        await().until(() -> told.size() >= 2);
-        assertThat(told).containsExactly(first, StoreDamage.NONE);
+        assertThat(damage()).isEqualTo(StoreCorruption.NONE);
+        await().until(() -> notified.size() >= 2);
+        assertThat(notified).containsExactly(first, StoreCorruption.NONE);
     }
 
     @Test
@@ -98,7 +98,7 @@ class KnownDamageTest extends RepairTestBase {
     }
 
     @Test
-    void damagedOldStateIsSeen() throws Exception {
+    void corruptOldStateIsSeen() throws Exception {
         reopen(false);
         disk.makeUnreadable(
                 ColumnFamily.OLD_STATE, disk.keys(ColumnFamily.OLD_STATE).get(70));
@@ -124,7 +124,7 @@ class KnownDamageTest extends RepairTestBase {
                 .storage(disk)
                 .transport(peers)
                 .onStoreDamage(now -> {
-                    told.add(now);
+                    notified.add(now);
                     throw new IllegalStateException("of the application");
                 })
                 .openWithAutoRecovery();
@@ -132,12 +132,12 @@ class KnownDamageTest extends RepairTestBase {
         repair();
         peers.connect(FIRST, RepairTestBase::honestly);
         repair();
-        await().until(() -> told.size() == 2);
+        await().until(() -> notified.size() == 2);
         assertThat(node.health().isRunning()).isTrue();
     }
 
     @Test
-    void backupThatMeetsDamageSaysSoAndHasItRepaired() throws Exception {
+    void backupThatMeetsCorruptionSaysSoAndHasItRepaired() throws Exception {
         peers.connect(FIRST, RepairTestBase::honestly);
         disk.makeUnreadable(ColumnFamily.BODIES, key(20));
         ExecutionException rejected = catchThrowableOfType(

@@ -63,7 +63,7 @@ class OldBlocksTest extends RepairTestBase {
     }
 
     @Test
-    void blocksBelowASnapshotComeFromTheStoreThatWasSetAsideAndFromPeersWhereThatIsDamaged() throws Exception {
+    void blocksBelowASnapshotComeFromTheStoreThatWasQuarantinedAndFromPeersWhereThatIsCorrupt() throws Exception {
         disk.makeUnreadable(ColumnFamily.BODIES, key(30));
         disk.corrupt(ColumnFamily.HEADERS, key(20), flip(new Random(13)));
         disk.corrupt(ColumnFamily.RECEIPTS, key(19), value -> null);
@@ -73,7 +73,7 @@ class OldBlocksTest extends RepairTestBase {
         assertThat(node.chain().block(40).get(10, TimeUnit.SECONDS)).isEmpty();
         await().until(() -> node.chain().block(0).get(10, TimeUnit.SECONDS).isPresent());
         assertThat(repair().found().findings()).isEmpty();
-        assertThat(peers.asked).hasSize(2); // those of 20 and 19 came together
+        assertThat(peers.queriedPeers).hasSize(2); // those of 20 and 19 came together
         node.close();
         disk.corrupt(ColumnFamily.META, Bytes.utf8("kept").toArray(), value -> {
             assertThat(value).isEqualTo(new byte[16]);
@@ -91,7 +91,7 @@ class OldBlocksTest extends RepairTestBase {
         openNode();
         peers.connect(FIRST, RepairTestBase::honestly);
         await().until(() -> node.chain().block(0).get(10, TimeUnit.SECONDS).isPresent());
-        assertThat(peers.asked).hasSize(10);
+        assertThat(peers.queriedPeers).hasSize(10);
     }
 
     @Test
@@ -110,11 +110,11 @@ class OldBlocksTest extends RepairTestBase {
         await().until(() -> node.chain().block(50).get(10, TimeUnit.SECONDS).isPresent());
         await().during(Duration.ofMillis(200))
                 .until(() -> node.chain().block(48).get(10, TimeUnit.SECONDS).isEmpty());
-        assertThat(peers.asked).isEmpty();
+        assertThat(peers.queriedPeers).isEmpty();
     }
 
     @Test
-    void takingOldBlocksOverEndsWhereNobodyHasOneAndGoesOnAfterARestart() throws Exception {
+    void takingOldBlocksOverEndsWhereNobodyHasOneAndContinuesAfterARestart() throws Exception {
         disk.makeUnreadable(ColumnFamily.BODIES, key(20));
         beginAnewFrom(40);
         openNode();

@@ -129,7 +129,7 @@ class RangeTest {
     }
 
     @Test
-    void blocksThatAreNotLinkedAreRefused() {
+    void blocksThatAreNotLinkedAreRejected() {
         List<StoredBlock> blocks = blocks(Set.of(20L));
         blocks.remove(4);
         assertThatThrownBy(() -> Range.read(PEER, blocks)).isInstanceOf(MalformedException.class);

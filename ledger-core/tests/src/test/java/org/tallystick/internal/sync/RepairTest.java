@@ -34,7 +34,7 @@ class RepairTest extends RepairTestBase {
         assertThat(report.found().clean()).as(report.toString()).isTrue();
         assertThat(report.found().blocks()).isEqualTo(node.head().height() + 1);
         assertThat(report.found().keys()).isGreaterThan(100);
-        assertThat(peers.asked).isEmpty();
+        assertThat(peers.queriedPeers).isEmpty();
     }
 
     @Test
@@ -71,7 +71,7 @@ class RepairTest extends RepairTestBase {
     }
 
     @Test
-    void longRunOfDamageIsRepairedFromTheTopDownInFewRequests() throws Exception {
+    void longRunOfCorruptionIsRepairedFromTheTopDownInFewRequests() throws Exception {
         peers.connect(FIRST, RepairTestBase::honestly);
         for (long height = 0; height <= 50; height++) {
             disk.makeUnreadable(ColumnFamily.HEADERS, key(height));
@@ -79,7 +79,7 @@ class RepairTest extends RepairTestBase {
             disk.makeUnreadable(ColumnFamily.RECEIPTS, key(height));
         }
         assertThat(repair().isClean()).isTrue();
-        assertThat(peers.asked).hasSizeLessThan(6);
+        assertThat(peers.queriedPeers).hasSizeLessThan(6);
         assertWhole();
     }
 
@@ -96,7 +96,7 @@ class RepairTest extends RepairTestBase {
     }
 
     @Test
-    void whatNobodyGivesIsNamedAndTheRestRepairedAndTheNodeGoesOn() throws Exception {
+    void whatNobodyGivesIsNamedAndTheRestRepairedAndTheNodeContinues() throws Exception {
         disk.makeUnreadable(ColumnFamily.BODIES, key(20));
         disk.corrupt(ColumnFamily.RECEIPTS, key(30), value -> null);
         disk.makeUnreadable(
@@ -113,13 +113,13 @@ class RepairTest extends RepairTestBase {
     }
 
     @Test
-    void damagedOldStateIsNamedAndTheNodeGoesOn() throws Exception {
+    void corruptOldStateIsNamedAndTheNodeContinues() throws Exception {
         disk.makeUnreadable(
                 ColumnFamily.OLD_STATE, disk.keys(ColumnFamily.OLD_STATE).get(70));
         RepairReport report = repair();
         assertThat(report.left()).isNotEmpty().allMatch(left -> left instanceof StoreReport.BadOldState);
         assertThat(node.health()).isNotInstanceOf(Health.Failed.class);
-        assertThat(peers.asked).isEmpty();
+        assertThat(peers.queriedPeers).isEmpty();
     }
 
     @Test
@@ -147,7 +147,7 @@ class RepairTest extends RepairTestBase {
                     .extracting(finding -> ((StoreReport.BadBlock) finding).height())
                     .containsOnly(40L);
         }
-        assertThat(peers.asked).hasSize(lies.size());
+        assertThat(peers.queriedPeers).hasSize(lies.size());
         peers.connect(SECOND, RepairTestBase::honestly);
         assertThat(repair().isClean()).isTrue();
         assertWhole();
@@ -175,21 +175,21 @@ class RepairTest extends RepairTestBase {
 
     @Test
     @Tag("slow")
-    void peerThatHangsIsAskedOnceHoweverMuchIsDamaged() throws Exception {
+    void peerThatHangsIsAskedOnceHoweverMuchIsCorrupt() throws Exception {
         for (long height = 5; height < BLOCKS; height += 5) {
             disk.makeUnreadable(ColumnFamily.BODIES, key(height));
         }
         peers.connect(FIRST, (wanted, honest) -> null);
         CompletableFuture<RepairReport> repair = node.operations().repair();
-        await().until(() -> peers.asked.size() == 1);
+        await().until(() -> peers.queriedPeers.size() == 1);
         peers.connect(SECOND, RepairTestBase::honestly);
         assertThat(repair.get(30, TimeUnit.SECONDS).isClean()).isTrue();
-        assertThat(peers.asked.stream().filter(FIRST::equals)).hasSize(1);
+        assertThat(peers.queriedPeers.stream().filter(FIRST::equals)).hasSize(1);
         assertWhole();
     }
 
     @Test
-    void blockThatIsAskedForIsRepairedBeforeItIsGiven() throws Exception {
+    void blockThatIsRequestedIsRepairedBeforeItIsGiven() throws Exception {
         peers.connect(FIRST, RepairTestBase::honestly);
         Optional<FinalBlock> before = node.chain().block(12).get(10, TimeUnit.SECONDS);
         disk.makeUnreadable(ColumnFamily.BODIES, key(12));
@@ -211,11 +211,11 @@ class RepairTest extends RepairTestBase {
                             () -> node.chain().block(12).get(10, TimeUnit.SECONDS)))
                     .hasMessageContaining("rot");
         }
-        assertThat(peers.asked).hasSizeLessThan(4);
+        assertThat(peers.queriedPeers).hasSizeLessThan(4);
     }
 
     @Test
-    void peerThatAsksForADamagedBlockGetsNothingOfItAndItIsRepaired() throws Exception {
+    void peerThatAsksForACorruptBlockGetsNothingOfItAndItIsRepaired() throws Exception {
         peers.connect(FIRST, RepairTestBase::honestly);
         disk.makeUnreadable(ColumnFamily.BODIES, key(12));
         peers.listener.onMessage(SECOND, MessageKind.SYNC_REQUEST, SyncCodec.request(1, 10, 20));
@@ -224,7 +224,7 @@ class RepairTest extends RepairTestBase {
         peers.listener.onMessage(SECOND, MessageKind.SYNC_REQUEST, SyncCodec.request(2, 12, 20));
         await().until(() -> peers.responses.size() == 2);
         assertThat(blocksIn(peers.responses.get(1))).isZero();
-        await().until(() -> !peers.asked.isEmpty() && repair().found().clean());
+        await().until(() -> !peers.queriedPeers.isEmpty() && repair().found().clean());
         peers.listener.onMessage(SECOND, MessageKind.SYNC_REQUEST, SyncCodec.request(3, 12, 20));
         await().until(() -> peers.responses.size() == 3);
         assertThat(blocksIn(peers.responses.get(2))).isGreaterThanOrEqualTo(20);
@@ -236,7 +236,7 @@ class RepairTest extends RepairTestBase {
     }
 
     @Test
-    void listenerHearsOfADamagedBlockWhenItIsRepaired() {
+    void listenerHearsOfACorruptBlockWhenItIsRepaired() {
         peers.connect(FIRST, RepairTestBase::honestly);
         disk.makeUnreadable(ColumnFamily.BODIES, key(25));
         List<Long> heard = new ArrayList<>();
@@ -258,7 +258,7 @@ class RepairTest extends RepairTestBase {
         peers.connect(FIRST, (wanted, honest) -> null);
         disk.makeUnreadable(ColumnFamily.BODIES, key(25));
         CompletableFuture<RepairReport> repair = node.operations().repair();
-        await().until(() -> peers.asked.size() == 1);
+        await().until(() -> peers.queriedPeers.size() == 1);
         node.close();
         assertThat(repair).isCompletedExceptionally();
     }

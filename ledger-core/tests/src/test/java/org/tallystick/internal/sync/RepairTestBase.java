@@ -40,7 +40,7 @@ import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-/** A running node whose records can be damaged, and peers that the test plays. */
+/** Fixture: a running node whose records can be corrupted, and simulated peers. */
 abstract class RepairTestBase {
     static final Genesis GENESIS = ChainWorkload.genesis();
     static final Bytes CERTIFICATE = Bytes.utf8("because I say so");
@@ -61,7 +61,7 @@ abstract class RepairTestBase {
 
     final class Peers extends SilentNetwork implements Transport {
         final Map<NodeId, PeerBehaviour> manners = new ConcurrentHashMap<>();
-        final List<NodeId> asked = new CopyOnWriteArrayList<>();
+        final List<NodeId> queriedPeers = new CopyOnWriteArrayList<>();
         final List<byte[]> responses = new CopyOnWriteArrayList<>();
         NetworkListener listener;
 
@@ -74,7 +74,7 @@ abstract class RepairTestBase {
         @Override
         public boolean send(NodeId to, MessageKind kind, byte[] payload) {
             if (kind == MessageKind.SYNC_REQUEST) {
-                asked.add(to);
+                queriedPeers.add(to);
                 CompletableFuture.runAsync(() -> respond(to, payload));
             } else if (kind == MessageKind.SYNC_RESPONSE) {
                 responses.add(payload);

@@ -111,7 +111,7 @@ class SnapshotDownloaderTest {
     }
 
     @Test
-    void whatWasNotAskedForIsNotRead() {
+    void whatWasNotRequestedIsNotRead() {
         long id = requests.get(0);
         downloader.onOffer(PEER, nonsense(id + 1));
         downloader.onOffer(SynchronizerTestBase.SECOND, nonsense(id));

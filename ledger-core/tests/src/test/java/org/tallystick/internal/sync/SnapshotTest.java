@@ -40,7 +40,7 @@ class SnapshotTest extends SnapshotTestBase {
     }
 
     @Test
-    void nodeThatHasAnOlderStateBeginsAnewAndTakesNoSnapshotThatIsOlderStill() {
+    void nodeThatHasAnOlderStateStartsOverAndTakesNoSnapshotThatIsOlderStill() {
         peer(0, honest());
         join(Duration.ofSeconds(20));
         assertJoined();

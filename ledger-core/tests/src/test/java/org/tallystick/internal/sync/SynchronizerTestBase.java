@@ -44,14 +44,14 @@ abstract class SynchronizerTestBase {
 
     private static final Bytes PROOF = Bytes.utf8("proof");
 
-    record Asked(NodeId peer, SyncCodec.RequestMessage request) {}
+    record SentRequest(NodeId peer, SyncCodec.RequestMessage request) {}
 
     private final SimScheduler scheduler = new SimScheduler();
-    final List<Asked> asked = new ArrayList<>();
+    final List<SentRequest> sentRequests = new ArrayList<>();
     final List<NodeId> penalized = new ArrayList<>();
     final List<List<ProposedBlock>> imported = new ArrayList<>();
-    final List<Consumer<BlockImporter.Result>> underWay = new ArrayList<>();
-    boolean importsAtOnce = true;
+    final List<Consumer<BlockImporter.Result>> inFlight = new ArrayList<>();
+    boolean importsImmediately = true;
     final LongAccumulator known = new LongAccumulator(Math::max, 0);
     FinalChain chain;
     ChainSynchronizer syncer;
@@ -101,10 +101,10 @@ abstract class SynchronizerTestBase {
         @Override
         public void importFinal(List<ProposedBlock> blocks, Bytes certificate, Consumer<Result> done) {
             imported.add(blocks);
-            if (importsAtOnce) {
+            if (importsImmediately) {
                 done.accept(new Result.Done());
             } else {
-                underWay.add(done);
+                inFlight.add(done);
             }
         }
 
@@ -123,7 +123,7 @@ abstract class SynchronizerTestBase {
         @Override
         public void request(NodeId to, byte[] payload) {
             try {
-                asked.add(new Asked(to, (SyncCodec.RequestMessage) SyncCodec.readRequest(payload)));
+                sentRequests.add(new SentRequest(to, (SyncCodec.RequestMessage) SyncCodec.readRequest(payload)));
             } catch (org.tallystick.codec.MalformedException e) {
                 throw new AssertionError(e);
             }
@@ -187,12 +187,12 @@ abstract class SynchronizerTestBase {
         return all.toArray(StoredBlock[]::new);
     }
 
-    void respond(Asked to, StoredBlock... blocks) {
+    void respond(SentRequest to, StoredBlock... blocks) {
         syncer.response(to.peer(), SyncCodec.blocksResponse(to.request().id(), List.of(blocks)));
     }
 
     void respond(StoredBlock... blocks) {
-        Asked last = asked.get(asked.size() - 1);
+        SentRequest last = sentRequests.get(sentRequests.size() - 1);
         syncer.response(last.peer(), SyncCodec.blocksResponse(last.request().id(), List.of(blocks)));
     }
 }

@@ -91,7 +91,7 @@ class PartialSubtreeTest {
     }
 
     @Test
-    void placeKnowsWhereItBeginsAndEnds() {
+    void placeKnowsWhereItStartsAndEnds() {
         for (int i = 0; i < 2_000; i++) {
             TriePrefix place = TriePrefix.TOP;
             Hash key = random();
@@ -122,7 +122,7 @@ class PartialSubtreeTest {
     }
 
     @Test
-    void recordsOutOfPlaceOrOrderAreRefused() {
+    void recordsOutOfPlaceOrOrderAreRejected() {
         List<byte[]> records = records(new TreeSet<>(), TriePrefix.TOP);
         assertThatThrownBy(() -> StateChunk.of(TOKEN.half(0), records)).isInstanceOf(MalformedException.class);
         List<byte[]> twice = List.of(records.get(0), records.get(0));

@@ -45,8 +45,8 @@ public record PaymentFile(String id, Instant created, LocalDate execution, Debto
             Objects.requireNonNull(iban, "iban");
             require(
                     bic.matches("([A-Z]{6}[A-Z2-9][A-NP-Z0-9]([A-Z0-9]{3})?)?"),
-                    "A BIC has 8 or 11 capitals and digits");
-            require(country.matches("[A-Z]{2}"), "A country is two capitals");
+                    "A BIC must have 8 or 11 upper-case letters and digits");
+            require(country.matches("[A-Z]{2}"), "A country code must be two upper-case letters");
         }
     }
 
@@ -62,7 +62,7 @@ public record PaymentFile(String id, Instant created, LocalDate execution, Debto
         public Credit {
             Objects.requireNonNull(iban, "iban");
             requireId(reference);
-            require(cents > 0 && cents <= MAX_CENTS, "A transfer is 0.01 to 999,999,999.99 euros");
+            require(cents > 0 && cents <= MAX_CENTS, "A transfer must be 0.01 to 999,999,999.99 euros");
         }
     }
 
@@ -82,7 +82,7 @@ public record PaymentFile(String id, Instant created, LocalDate execution, Debto
     public PaymentFile {
         requireId(id);
         transfers = List.copyOf(transfers);
-        require(!transfers.isEmpty() && transfers.size() <= MAX_TRANSFERS, "A file has 1 to 100,000 transfers");
+        require(!transfers.isEmpty() && transfers.size() <= MAX_TRANSFERS, "A file must have 1 to 100,000 transfers");
         long references = transfers.stream()
                 .map(transfer -> transfer.reference().toUpperCase(Locale.ROOT))
                 .distinct()
@@ -133,7 +133,7 @@ public record PaymentFile(String id, Instant created, LocalDate execution, Debto
     }
 
     private static void requireId(String id) {
-        require(id.matches("[A-Za-z0-9-]{1,35}"), "An id is 1 to 35 letters, digits and hyphens");
+        require(id.matches("[A-Za-z0-9-]{1,35}"), "An id must have 1 to 35 letters, digits and hyphens");
     }
 
     private static void require(boolean condition, String message) {

@@ -86,7 +86,7 @@ final class ApplicationDefinition implements Application.Definition {
         }
         RegisteredOperation operation = new RegisteredOperation(type, isWrite, access, handler);
         if (operations.putIfAbsent(operation.name(), operation) != null) {
-            throw new IllegalArgumentException("there is an operation with the name " + operation.name() + " already");
+            throw new IllegalArgumentException("an operation named " + operation.name() + " is already registered");
         }
         staffRoles.addAll(access.staffRoles());
     }
@@ -181,7 +181,7 @@ final class ApplicationDefinition implements Application.Definition {
     public void publish(String folder, Function<String, Optional<Document>> source) {
         requireOpen();
         if (!folder.matches("[a-z-]+") || publications.putIfAbsent(folder, source) != null) {
-            throw new IllegalArgumentException(folder + " is taken, or has more than lower-case letters and hyphens");
+            throw new IllegalArgumentException(folder + " is taken, or contains characters other than lower-case letters and hyphens");
         }
     }
 

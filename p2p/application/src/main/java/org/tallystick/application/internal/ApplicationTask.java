@@ -60,8 +60,8 @@ final class ApplicationTask implements Runnable {
     /** A failed attempt may cost a transaction, so each failure doubles a short interval. */
     Duration nextDelay() {
         Duration doubled = interval.multipliedBy(1L << failures);
-        Duration longest = interval.compareTo(MAX_BACKOFF) > 0 ? interval : MAX_BACKOFF;
-        return doubled.compareTo(longest) < 0 ? doubled : longest;
+        Duration maxBackoff = interval.compareTo(MAX_BACKOFF) > 0 ? interval : MAX_BACKOFF;
+        return doubled.compareTo(maxBackoff) < 0 ? doubled : maxBackoff;
     }
 
     /** Runs the work once, and returns whether to run again immediately. */

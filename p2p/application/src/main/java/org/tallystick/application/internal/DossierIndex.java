@@ -48,30 +48,30 @@ final class DossierIndex {
     private static final int MAX_BATCHES_PER_REQUEST = 100;
     private static final int LOCK_TIMEOUT_SECONDS = 5;
 
-    private final ServiceAccount link;
+    private final ServiceAccount serviceAccount;
     private final DossierKindRegistry kinds;
     private final VersionReader reader;
     private final TermTable table;
     private final LongSupplier crashes;
     private final SearchTerms terms;
-    private final ReentrantLock advancing = new ReentrantLock(/* fair= */ true);
+    private final ReentrantLock advanceLock = new ReentrantLock(/* fair= */ true);
     private final Map<Shelf, VersionStatus> unavailable = new ConcurrentSkipListMap<>();
     private final AtomicBoolean needsReview = new AtomicBoolean(true);
     // guarded by advancing; a crash during a batch must not be included in the cursor's fingerprint
     private long crashesAtCursor;
     private volatile boolean hasTables;
     private volatile long lag;
-    private boolean hasRetriedMalformed; // guarded by advancing
+    private boolean hasRetriedMalformed; // guarded by advanceLock
     private volatile Optional<TermRow> malformed = Optional.empty();
     private volatile long lastReached = -1; // negative before the first check, and after a failure
 
-    DossierIndex(String organisation, ServiceAccount link, DossierKindRegistry kinds, VersionReader reader, ProjectedSqlTables lists) {
-        this.link = link;
+    DossierIndex(String organisation, ServiceAccount serviceAccount, DossierKindRegistry kinds, VersionReader reader, ProjectedSqlTables lists) {
+        this.serviceAccount = serviceAccount;
         this.kinds = kinds;
         this.reader = reader;
         this.table = new TermTable(lists.database());
         this.crashes = () -> lists.projection().crashes();
-        this.terms = new SearchTerms(organisation, link::secret);
+        this.terms = new SearchTerms(organisation, serviceAccount::secret);
     }
 
     SearchTerms terms() {
@@ -93,7 +93,7 @@ final class DossierIndex {
                                 + status.stored().commitment()
                                 + ". Restore one of its custodians. If no custodian has it any more, have the governors erase that attachment.");
         Stream<String> leftOut = malformed.stream()
-                .map(row -> "Searches leave out versions that do not fit their kind, such as version " + row.version()
+                .map(row -> "Searches omit versions that cannot be decoded as their kind, such as version " + row.version()
                         + " of dossier " + row.dossier() + " of " + SafeText.line(terms.organisation())
                         + ". Start a release that reads them, or have them erased.");
         return Stream.concat(waiting, leftOut).toList();
@@ -113,7 +113,7 @@ final class DossierIndex {
      * erasure miss it.
      */
     long catchUp(Set<Shelf> shelves) {
-        long wanted = link.counters(terms.organisation()).changes();
+        long wanted = serviceAccount.counters(terms.organisation()).changes();
         for (int batch = 0; batch < MAX_BATCHES_PER_REQUEST; batch++) {
             if (advance(wanted) >= wanted) {
                 shelves.forEach(this::fillGaps);
@@ -145,7 +145,7 @@ final class DossierIndex {
         } catch (SQLException e) {
             throw onDatabaseFailure(e);
         } finally {
-            advancing.unlock();
+            advanceLock.unlock();
         }
     }
 
@@ -212,7 +212,7 @@ final class DossierIndex {
         } catch (SQLException e) {
             throw onDatabaseFailure(e);
         } finally {
-            advancing.unlock();
+            advanceLock.unlock();
         }
     }
 
@@ -231,7 +231,7 @@ final class DossierIndex {
 
     private void lock() {
         try {
-            if (!advancing.tryLock(LOCK_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            if (!advanceLock.tryLock(LOCK_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new LedgerBusyException("the index of dossiers is busy");
             }
         } catch (InterruptedException e) {
@@ -256,14 +256,14 @@ final class DossierIndex {
     }
 
     private boolean isOnCurrentChain(Cursor cursor) {
-        return ServiceAccount.await(link.ledger().chain().blockHash(cursor.height()))
+        return ServiceAccount.await(serviceAccount.ledger().chain().blockHash(cursor.height()))
                 .map(this::fingerprintOf)
                 .equals(Optional.of(cursor.fingerprint()));
     }
 
     /** Rows depend on the entire state from which they were computed, so call this after the last read for them. */
     private Cursor cursorAt(long change) {
-        BlockRef block = link.blockOfState();
+        BlockRef block = serviceAccount.blockOfState();
         return new Cursor(change, block.height(), fingerprintOf(block.hash()));
     }
 
@@ -276,7 +276,7 @@ final class DossierIndex {
     private long indexBatch(Cursor from) throws SQLException {
         TermUpdate update = new TermUpdate();
         long change = from.change();
-        for (VersionStatus status : link.query(new ChangesAfter(new Numbered(terms.organisation(), change)))) {
+        for (VersionStatus status : serviceAccount.query(new ChangesAfter(new Numbered(terms.organisation(), change)))) {
             change++;
             boolean isOpen = reader.isReadable(status);
             if (isOpen || status.head().shelf() == Shelf.SHARED) { // an earlier version may have been sent to us

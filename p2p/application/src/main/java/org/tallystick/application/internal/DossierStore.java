@@ -295,7 +295,7 @@ record DossierStore(
 
     private static void requirePageSize(int max) {
         if (max < 1 || max > MAX_PAGE) {
-            throw new IllegalArgumentException("a page has 1 to " + MAX_PAGE + " versions, not " + max);
+            throw new IllegalArgumentException("the page size must be 1 to " + MAX_PAGE + " versions, not " + max);
         }
     }
 

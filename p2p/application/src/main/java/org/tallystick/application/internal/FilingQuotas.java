@@ -167,12 +167,12 @@ final class FilingQuotas {
     }
 
     private static List<String> originOf(FilingPayer payer) {
-        return payer instanceof UnknownPayer guest ? guest.origin() : List.of();
+        return payer instanceof UnknownPayer unknownPayer ? unknownPayer.origin() : List.of();
     }
 
     /** A key has one quota, regardless of origin. */
     private static FilingPayer keyOf(FilingPayer payer) {
-        return payer instanceof UnknownPayer guest ? new KnownPayer(guest.key()) : payer;
+        return payer instanceof UnknownPayer unknownPayer ? new KnownPayer(unknownPayer.key()) : payer;
     }
 
     private static List<FilingCharge> of(List<FilingCharge> charges, Predicate<FilingPayer> payers) {

@@ -48,14 +48,14 @@ final class HandlerExceptionMapper {
             return Operation.rejection("OutOfRange");
         } else if (failure instanceof LedgerException) {
             log.add("the ledger cannot serve " + operation + " now", withoutMessages(failure));
-            return new LedgerBusyException("the ledger cannot serve this now");
+            return new LedgerBusyException("the ledger is temporarily unavailable");
         }
         return new IllegalStateException(operation + " has failed", withoutMessages(failure)); // the gateway logs it
     }
 
     private RuntimeException ofRevert(String operation, RevertedException reverted, boolean isStaff) {
         if (reverted.code().equals(DossierContract.IndexBehind.class.getSimpleName())) {
-            return new LedgerBusyException("another server has filed meanwhile");
+            return new LedgerBusyException("another server has filed a dossier concurrently");
         }
         if (MANDATE_REVERTS.contains(reverted.code())) {
             log.add(operation + " was rejected with " + reverted.code(), reverted.getMessage());

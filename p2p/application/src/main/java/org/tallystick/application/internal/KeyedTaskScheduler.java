@@ -73,7 +73,7 @@ final class KeyedTaskScheduler<K> {
                 .limit(MAX_WARNINGS)
                 .forEach(retry -> retry.task().warning().ifPresent(lines::add));
         if (failing.size() > MAX_WARNINGS) {
-            lines.add("The log names " + (failing.size() - MAX_WARNINGS) + " more of this kind.");
+            lines.add("See the log for " + (failing.size() - MAX_WARNINGS) + " more failures of this kind.");
         }
         return List.copyOf(lines);
     }

@@ -150,11 +150,11 @@ final class OperationDispatcher {
     private CompletableFuture<Bytes> withConcurrencyLimit(RegisteredOperation operation, Caller caller, Bytes json) {
         Supplier<CompletableFuture<Bytes>> work =
                 () -> operation.isWrite() ? write(operation, caller, json) : read(operation, caller, json);
-        int atOnce = operation.access().maxConcurrent();
-        if (atOnce == 0) {
+        int maxConcurrent = operation.access().maxConcurrent();
+        if (maxConcurrent == 0) {
             return work.get();
         }
-        OriginPermits ofOperation = concurrencyLimits.computeIfAbsent(operation.name(), name -> new OriginPermits(atOnce));
+        OriginPermits ofOperation = concurrencyLimits.computeIfAbsent(operation.name(), name -> new OriginPermits(maxConcurrent));
         if (!ofOperation.tryAcquire(caller.origin())) {
             throw new LedgerBusyException("too many concurrent calls of this operation");
         }
@@ -248,8 +248,8 @@ final class OperationDispatcher {
      */
     private Bytes execute(RegisteredOperation operation, Object payload, Caller caller, Signed<Intent> signed, boolean isKnown) {
         FilingPayer payer = payerOf(caller);
-        List<String> guestsOrigin = payer instanceof UnknownPayer guest ? guest.origin() : List.of();
-        OperationUser user = new OperationUser(caller.caller(), guestsOrigin, operation.name());
+        List<String> unknownCallerOrigin = payer instanceof UnknownPayer unknownPayer ? unknownPayer.origin() : List.of();
+        OperationUser user = new OperationUser(caller.caller(), unknownCallerOrigin, operation.name());
         Operation.require(caller.isStaff() || transactionQuotas.hasCapacity(user, kit.now()), "TooMuchToday");
         IntentId id = new IntentId(caller.caller(), signed.statement().number());
         Set<Hash> seen = new LinkedHashSet<>();
@@ -263,8 +263,8 @@ final class OperationDispatcher {
                 () -> caller.withCurrentEnrolment().isEnrolled() ? entry.get() : markerOf(id, signed.statement());
         LongConsumer charged = caller.isStaff() ? bytes -> {} : bytes -> transactionQuotas.charge(user, bytes);
         ServiceTransactions transactions = new ServiceTransactions(kit.link(), Optional.of(mark), charged);
-        Optional<AccountId> outsider = caller.isStaff() ? Optional.empty() : Optional.of(caller.caller());
-        Filer filer = new Filer(transactions, caller.person().map(person -> id), outsider, Optional.of(payer));
+        Optional<AccountId> nonStaffCaller = caller.isStaff() ? Optional.empty() : Optional.of(caller.caller());
+        Filer filer = new Filer(transactions, caller.person().map(person -> id), nonStaffCaller, Optional.of(payer));
         Request request = new SignedRequest(kit, caller, filer);
         Bytes response = journallingRejection(
                         operation,

@@ -77,8 +77,8 @@ public final class OperationSender {
 
     private static <T> T until(Supplier<String> what, Duration retryTimeout, Supplier<Optional<T>> attempt) {
         long backoff = INITIAL_BACKOFF.toNanos();
-        long began = SystemRuntime.CLOCK.millis();
-        while (SystemRuntime.CLOCK.millis() - began < retryTimeout.toMillis()
+        long startedAt = SystemRuntime.CLOCK.millis();
+        while (SystemRuntime.CLOCK.millis() - startedAt < retryTimeout.toMillis()
                 && !Thread.currentThread().isInterrupted()) {
             Optional<T> value = attempt.get();
             if (value.isPresent()) {
@@ -149,7 +149,7 @@ public final class OperationSender {
     }
 
     private static String describe(Response response) {
-        String status = "the last had the status " + response.status();
+        String status = "last response: status " + response.status();
         try {
             return status + ": "
                     + SafeText.line(TypedJson.readStored(ProblemDocument.class, response.text())

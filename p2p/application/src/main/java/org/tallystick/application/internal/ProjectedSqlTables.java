@@ -65,8 +65,8 @@ record ProjectedSqlTables(
         } catch (SQLException e) {
             if (QUERY_ERROR_STATES.stream().anyMatch(String.valueOf(e.getSQLState())::startsWith)) {
                 // The message contains only on-chain data.
-                errorLog.add("a query is wrong (SQL state " + e.getSQLState() + ")", e.getMessage());
-                throw new IllegalStateException("the query is wrong (SQL state " + e.getSQLState() + ")", e);
+                errorLog.add("invalid query (SQL state " + e.getSQLState() + ")", e.getMessage());
+                throw new IllegalStateException("invalid query (SQL state " + e.getSQLState() + ")", e);
             }
             throw SqlConnections.busy(e);
         }

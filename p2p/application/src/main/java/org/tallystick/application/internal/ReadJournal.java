@@ -22,22 +22,22 @@ final class ReadJournal {
 
     private record DossierRead(AccountId key, String operation, Hash dossier) {}
 
-    private final ServiceAccount link;
+    private final ServiceAccount serviceAccount;
     private final Map<DossierRead, Instant> recorded = new LinkedHashMap<>(); // guarded by this; the oldest first
 
-    ReadJournal(ServiceAccount link) {
-        this.link = link;
+    ReadJournal(ServiceAccount serviceAccount) {
+        this.serviceAccount = serviceAccount;
     }
 
     void recordReads(AccountId key, String operation, Collection<Hash> dossiers) {
-        Instant now = link.now();
+        Instant now = serviceAccount.now();
         List<Hash> fresh = dossiers.stream()
                 .filter(dossier -> !isRecent(new DossierRead(key, operation, dossier), now))
                 .toList();
         List<List<EnterReading>> entries = Chunks.of(fresh, DossierContract.MAX_BATCH).stream()
-                .map(some -> List.of(new EnterReading(link.organisation(), key, operation, some)))
+                .map(some -> List.of(new EnterReading(serviceAccount.organisation(), key, operation, some)))
                 .toList();
-        new ServiceTransactions(link, Optional.empty()).sendEach(entries, reason -> false);
+        new ServiceTransactions(serviceAccount, Optional.empty()).sendEach(entries, reason -> false);
         fresh.forEach(dossier -> remember(new DossierRead(key, operation, dossier), now));
     }
 

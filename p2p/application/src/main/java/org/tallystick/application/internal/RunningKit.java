@@ -32,12 +32,12 @@ import org.tallystick.model.Hash;
 /** The {@link Kit} implementation of one node, and its components. */
 final class RunningKit implements Kit {
     private final IntentVerifier signatures = new IntentVerifier();
-    private final ServiceAccount link;
+    private final ServiceAccount serviceAccount;
     private final String responsible;
     private final Supplier<URI> address;
     private final ProjectedSqlTables lists;
     private final DossierKindRegistry dossierKinds = new DossierKindRegistry();
-    private final DossierReadTracker seen = new DossierReadTracker();
+    private final DossierReadTracker readTracker = new DossierReadTracker();
     private final HandlerExceptionMapper exceptionMapper = new HandlerExceptionMapper();
     private final VersionReader reader;
     private final DossierWriter writer;
@@ -47,26 +47,26 @@ final class RunningKit implements Kit {
     private final Map<String, OrderStore> orders = new TreeMap<>();
     private final Map<String, OrderKind> orderKinds = new TreeMap<>();
 
-    RunningKit(ServiceAccount link, String responsible, Supplier<URI> address, ProjectedSqlTables lists) {
-        this.link = link;
+    RunningKit(ServiceAccount serviceAccount, String responsible, Supplier<URI> address, ProjectedSqlTables lists) {
+        this.serviceAccount = serviceAccount;
         this.responsible = responsible;
         this.address = address;
         this.lists = lists;
-        this.reader = new VersionReader(link, dossierKinds);
-        for (String organisation : List.of(link.organisation(), responsible)) {
-            indexes.put(organisation, new DossierIndex(organisation, link, dossierKinds, reader, lists));
+        this.reader = new VersionReader(serviceAccount, dossierKinds);
+        for (String organisation : List.of(serviceAccount.organisation(), responsible)) {
+            indexes.put(organisation, new DossierIndex(organisation, serviceAccount, dossierKinds, reader, lists));
             orders.put(organisation, new OrderStore(this, organisation));
         }
         FilingQuotas shares =
-                new FilingQuotas(commitment -> link.ledger().attachments().isUnreferenced(commitment), link::now);
-        this.writer = new DossierWriter(dossiersOf(link.organisation()), shares);
+                new FilingQuotas(commitment -> serviceAccount.ledger().attachments().isUnreferenced(commitment), serviceAccount::now);
+        this.writer = new DossierWriter(dossiersOf(serviceAccount.organisation()), shares);
         dossierKinds.add(Kind.of(StaffName.class).listed().searchedBy(staff -> List.of(staff.name())));
         dossierKinds.add(Kind.of(FiledOrder.class).listed());
     }
 
     @Override
     public String organisation() {
-        return link.organisation();
+        return serviceAccount.organisation();
     }
 
     @Override
@@ -76,7 +76,7 @@ final class RunningKit implements Kit {
 
     @Override
     public AccountId service() {
-        return link.account();
+        return serviceAccount.account();
     }
 
     @Override
@@ -86,22 +86,22 @@ final class RunningKit implements Kit {
 
     @Override
     public Ledger ledger() {
-        return link.ledger();
+        return serviceAccount.ledger();
     }
 
     @Override
     public <R> R query(Query<R> query) {
-        return link.query(query);
+        return serviceAccount.query(query);
     }
 
     @Override
     public Instant now() {
-        return link.now();
+        return serviceAccount.now();
     }
 
     @Override
     public boolean hasRole(AccountId account, String role) {
-        LedgerState state = link.state();
+        LedgerState state = serviceAccount.state();
         ContractCodec access = state.codec(AccessContract.RequireRole.class);
         Bytes question =
                 access.encode(new AccessContract.RequireRole(account, role, organisation(), Amount.ZERO, now()));
@@ -141,7 +141,7 @@ final class RunningKit implements Kit {
 
     @Override
     public Hash secret(String use) {
-        return link.persistentSecret(use);
+        return serviceAccount.persistentSecret(use);
     }
 
     @Override
@@ -152,7 +152,7 @@ final class RunningKit implements Kit {
     @Override
     public DossierStore dossiersOf(String organisation) {
         return new DossierStore(
-                organisation, link, dossierKinds, reader, seen, Optional.ofNullable(indexes.get(organisation)));
+                organisation, serviceAccount, dossierKinds, reader, readTracker, Optional.ofNullable(indexes.get(organisation)));
     }
 
     @Override
@@ -172,13 +172,13 @@ final class RunningKit implements Kit {
     void add(OrderKind kind) {
         if (!kind.name().matches("[A-Za-z0-9._-]{1,48}")) {
             throw new IllegalArgumentException(
-                    "a kind of order has 1 to 48 letters, digits and ._-, not " + kind.name());
+                    "the name of an order kind must have 1 to 48 letters, digits and ._-, not " + kind.name());
         }
         if (kind.openFor().toMillis() <= 0 || kind.openFor().compareTo(ApprovalsContract.MAX_OPEN) > 0) {
             throw new IllegalArgumentException("an order stays open for at most " + ApprovalsContract.MAX_OPEN);
         }
         if (orderKinds.putIfAbsent(kind.name(), kind) != null) {
-            throw new IllegalArgumentException("there is a kind of order with the name " + kind.name() + " already");
+            throw new IllegalArgumentException("an order kind named " + kind.name() + " is already registered");
         }
     }
 
@@ -193,7 +193,7 @@ final class RunningKit implements Kit {
     }
 
     ServiceAccount link() {
-        return link;
+        return serviceAccount;
     }
 
     DossierKindRegistry dossierKinds() {
@@ -201,7 +201,7 @@ final class RunningKit implements Kit {
     }
 
     DossierReadTracker seen() {
-        return seen;
+        return readTracker;
     }
 
     VersionReader reader() {

@@ -31,19 +31,19 @@ final class ServiceTransactions {
     /** The approximate quota overhead per transaction: signature, receipt and, on an idle ledger, the block. */
     private static final long OVERHEAD_BYTES = 3 << 10;
 
-    private final ServiceAccount link;
+    private final ServiceAccount serviceAccount;
     private final LongConsumer onCharged;
     private Optional<Supplier<Call<?>>> marker;
 
     /** @param marker creates the call that marks the request as received; empty for a background task */
-    ServiceTransactions(ServiceAccount link, Optional<Supplier<Call<?>>> marker) {
-        this(link, marker, bytes -> {});
+    ServiceTransactions(ServiceAccount serviceAccount, Optional<Supplier<Call<?>>> marker) {
+        this(serviceAccount, marker, bytes -> {});
     }
 
     /** @param onCharged receives the approximate quota bytes used by each transaction; called on any thread, and must not block */
-    ServiceTransactions(ServiceAccount link, Optional<Supplier<Call<?>>> marker, LongConsumer onCharged) {
+    ServiceTransactions(ServiceAccount serviceAccount, Optional<Supplier<Call<?>>> marker, LongConsumer onCharged) {
         this.onCharged = onCharged;
-        this.link = link;
+        this.serviceAccount = serviceAccount;
         this.marker = marker;
     }
 
@@ -138,7 +138,7 @@ final class ServiceTransactions {
     }
 
     private CompletableFuture<List<Object>> submit(List<? extends Call<?>> calls) {
-        return link.client().callAll(calls, VALIDITY).thenApply(result -> {
+        return serviceAccount.client().callAll(calls, VALIDITY).thenApply(result -> {
             if (result.submitted() instanceof SubmitResult.Final ended
                     && result.call() instanceof BatchContract.Batch batch) {
                 onCharged.accept(chargeOf(batch, ended.receipt()));

@@ -74,7 +74,7 @@ final class SqlConnections implements AutoCloseable {
     private <T> T withPermit(Semaphore permits, Work<T> work) throws SQLException {
         try {
             if (!permits.tryAcquire(QUERY_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new LedgerBusyException("too many queries wait for the database");
+                throw new LedgerBusyException("too many queries are waiting for a database connection");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -163,7 +163,7 @@ final class SqlConnections implements AutoCloseable {
                 statement.setQueryTimeout(0); // H2 applies it to the connection, which the host may use next
             }
             if (rows.size() > SqlTables.MAX_ROWS) {
-                throw new IllegalStateException("a list has at most " + SqlTables.MAX_ROWS + " rows; page through it");
+                throw new IllegalStateException("a query may return at most " + SqlTables.MAX_ROWS + " rows; use pagination");
             }
             return rows;
         }

@@ -79,13 +79,13 @@ public final class TransactionSender {
         FreeLane lane =
                 Objects.requireNonNullElseGet(freeLanes.pollFirst(), () -> new FreeLane(lanes.getAndIncrement(), 0));
         AtomicBoolean wasRetried = new AtomicBoolean();
-        boolean isUnderWay = false;
+        boolean isInFlight = false;
         SubmitResponse outcome;
         try {
             Transaction.Builder draft = draft(lane, codec, call);
             Optional<Fee> bound = maxFee;
             SignedBody signed = sign(bound.isPresent() ? withFee(draft, bound.get()) : draft.build());
-            isUnderWay = true;
+            isInFlight = true;
             try {
                 outcome = submit(signed, wasRetried);
             } catch (OperationRejectedException rejected) {
@@ -96,17 +96,17 @@ public final class TransactionSender {
             }
             lane = new FreeLane(
                     lane.number(), outcome.receipt().map(Executed::height).orElse(0L));
-            isUnderWay = false;
+            isInFlight = false;
         } catch (OperationRejectedException rejected) {
             if (wasRetried.get()) {
                 throw mayBeFinal(rejected);
             }
-            isUnderWay = false;
+            isInFlight = false;
             throw rejected;
         } catch (LedgerException refused) {
             throw wasRetried.get() && !(refused instanceof LedgerBusyException) ? mayBeFinal(refused) : refused;
         } finally {
-            if (!isUnderWay) {
+            if (!isInFlight) {
                 freeLanes.addFirst(lane);
             }
         }
@@ -145,7 +145,7 @@ public final class TransactionSender {
             throw new LedgerException("the gateway's genesis cannot be read: " + e.getMessage(), e);
         }
         if (!GenesisCodec.chainId(genesis).equals(chainId) || genesis.economy().isEmpty()) {
-            throw new LedgerException("the gateway asks for a fee, but shows no genesis with fees for " + chainId);
+            throw new LedgerException("the gateway requires a fee, but serves no genesis with fees for " + chainId);
         }
         Fee bound = Fee.upTo(genesis.economy().get().defaultFeeLimit());
         maxFee = Optional.of(bound);

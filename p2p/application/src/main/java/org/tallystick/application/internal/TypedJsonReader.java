@@ -87,7 +87,7 @@ record TypedJsonReader(boolean isStrict) {
             JsonNode root = isStrict ? JsonText.parse(json, MAX_REQUEST_VALUES) : JsonText.parse(json);
             plain = withNulls(root);
         } catch (MalformedException e) { // its message quotes the text
-            throw new MalformedException("this is not JSON of at most 4 MiB, with whole numbers only"
+            throw new MalformedException("expected JSON of at most 4 MiB, with integer numbers only"
                     + (isStrict ? ", and at most " + MAX_REQUEST_VALUES + " values" : ""));
         }
         Declared declared = new Declared(type, Map.of());
@@ -180,7 +180,7 @@ record TypedJsonReader(boolean isStrict) {
         RecordShape shape = RecordShape.of(type);
         for (Object name : isStrict ? members.keySet() : Set.of()) {
             if (!shape.names().contains(name) && !name.equals(ValueJson.TYPE)) {
-                throw new MalformedException(path + " has only the members " + shape.names());
+                throw new MalformedException(path + " may have only the members " + shape.names());
             }
         }
         Object[] fields = new Object[shape.members().size()];
@@ -199,9 +199,9 @@ record TypedJsonReader(boolean isStrict) {
         Object content =
                 value instanceof String text && limits.maxBytes() < Limits.UNLIMITED ? Bytes.utf8(text) : value;
         if (content instanceof Bytes bytes && bytes.size() > limits.maxBytes()) {
-            throw new MalformedException(path + " has at most " + limits.maxBytes() + " bytes");
+            throw new MalformedException(path + " must have at most " + limits.maxBytes() + " bytes");
         } else if (value instanceof List<?> items && items.size() > limits.maxItems()) {
-            throw new MalformedException(path + " has at most " + limits.maxItems() + " items");
+            throw new MalformedException(path + " must have at most " + limits.maxItems() + " items");
         } else if (!limits.arguments().isEmpty()) {
             requireContentWithin(limits.arguments(), value, path);
         }
@@ -228,8 +228,8 @@ record TypedJsonReader(boolean isStrict) {
         try {
             return RecordShape.of(type).construct(fields);
         } catch (InvocationTargetException e) {
-            if (e.getCause() instanceof OperationRejectedException refusal) {
-                throw refusal;
+            if (e.getCause() instanceof OperationRejectedException rejection) {
+                throw rejection;
             }
             throw new MalformedException(path + " must be a valid " + type.getSimpleName());
         }

@@ -26,18 +26,18 @@ final class VersionReader {
     private static final long CACHE_BYTES = 32 << 20;
     private static final int ENTRY_OVERHEAD_BYTES = 200;
 
-    private final ServiceAccount link;
+    private final ServiceAccount serviceAccount;
     private final DossierKindRegistry kinds;
     private final ErasableCache<Sheet> cache = new ErasableCache<>(CACHE_BYTES);
 
-    VersionReader(ServiceAccount link, DossierKindRegistry kinds) {
-        this.link = link;
+    VersionReader(ServiceAccount serviceAccount, DossierKindRegistry kinds) {
+        this.serviceAccount = serviceAccount;
         this.kinds = kinds;
     }
 
     /** A version by its number; the current one for 0. */
     Optional<VersionStatus> status(DossierId dossier, int number) {
-        return link.query(new StatusOf(new VersionId(dossier, number)));
+        return serviceAccount.query(new StatusOf(new VersionId(dossier, number)));
     }
 
     static Stage stageOf(VersionStatus status) {
@@ -51,7 +51,7 @@ final class VersionReader {
     }
 
     boolean isRetained(VersionStatus status) {
-        return status.keptUntil().filter(link.now()::isBefore).isPresent();
+        return status.keptUntil().filter(serviceAccount.now()::isBefore).isPresent();
     }
 
     /** Whether this service may read the version: it is its own organisation's, is listed, or was shared with it. */
@@ -60,15 +60,15 @@ final class VersionReader {
     }
 
     private boolean isOwn(VersionStatus status) {
-        return status.id().dossier().organisation().equals(link.organisation());
+        return status.id().dossier().organisation().equals(serviceAccount.organisation());
     }
 
     private boolean isReceived(VersionStatus status) {
         return status.head().shelf() == Shelf.SHARED
                 && !isOwn(status)
-                && link.query(new AttachmentRecords.EntryOf(status.stored().commitment()))
+                && serviceAccount.query(new AttachmentRecords.EntryOf(status.stored().commitment()))
                         .map(entry -> entry.terms().subject())
-                        .equals(Optional.of(AttachmentsContract.addressee(link.organisation())));
+                        .equals(Optional.of(AttachmentsContract.addressee(serviceAccount.organisation())));
     }
 
     /**
@@ -138,7 +138,7 @@ final class VersionReader {
     private Optional<LedgerAttachments.OpenAttachment> open(Hash commitment) {
         try {
             return Optional.of(
-                    link.ledger().attachments().read(commitment, link.account(), DossierContract.PURPOSE, link.key()));
+                    serviceAccount.ledger().attachments().read(commitment, serviceAccount.account(), DossierContract.PURPOSE, serviceAccount.key()));
         } catch (RevertedException e) {
             if (e.code().equals(AttachmentRecords.AlreadyErased.class.getSimpleName())) {
                 return Optional.empty();

@@ -68,7 +68,7 @@ public final class OpenIdProvider implements IdentityProvider {
 
         private Builder(URI issuer, String clientId) {
             if (!ProviderHttp.isSecure(issuer) || issuer.getQuery() != null || issuer.getFragment() != null) {
-                throw new IllegalArgumentException("an issuer is https://HOST[:PORT][/PATH], not " + issuer);
+                throw new IllegalArgumentException("the issuer must be https://HOST[:PORT][/PATH], not " + issuer);
             }
             this.issuer = issuer;
             this.clientId = requireText(clientId, "the client's id");
@@ -148,7 +148,7 @@ public final class OpenIdProvider implements IdentityProvider {
          */
         public OpenIdProvider build() {
             ClientCredentials credentials =
-                    client.orElseThrow(() -> new IllegalStateException("give the client a key or a secret"));
+                    client.orElseThrow(() -> new IllegalStateException("the client requires a key or a secret"));
             return new OpenIdProvider(new OpenIdSettings(issuer, credentials, scopes, levels, claims, maxAge, timeout));
         }
 
@@ -162,7 +162,7 @@ public final class OpenIdProvider implements IdentityProvider {
         private static List<String> requireWords(String[] words, String what) {
             for (String word : words) {
                 if (!word.matches("\\S+")) {
-                    throw new IllegalArgumentException(what + " is one word, not \"" + word + "\"");
+                    throw new IllegalArgumentException(what + " must be one word, not \"" + word + "\"");
                 }
             }
             return List.of(words);
@@ -170,7 +170,7 @@ public final class OpenIdProvider implements IdentityProvider {
 
         private static Duration requireWithin(Duration value, Duration min, Duration max, String what) {
             if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
-                throw new IllegalArgumentException(what + " is between " + min + " and " + max + ", not " + value);
+                throw new IllegalArgumentException(what + " must be between " + min + " and " + max + ", not " + value);
             }
             return value;
         }

@@ -183,7 +183,7 @@ public final class StaffSignIn {
 
     private static String requireStaffRole(String role) {
         if (role.isBlank() || role.endsWith("-admin") || RESERVED_ROLES.contains(role)) {
-            throw new IllegalArgumentException("the role \"" + role + "\" is not one for staff");
+            throw new IllegalArgumentException("the role \"" + role + "\" is not a valid staff role");
         }
         return role;
     }
@@ -191,7 +191,7 @@ public final class StaffSignIn {
     /** Gives the members of one of the provider's groups a role, in the organisation's scope. */
     public StaffSignIn role(String group, String role) {
         if (!groupsByRole.containsKey(requireStaffRole(role)) && groupsByRole.size() == MAX_ROLES) {
-            throw new IllegalArgumentException("staff have at most " + MAX_ROLES + " roles");
+            throw new IllegalArgumentException("staff may have at most " + MAX_ROLES + " roles");
         }
         groupsByRole.computeIfAbsent(role, absent -> new HashSet<>()).add(Objects.requireNonNull(group, "group"));
         return this;
@@ -200,7 +200,7 @@ public final class StaffSignIn {
     /** Sets the session lifetime, from a minute to 24 hours; by default 9 hours. */
     public StaffSignIn lifetime(Duration value) {
         if (value.compareTo(MIN_LIFETIME) < 0 || value.compareTo(MAX_LIFETIME) > 0) {
-            throw new IllegalArgumentException("a sign-in lasts from a minute to 24 hours, not " + value);
+            throw new IllegalArgumentException("the session lifetime must be 1 minute to 24 hours, not " + value);
         }
         lifetime = value;
         return this;
@@ -250,10 +250,10 @@ public final class StaffSignIn {
 
     private void validate(Application.Definition application) {
         if (groupsByRole.isEmpty()) {
-            throw new IllegalStateException("nobody could sign in: give a group a role");
+            throw new IllegalStateException("no user could sign in: map at least one group to a role");
         }
         if (AccountCodec.idOf(key.publicKey()).equals(application.kit().service())) {
-            throw new IllegalStateException("the sign-in key must be another key than the service's");
+            throw new IllegalStateException("the sign-in key must differ from the service key");
         }
         boolean isLocal =
                 application.setup().gateway().map(HttpGateway::isLocal).orElse(true);

@@ -8,7 +8,7 @@ import static org.tallystick.application.bank.SampleStatements.detail;
 import static org.tallystick.application.bank.SampleStatements.document;
 import static org.tallystick.application.bank.SampleStatements.entry;
 import static org.tallystick.application.bank.SampleStatements.statement;
-import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
+import static org.tallystick.application.internal.files.SampleFiles.assertRejected;
 import static org.tallystick.application.internal.files.SampleFiles.numbered;
 import static org.tallystick.application.internal.files.SampleFiles.textWithOneHashCode;
 import static org.tallystick.application.internal.files.SampleFiles.zip;
@@ -57,8 +57,8 @@ class BankStatementTest {
                 .containsExactly(BalanceCheck.ADDS_UP);
         assertThat(read(first).get(0).complete()).isFalse();
         assertThat(read(last).get(0).complete()).isFalse();
-        assertRefused(BankStatement::read, zip(Map.of("a.xml", PLAIN, "b.xml", "<cut")), Problem.BAD_XML);
-        assertRefused(BankStatement::read, zip(Map.of("a.xml", PLAIN, "b.zip", "PK")), Problem.OTHER_MESSAGE);
+        assertRejected(BankStatement::read, zip(Map.of("a.xml", PLAIN, "b.xml", "<cut")), Problem.BAD_XML);
+        assertRejected(BankStatement::read, zip(Map.of("a.xml", PLAIN, "b.zip", "PK")), Problem.OTHER_MESSAGE);
     }
 
     @ParameterizedTest
@@ -75,8 +75,8 @@ class BankStatementTest {
     }
 
     @Test
-    void refusesDeepNesting() {
-        assertRefused(BankStatement::read, ("<a>".repeat(99) + "</a>".repeat(99)).getBytes(UTF_8), Problem.BAD_XML);
+    void rejectsDeepNesting() {
+        assertRejected(BankStatement::read, ("<a>".repeat(99) + "</a>".repeat(99)).getBytes(UTF_8), Problem.BAD_XML);
     }
 
     @Test

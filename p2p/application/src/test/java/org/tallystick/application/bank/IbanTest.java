@@ -15,7 +15,7 @@ class IbanTest {
 
     @ParameterizedTest
     @CsvSource({"TR610000100000000000000001,OUTSIDE_SEPA", "NL23TEST4170000001,MISTYPED", "'',MISTYPED"})
-    void refusesWhatNoTransferCanReach(String typed, Iban.Defect defect) {
+    void rejectsWhatNoTransferCanReach(String typed, Iban.Defect defect) {
         assertThat(Iban.check(typed)).contains(defect);
         assertThatIllegalArgumentException().isThrownBy(() -> new Iban(typed));
     }

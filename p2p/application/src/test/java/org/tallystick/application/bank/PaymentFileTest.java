@@ -3,7 +3,7 @@ package org.tallystick.application.bank;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
+import static org.tallystick.application.internal.files.SampleFiles.assertRejected;
 
 import java.io.ByteArrayInputStream;
 import java.time.Instant;
@@ -69,7 +69,7 @@ class PaymentFileTest {
     }
 
     @Test
-    void refusesWhatABankWouldReject() {
+    void rejectsWhatABankWouldReject() {
         assertThatIllegalArgumentException().isThrownBy(() -> file("", List.of()));
         assertThatIllegalArgumentException().isThrownBy(() -> file("", List.of(CREDIT, CREDIT)));
         assertThatIllegalArgumentException().isThrownBy(() -> file("BANK", List.of(CREDIT)));
@@ -88,12 +88,12 @@ class PaymentFileTest {
                 .containsExactly(new Rejected("F", "A-1", "AC01"));
         assertThat(PaymentFile.readRejections(report.replace("PART", "RJCT").getBytes(UTF_8)))
                 .contains(new Rejected("F", "", "AC01"));
-        assertRefused(PaymentFile::readRejections, "<Document/>".getBytes(UTF_8), Problem.OTHER_MESSAGE);
+        assertRejected(PaymentFile::readRejections, "<Document/>".getBytes(UTF_8), Problem.OTHER_MESSAGE);
     }
 
     @ParameterizedTest
     @CsvSource({"'',AM05,''", "'','',DU04", "FF01 DU01,'',''", "NARR,RF01,AC01", "AM05,'',NARR"})
-    void theRefusalOfASecondCopyIsKnownAtWhateverLevelTheBankSaysSo(String ofFile, String ofBatch, String ofTransfer)
+    void theRejectionOfASecondCopyIsKnownAtWhateverLevelTheBankSaysSo(String ofFile, String ofBatch, String ofTransfer)
             throws Exception {
         String report = """
                 <Document><CstmrPmtStsRpt><OrgnlGrpInfAndSts><OrgnlMsgId>F</OrgnlMsgId><GrpSts>RJCT</GrpSts>%s

@@ -2,7 +2,7 @@ package org.tallystick.application.bank;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
+import static org.tallystick.application.internal.files.SampleFiles.assertRejected;
 import static org.tallystick.application.internal.files.SampleFiles.input;
 
 import java.io.IOException;
@@ -54,8 +54,8 @@ class PublishedStatementsTest {
     }
 
     @Test
-    void refusesTheInvalidOne() throws IOException {
-        assertRefused(BankStatement::read, vector("053.v2.wrong"), Problem.MISSING_ELEMENT);
+    void rejectsTheInvalidOne() throws IOException {
+        assertRejected(BankStatement::read, vector("053.v2.wrong"), Problem.MISSING_ELEMENT);
     }
 
     @ParameterizedTest

@@ -68,7 +68,7 @@ class ReconciliationTest {
     }
 
     @Test
-    void tellsARepeatedReportFromASecondBooking() throws Exception {
+    void distinguishesARepeatedReportFromASecondBooking() throws Exception {
         expect("DEBITED DEBITED_TWICE", DEBIT, DEBIT);
         expect("DEBITED RETURNED RETURNED_TWICE", DEBIT, RETURN, RETURN);
         List<Ordered> settled = reconcile(OPEN, DEBIT, RETURN).transfers();
@@ -123,17 +123,17 @@ class ReconciliationTest {
     }
 
     @Test
-    void givesEachTaskALastingKeyOfItsOwn() throws Exception {
+    void givesEachTaskAStableKeyOfItsOwn() throws Exception {
         List<Finding> tasks = reconcile(OPEN, RETURN, RETURN).tasks();
         assertThat(tasks).hasSize(2).isEqualTo(reconcile(OPEN, RETURN, RETURN).tasks());
         assertThat(tasks).extracting(Finding::key).doesNotHaveDuplicates();
     }
 
     @Test
-    void survivesDamagedStatements() {
+    void survivesCorruptStatements() {
         byte[] file =
                 document(statement(entry("-12.50", "R", FILE, A, B), RETURN)).getBytes(UTF_8);
-        fuzz(file, 1_500, damaged -> Reconciliation.of(OWN, OPEN, BankStatement.read(damaged)));
+        fuzz(file, 1_500, corrupt -> Reconciliation.of(OWN, OPEN, BankStatement.read(corrupt)));
     }
 
     private static String creditor(String iban) {

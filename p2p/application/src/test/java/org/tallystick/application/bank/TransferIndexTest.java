@@ -61,7 +61,7 @@ class TransferIndexTest {
     }
 
     @Test
-    void referencesThatDifferOnlyInCaseAreRefused() {
+    void referencesThatDifferOnlyInCaseAreRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new TransferIndex(List.of(BAKER, cancelled("pay-0001", "FILE-002"))));
     }

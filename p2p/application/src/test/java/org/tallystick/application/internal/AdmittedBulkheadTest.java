@@ -61,7 +61,7 @@ class AdmittedBulkheadTest {
     }
 
     @Test
-    void anAccountThatAsksAgainAtOnceComesAfterThoseThatWait() {
+    void anAccountThatAsksAgainImmediatelyComesAfterThoseThatWait() {
         hold(1, () -> {
             ask(2);
             ask(3);

@@ -49,7 +49,7 @@ class ApplicationTaskTest {
     }
 
     @Test
-    void workThatARequestHasOvertakenIsRepeatedAtOnceAndIsNoFault() {
+    void workThatARequestHasOvertakenIsRepeatedImmediatelyAndIsNoFault() {
         for (RuntimeException lost : List.of(Operation.rejection("Overtaken"), new RevertedException("Overtaken", ""))) {
             ApplicationTask overtaken = failingWith(lost);
 

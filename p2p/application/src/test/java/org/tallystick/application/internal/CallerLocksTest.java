@@ -36,7 +36,7 @@ class CallerLocksTest {
     }
 
     @Test
-    void anInterruptedCallerBeginsNoWork() {
+    void anInterruptedCallerStartsNoWork() {
         Thread.currentThread().interrupt();
 
         assertThatThrownBy(() -> locks.withLock(/* isStaff= */ true, () -> "served"))

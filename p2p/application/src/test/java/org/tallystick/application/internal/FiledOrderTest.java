@@ -38,12 +38,12 @@ class FiledOrderTest {
     }
 
     @Test
-    void aFileThatIsCutOrDamagedAnywhereHasNoSteps() {
+    void aFileThatIsCutOrCorruptAnywhereHasNoSteps() {
         Bytes file = FiledOrder.encode(STEPS);
         for (int place = 0; place < file.size(); place++) {
-            byte[] damaged = file.toArray();
-            damaged[place] ^= (byte) 0x81;
-            assertThat(ORDER.steps(Bytes.wrap(damaged))).isEmpty();
+            byte[] corrupt = file.toArray();
+            corrupt[place] ^= (byte) 0x81;
+            assertThat(ORDER.steps(Bytes.wrap(corrupt))).isEmpty();
             assertThat(ORDER.steps(file.slice(0, place))).isEmpty();
         }
     }

@@ -139,7 +139,7 @@ class FilingQuotasTest {
     }
 
     @Test
-    void anImportUnderWayStopsNoOtherFilingOfItsOfficer() {
+    void anImportInFlightStopsNoOtherFilingOfItsOfficer() {
         StaffPayer officer = new StaffPayer(Hash.ZERO);
         List<FiledSheet> many = Collections.nCopies(2 * FilingQuotas.MAX_TOTAL, version(0));
 
@@ -155,7 +155,7 @@ class FilingQuotasTest {
     }
 
     @Test
-    void aFilingUnderWayCounts() {
+    void aFilingInFlightCounts() {
         List<FiledSheet> large = List.of(version(FilingQuotas.MAX_BYTES_PER_KEY));
 
         assertThatThrownBy(() -> shares.within(new KnownPayer(key(1)), large, () -> file(1, 0)))

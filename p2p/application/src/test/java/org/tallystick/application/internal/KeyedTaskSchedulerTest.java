@@ -30,7 +30,7 @@ class KeyedTaskSchedulerTest {
     }
 
     @Test
-    void eachFailureIsNamedAlsoWhileOtherWorkGoesOn() {
+    void eachFailureIsNamedAlsoWhileOtherWorkContinues() {
         broken.addAll(List.of("a", "c"));
 
         assertThat(scheduler.runRound(List.of("a", "b", "c"))).isTrue();
@@ -88,6 +88,6 @@ class KeyedTaskSchedulerTest {
 
         scheduler.runRound(things);
 
-        assertThat(scheduler.warnings()).hasSize(6).endsWith(warningOf("e"), "The log names 2 more of this kind.");
+        assertThat(scheduler.warnings()).hasSize(6).endsWith(warningOf("e"), "See the log for 2 more failures of this kind.");
     }
 }

@@ -199,7 +199,7 @@ class OperationDispatcherTest {
     }
 
     @Test
-    void theRuleIsAskedBeforeTheRequestIsParsed() {
+    void theRuleIsCheckedBeforeTheRequestIsParsed() {
         assertThatThrownBy(() -> read(GUEST, Access.of(caller -> false), "[", () -> ""))
                 .hasMessage("NotAllowed");
         assertThatThrownBy(() -> read(GUEST, ALL, "[", () -> "")).isInstanceOf(IllegalArgumentException.class);
@@ -214,7 +214,7 @@ class OperationDispatcherTest {
     }
 
     @Test
-    void oneAddressGetsHalfOfTheCallsThatMayRunAtOnce() {
+    void oneAddressGetsHalfOfTheCallsThatMayRunConcurrently() {
         Access two = ALL.maxConcurrent(2);
 
         assertThatThrownBy(() -> read(GUEST, two, "{}", () -> read(shop(1), two, "{}", () -> "")))
@@ -310,7 +310,7 @@ class OperationDispatcherTest {
     }
 
     @Test
-    void aKeyThatIsEnrolledJustBeforeTheRuleIsAskedWritesNothingWithoutAnEntry() {
+    void aKeyThatIsEnrolledJustBeforeTheRuleIsCheckedWritesNothingWithoutAnEntry() {
         assertThatThrownBy(() ->
                         complain(Access.of(enrolled::add), Instant.EPOCH, KEY).join())
                 .hasMessageContaining("no room for an entry");

@@ -51,7 +51,7 @@ class OperationSenderTest {
     }
 
     @Test
-    void aRefusalKeepsItsReasonAndValuesAndAFaultIsNotRepeated() {
+    void aRejectionKeepsItsReasonAndValuesAndAFaultIsNotRepeated() {
         gateway.then(422, "{'reason':'WrongPin','detail':'','values':{'triesLeft':2}}")
                 .then(400, "{'reason':'MALFORMED','detail':'Pay.to is missing'}")
                 .then(500, "{'reason':'INTERNAL','detail':'see the log'}");
@@ -60,7 +60,7 @@ class OperationSenderTest {
                 .hasMessage("WrongPin")
                 .isInstanceOfSatisfying(
                         OperationRejectedException.class,
-                        refusal -> assertThat(refusal.values()).isEqualTo(Map.of("triesLeft", 2L)));
+                        rejection -> assertThat(rejection.values()).isEqualTo(Map.of("triesLeft", 2L)));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> sender.post("Pay", "{}"))
                 .withMessage("Pay.to is missing");

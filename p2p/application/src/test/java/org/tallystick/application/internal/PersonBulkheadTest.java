@@ -14,7 +14,7 @@ class PersonBulkheadTest {
     private final PersonBulkhead shares = new PersonBulkhead(1);
 
     @Test
-    void aFullShareRefusesOnlyItsPersonAndComesBackAfterAFailure() {
+    void aFullShareRejectsOnlyItsPersonAndComesBackAfterAFailure() {
         assertThatThrownBy(() -> shares.serve(ANNA, () -> shares.serve(ANNA, () -> "second")))
                 .isInstanceOf(LedgerBusyException.class);
 

@@ -25,8 +25,8 @@ class ServiceAccountTest {
         return PrivateKey.fromSeed(Sha256.hash(Bytes.utf8(file)).toArray());
     }
 
-    private static <T> T stub(Class<T> type, InvocationHandler answers) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answers));
+    private static <T> T stub(Class<T> type, InvocationHandler responses) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, responses));
     }
 
     /** A link asks its settings only for texts and signers, and for a secret it asks its ledger only for the chain's id. */

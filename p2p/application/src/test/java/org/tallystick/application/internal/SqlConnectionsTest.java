@@ -53,9 +53,9 @@ class SqlConnectionsTest {
         }
     }
 
-    private static <T> T stub(Class<T> type, InvocationHandler answers) {
+    private static <T> T stub(Class<T> type, InvocationHandler responses) {
         return type.cast(
-                Proxy.newProxyInstance(SqlConnectionsTest.class.getClassLoader(), new Class<?>[] {type}, answers));
+                Proxy.newProxyInstance(SqlConnectionsTest.class.getClassLoader(), new Class<?>[] {type}, responses));
     }
 
     @Test

@@ -109,7 +109,7 @@ class TransactionSenderTest {
     }
 
     @Test
-    void aTransactionWithARefusedTokenHasItsReasonAndIsNotRepeated() {
+    void aTransactionWithARejectedTokenHasItsReasonAndIsNotRepeated() {
         String expired = "{'reason':'EXPIRED','detail':'set the clock'}";
         gateway.then(200, NEXT).then(401, expired).then(401, expired);
 
@@ -122,7 +122,7 @@ class TransactionSenderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {401, 403, 404})
-    void aRefusalOfARepetitionByAGatewayOrProxyLeavesTheFateUnknown(int status) {
+    void aRejectionOfARepetitionByAGatewayOrProxyLeavesTheFateUnknown(int status) {
         gateway.then(200, NEXT).then(502, "{}").then(status, "{'reason':'MissingRole','detail':''}");
 
         assertThatThrownBy(() -> sender.send(CODEC, CALL)).isInstanceOf(LedgerBusyException.class);
@@ -141,7 +141,7 @@ class TransactionSenderTest {
                 .build();
         String encoded = "{'encoded':'" + GenesisCodec.encode(genesis).toHex() + "'}";
         gateway.then(200, NEXT).then(422, unpaid).then(200, encoded);
-        assertThatThrownBy(() -> sender.send(CODEC, CALL)).hasMessageContaining("shows no genesis with fees");
+        assertThatThrownBy(() -> sender.send(CODEC, CALL)).hasMessageContaining("serves no genesis with fees");
 
         gateway.received.clear();
         gateway.then(200, NEXT).then(422, unpaid).then(200, encoded).then(200, dear);

@@ -36,7 +36,7 @@ class TypedJsonReaderTest {
             Optional<@MaxItems(2) List<@MaxBytes(1) Bytes>> codes,
             Optional<Map<@MaxBytes(1) String, @MaxBytes(2) String>> notes) {}
 
-    private static void assertRefused(Class<?> type, String json, String message) {
+    private static void assertRejected(Class<?> type, String json, String message) {
         assertThatThrownBy(() -> STRICT.read(type, json.replace('\'', '"')))
                 .isInstanceOf(MalformedException.class)
                 .hasMessage(message);
@@ -46,11 +46,11 @@ class TypedJsonReaderTest {
     void aLimitAlsoHoldsInsideAnOptionalAListOrAMap() throws MalformedException {
         STRICT.read(Bounded.class, "{\"name\":\"ë\",\"codes\":[\"00\",\"01\"],\"notes\":{\"a\":\"bc\"}}");
 
-        assertRefused(Bounded.class, "{'name':'ëe'}", "Bounded.name has at most 2 bytes");
-        assertRefused(Bounded.class, "{'codes':['00','01','02']}", "Bounded.codes has at most 2 items");
-        assertRefused(Bounded.class, "{'codes':['0001']}", "Bounded.codes[] has at most 1 bytes");
-        assertRefused(Bounded.class, "{'notes':{'ab':''}}", "Bounded.notes{} has at most 1 bytes");
-        assertRefused(Bounded.class, "{'notes':{'a':'bcd'}}", "Bounded.notes{} has at most 2 bytes");
+        assertRejected(Bounded.class, "{'name':'ëe'}", "Bounded.name must have at most 2 bytes");
+        assertRejected(Bounded.class, "{'codes':['00','01','02']}", "Bounded.codes must have at most 2 items");
+        assertRejected(Bounded.class, "{'codes':['0001']}", "Bounded.codes[] must have at most 1 bytes");
+        assertRejected(Bounded.class, "{'notes':{'ab':''}}", "Bounded.notes{} must have at most 1 bytes");
+        assertRejected(Bounded.class, "{'notes':{'a':'bcd'}}", "Bounded.notes{} must have at most 2 bytes");
     }
 
     @Test
@@ -61,18 +61,18 @@ class TypedJsonReaderTest {
 
     @Test
     void noValueIsCutOrConvertedToFit() {
-        assertRefused(Scalars.class, "{'count':2147483648}", "Scalars.count must be a valid Integer");
-        assertRefused(Scalars.class, "{'count':true}", "Scalars.count must be a valid Integer");
-        assertRefused(Scalars.class, "{'text':7}", "Scalars.text must be a valid String");
-        assertRefused(Scalars.class, "{'size':'small'}", "Scalars.size must be a valid Size");
-        assertRefused(Scalars.class, "{'bytes':'abc'}", "Scalars.bytes must be a valid Bytes");
+        assertRejected(Scalars.class, "{'count':2147483648}", "Scalars.count must be a valid Integer");
+        assertRejected(Scalars.class, "{'count':true}", "Scalars.count must be a valid Integer");
+        assertRejected(Scalars.class, "{'text':7}", "Scalars.text must be a valid String");
+        assertRejected(Scalars.class, "{'size':'small'}", "Scalars.size must be a valid Size");
+        assertRejected(Scalars.class, "{'bytes':'abc'}", "Scalars.bytes must be a valid Bytes");
     }
 
     @Test
     void aTypeMemberChoosesOnlyAmongThePermittedRecords() throws MalformedException {
         assertThat(STRICT.read(Payment.class, "{\"_type\":\"Cash\"}")).isEqualTo(new Cash());
         for (String json : List.of("{}", "{'_type':'Unrelated'}", "{'_type':'" + Unrelated.class.getName() + "'}")) {
-            assertRefused(Payment.class, json, "Payment needs a _type that is a Payment");
+            assertRejected(Payment.class, json, "Payment needs a _type that is a Payment");
         }
     }
 
@@ -84,8 +84,8 @@ class TypedJsonReaderTest {
 
     @Test
     void duplicateMembersAndEndlessNestingAreRejected() {
-        String notJson = "this is not JSON of at most 4 MiB, with whole numbers only, and at most 50000 values";
-        assertRefused(Scalars.class, "{'count':1,'count':2}", notJson);
-        assertRefused(Scalars.class, "[".repeat(50_000) + "]".repeat(50_000), notJson);
+        String notJson = "expected JSON of at most 4 MiB, with integer numbers only, and at most 50000 values";
+        assertRejected(Scalars.class, "{'count':1,'count':2}", notJson);
+        assertRejected(Scalars.class, "[".repeat(50_000) + "]".repeat(50_000), notJson);
     }
 }

@@ -63,25 +63,25 @@ class TypedJsonTest {
         Map<String, String> errors = Map.of(
                 "{\"age\":\"secret\"}", "Adult.age must be a valid int",
                 "{\"age\":null}", "Adult.age is missing",
-                "{\"age\":20,\"secret\":1}", "Adult has only the members [age]",
+                "{\"age\":20,\"secret\":1}", "Adult may have only the members [age]",
                 "{\"age\":201}", "Adult must be a valid Adult",
                 "[\"secret\"]", "Adult must be an object",
-                "{secret", "this is not JSON of at most 4 MiB, with whole numbers only, and at most 50000 values");
+                "{secret", "expected JSON of at most 4 MiB, with integer numbers only, and at most 50000 values");
         errors.forEach((json, message) -> assertThatThrownBy(() -> TypedJson.read(Adult.class, json))
                 .hasMessage(message)
                 .hasNoCause());
     }
 
     @Test
-    void limitsAndNullsInListsAreRefused() {
+    void limitsAndNullsInListsAreRejected() {
         String three = TypedJson.write(sample(List.of(new Dot(), new Dot(), new Dot())));
-        assertThatThrownBy(() -> TypedJson.read(Sample.class, three)).hasMessage("Sample.shapes has at most 2 items");
+        assertThatThrownBy(() -> TypedJson.read(Sample.class, three)).hasMessage("Sample.shapes must have at most 2 items");
         assertThatThrownBy(() -> TypedJson.read(Sample.class, three.replace("{\"_type\":\"Dot\"}", "null")))
                 .hasMessage("Sample.shapes[] is missing");
     }
 
     @Test
-    void aConstructorMayRefuse() {
+    void aConstructorMayReject() {
         assertThatThrownBy(() -> TypedJson.read(Adult.class, "{\"age\":3}"))
                 .isInstanceOf(OperationRejectedException.class);
     }

@@ -146,12 +146,12 @@ class WaitingOrdersTest {
         Hash bed = anna.call(new PlaceBed(100));
         bram.approve(anna.prepare(new ErasePatient(bed)));
 
-        Throwable refusal = catchThrowable(() -> anna.call(new ReplaceBed(bed, DossierWriter.VERSIONS_PER_TRANSACTION - 1)));
+        Throwable rejection = catchThrowable(() -> anna.call(new ReplaceBed(bed, DossierWriter.VERSIONS_PER_TRANSACTION - 1)));
 
         assertThat(kit.dossiers().lookup(BY_NUMBER, 100L))
                 .extracting(Version::id)
                 .containsExactly(bed);
-        assertThat(refusal).hasMessage("AlreadyInUse");
+        assertThat(rejection).hasMessage("AlreadyInUse");
         anna.call(new ReplaceBed(anna.call(new PlaceBed(200)), DossierWriter.VERSIONS_PER_TRANSACTION - 2));
     }
 
@@ -169,7 +169,7 @@ class WaitingOrdersTest {
     }
 
     @Test
-    void healthNamesEachOrderThatCannotGoOn() {
+    void healthNamesEachOrderThatCannotContinue() {
         Hash first = anna.prepare(new ErasePatient(anna.call(new AdmitPatient())));
         Hash second = anna.prepare(new ErasePatient(anna.call(new AdmitPatient())));
         unclosable.addAll(List.of(first, second));

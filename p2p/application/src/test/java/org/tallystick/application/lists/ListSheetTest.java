@@ -3,7 +3,7 @@ package org.tallystick.application.lists;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
+import static org.tallystick.application.internal.files.SampleFiles.assertRejected;
 import static org.tallystick.application.internal.files.SampleFiles.fuzz;
 import static org.tallystick.application.internal.files.SampleFiles.numbered;
 import static org.tallystick.application.internal.files.SampleFiles.zip;
@@ -106,31 +106,31 @@ class ListSheetTest {
     @Test
     void namesWhatItCannotRead() throws IOException {
         byte[] xls = {(byte) 0xd0, (byte) 0xcf, 0x11, (byte) 0xe0};
-        assertRefused(ListSheet::read, xls, Problem.OLD_OR_PROTECTED_EXCEL);
-        assertRefused(ListSheet::read, zip(Map.of("content.xml", "<a/>")), Problem.OPEN_DOCUMENT);
-        assertRefused(ListSheet::read, "%PDF-1.7".getBytes(UTF_8), Problem.PDF);
-        assertRefused(ListSheet::read, "<html>".getBytes(UTF_8), Problem.NOT_A_LIST);
-        assertRefused(ListSheet::read, ";;\n".getBytes(UTF_8), Problem.EMPTY);
+        assertRejected(ListSheet::read, xls, Problem.OLD_OR_PROTECTED_EXCEL);
+        assertRejected(ListSheet::read, zip(Map.of("content.xml", "<a/>")), Problem.OPEN_DOCUMENT);
+        assertRejected(ListSheet::read, "%PDF-1.7".getBytes(UTF_8), Problem.PDF);
+        assertRejected(ListSheet::read, "<html>".getBytes(UTF_8), Problem.NOT_A_LIST);
+        assertRejected(ListSheet::read, ";;\n".getBytes(UTF_8), Problem.EMPTY);
         assertThatThrownBy(() -> ListSheet.read("a;b\nc;\"d\ne;f".getBytes(UTF_8)))
                 .hasMessage("OPEN_QUOTE at :2");
     }
 
     @Test
-    void refusesSmallWorkbooksThatWouldFillTheMemory() throws IOException {
-        assertRefused(ListSheet::read, workbook(false, "<row><c r='ZZZZZZ1'/></row>"), Problem.TOO_LARGE);
+    void rejectsSmallWorkbooksThatWouldFillTheMemory() throws IOException {
+        assertRejected(ListSheet::read, workbook(false, "<row><c r='ZZZZZZ1'/></row>"), Problem.TOO_LARGE);
         String longNumber = "<row><c><v>" + "9".repeat(40_000) + "</v></c></row>";
-        assertRefused(ListSheet::read, workbook(false, longNumber), Problem.TOO_LARGE);
+        assertRejected(ListSheet::read, workbook(false, longNumber), Problem.TOO_LARGE);
         String wideRow = "<row>" + "<c><row/></c>".repeat(17_000) + "</row>";
-        assertRefused(ListSheet::read, workbook(false, wideRow), Problem.TOO_LARGE);
+        assertRejected(ListSheet::read, workbook(false, wideRow), Problem.TOO_LARGE);
         String sharedFormula = "<row r='1'><c r='A1'><f t='shared' ref='A1:ZZ1' si='0'>" + "1+".repeat(4_000)
                 + "1</f></c>" + "<c><f t='shared' si='0'/></c>".repeat(200) + "</row>";
-        assertRefused(ListSheet::read, workbook(false, sharedFormula), Problem.TOO_LARGE);
+        assertRejected(ListSheet::read, workbook(false, sharedFormula), Problem.TOO_LARGE);
     }
 
     @Test
     void aLowerBoundCountsForTheUnpackedFile() {
         byte[] packed = workbook(false, ROWS + " ".repeat(100_000));
-        assertRefused(file -> ListSheet.read(file, 100_000), packed, Problem.TOO_LARGE);
+        assertRejected(file -> ListSheet.read(file, 100_000), packed, Problem.TOO_LARGE);
     }
 
     @Test
@@ -140,7 +140,7 @@ class ListSheetTest {
     }
 
     @Test
-    void survivesDamagedLists() {
+    void survivesCorruptLists() {
         fuzz("sep=;\nNaam;BSN\n\"A;\";1-feb-15\n12,50;00-00-2015".getBytes(UTF_8), 1_000, file -> {
             for (Line line : ListSheet.read(file).get(0).lines()) {
                 CellValues.date(line.cell(1), LocalDate.of(2027, 1, 1));

@@ -37,7 +37,7 @@ class SignInFloodTest {
 
     private final DemoIdentityProvider persons = new DemoIdentityProvider().with("Anna", "welfare");
     private final AtomicInteger forgedCodes = new AtomicInteger();
-    private final CompletableFuture<Void> refusal = new CompletableFuture<>();
+    private final CompletableFuture<Void> rejection = new CompletableFuture<>();
 
     private final class SlowProvider implements IdentityProvider {
         @Override
@@ -49,7 +49,7 @@ class SignInFloodTest {
         public Authenticated finish(Attempt attempt, ProviderAnswer callback) {
             if (callback.code().equals(Optional.of(FORGED_CODE))) {
                 forgedCodes.incrementAndGet();
-                refusal.join();
+                rejection.join();
             }
             return persons.finish(attempt, callback);
         }
@@ -90,7 +90,7 @@ class SignInFloodTest {
                 assertThat(forgedCodes).hasValue(SLOTS_PER_ADDRESS);
             } finally {
                 flood.shutdownNow();
-                refusal.complete(null);
+                rejection.complete(null);
             }
         }
     }

@@ -173,7 +173,7 @@ class StaffSignInTest {
                 .toList();
     }
 
-    private static void assertRefused(ApplicationClient client, Operation<?> operation, String reason) {
+    private static void assertRejected(ApplicationClient client, Operation<?> operation, String reason) {
         assertThatThrownBy(() -> client.call(operation)).hasMessage(reason);
     }
 
@@ -204,10 +204,10 @@ class StaffSignInTest {
         ApplicationClient thief = nodes.nonMember(TOWN);
         String state = bram.call(new BeginSignIn(false)).state();
 
-        assertRefused(thief, finish(state, "Bram"), "SignInExpired");
-        assertRefused(thief, FOR_STAFF, "NotAllowed");
-        assertRefused(bram, finish(state, "Head"), "OtherPerson");
-        assertRefused(bram, finish(state, "Nobody"), "ProviderRefused");
+        assertRejected(thief, finish(state, "Bram"), "SignInExpired");
+        assertRejected(thief, FOR_STAFF, "NotAllowed");
+        assertRejected(bram, finish(state, "Head"), "OtherPerson");
+        assertRejected(bram, finish(state, "Nobody"), "ProviderRefused");
         assertThat(town.hasRole(bram.account(), "auditor")).isFalse();
     }
 
@@ -219,7 +219,7 @@ class StaffSignInTest {
 
         home.call(new SignOut());
 
-        assertRefused(home, FOR_STAFF, "NotAllowed");
+        assertRejected(home, FOR_STAFF, "NotAllowed");
         assertThat(holdersOf("officer")).contains(office.account()).doesNotContain(home.account());
         ApplicationClient auditor = signedIn(AUDITOR, "Head");
         assertThat(listed(auditor, cor).staff().name()).isEqualTo("Cor");
@@ -228,7 +228,7 @@ class StaffSignInTest {
         assertThat(signIns).extracting(PastSignIn::key).containsExactly(office.account(), home.account());
         assertThat(signIns).extracting(past -> past.revokedAt().isPresent()).containsExactly(false, true);
         assertThat(town.hasRole(auditor.account(), "auditor")).isFalse();
-        assertRefused(auditor, new ShutOut(cor.person(), 1), "NotFound");
+        assertRejected(auditor, new ShutOut(cor.person(), 1), "NotFound");
     }
 
     @Test
@@ -237,14 +237,14 @@ class StaffSignInTest {
         ApplicationClient office = signedIn(TOWN, "Dirk");
         ApplicationClient head = signedIn(TOWN, "Head");
         Staff dirk = staffOf(home);
-        assertRefused(home, new ShutOut(staffOf(head).person(), 1), "NotAllowed");
-        assertRefused(head, new ShutOut(dirk.person(), 367), "OutOfRange");
-        assertRefused(head, new ShutOut(Hash.ZERO, 1), "NotFound");
+        assertRejected(home, new ShutOut(staffOf(head).person(), 1), "NotAllowed");
+        assertRejected(head, new ShutOut(dirk.person(), 367), "OutOfRange");
+        assertRejected(head, new ShutOut(Hash.ZERO, 1), "NotFound");
 
         head.call(new ShutOut(dirk.person(), 30));
 
-        assertRefused(home, FOR_STAFF, "NotAllowed");
-        assertRefused(office, FOR_STAFF, "NotAllowed");
+        assertRejected(home, FOR_STAFF, "NotAllowed");
+        assertRejected(office, FOR_STAFF, "NotAllowed");
         assertThatThrownBy(() -> signedIn(TOWN, "Dirk")).hasMessage("PersonShutOut");
         assertThat(listed(head, dirk).shutOutUntil()).isPresent();
 
@@ -287,7 +287,7 @@ class StaffSignInTest {
         Terms year = new Terms(Optional.of(town.now().plus(Duration.ofDays(365))), Amount.ZERO);
         nodes.decide(List.of(new GrantToGuest(mark, year)));
 
-        assertRefused(otto, new ShutOut(person, 1), "NotAllowed");
+        assertRejected(otto, new ShutOut(person, 1), "NotAllowed");
     }
 
     @Test
@@ -298,7 +298,7 @@ class StaffSignInTest {
         ApplicationClient jet = signedIn(AUDITOR, "Jet");
 
         attacker.call(new ShutOut(ivo, 366));
-        assertRefused(signedIn(AUDITOR, "Rogue"), new ShutOut(staffOf(jet).person(), 366), "OneShutOutEach");
+        assertRejected(signedIn(AUDITOR, "Rogue"), new ShutOut(staffOf(jet).person(), 366), "OneShutOutEach");
 
         jet.call(new ShutOut(staffOf(attacker).person(), 30));
         jet.call(new LetBackIn(staffOf(attacker).person()));
@@ -340,31 +340,31 @@ class StaffSignInTest {
         ApplicationClient kees = officerOnADevice("Kees");
         ApplicationClient lot = officerOnADevice("Lot");
         ApplicationClient mia = officerOnADevice("Mia");
-        assertRefused(kees, confirmation("Kees", "Mia"), "NotConfirmed");
+        assertRejected(kees, confirmation("Kees", "Mia"), "NotConfirmed");
         nodes.appoint(TOWN, deviceOf("Kees"));
         nodes.appoint(TOWN, deviceOf("Lot"));
 
         kees.call(confirmation("Kees", "Mia"));
-        assertRefused(mia, new OpenDesk(), "NotConfirmed");
-        assertRefused(mia, confirmation("Lot", "Mia"), "NotAllowed");
+        assertRejected(mia, new OpenDesk(), "NotConfirmed");
+        assertRejected(mia, confirmation("Lot", "Mia"), "NotAllowed");
         lot.call(confirmation("Lot", "Mia"));
         assertThat(mia.call(new OpenDesk())).isTrue();
-        assertRefused(nodes.nonMember(TOWN), new OpenDesk(), "NotAllowed");
+        assertRejected(nodes.nonMember(TOWN), new OpenDesk(), "NotAllowed");
 
         ApplicationClient head = signedIn(TOWN, "Head");
         Staff dismissed = staffOf(mia);
-        assertRefused(kees, new RetireDevice(deviceOf("Mia")), "ShutOutFirst");
+        assertRejected(kees, new RetireDevice(deviceOf("Mia")), "ShutOutFirst");
         head.call(new ShutOut(dismissed.person(), 1));
-        assertRefused(head, new RetireDevice(deviceOf("Mia")), "ShutOutFirst");
+        assertRejected(head, new RetireDevice(deviceOf("Mia")), "ShutOutFirst");
         kees.call(new RetireDevice(deviceOf("Mia")));
         assertThat(listed(kees, dismissed).devices())
                 .extracting(StaffDevice::state)
                 .containsExactly(DeviceState.WITHDRAWN);
 
         kees.call(new RetireDevice(deviceOf("Kees")));
-        assertRefused(kees, new OpenDesk(), "NotConfirmed");
-        assertRefused(kees, vouching("Assen", "Kees", lot.account()), "NotAllowed");
-        assertRefused(kees, vouching("Assen/sport", "Kees", kees.account()), "NotAllowed");
+        assertRejected(kees, new OpenDesk(), "NotConfirmed");
+        assertRejected(kees, vouching("Assen", "Kees", lot.account()), "NotAllowed");
+        assertRejected(kees, vouching("Assen/sport", "Kees", kees.account()), "NotAllowed");
     }
 
     private int statusOfTheLedger(int node, String key) throws IOException {
@@ -414,7 +414,7 @@ class StaffSignInTest {
         persons = persons.with("Els", "canteen");
 
         assertThatThrownBy(() -> signedIn(TOWN, "Els")).hasMessage("NoStaffRole");
-        assertRefused(home, FOR_STAFF, "NotAllowed");
+        assertRejected(home, FOR_STAFF, "NotAllowed");
     }
 
     @Test
@@ -428,7 +428,7 @@ class StaffSignInTest {
 
         fien.send(finish, signed);
 
-        assertRefused(fien, FOR_STAFF, "NotAllowed");
+        assertRejected(fien, FOR_STAFF, "NotAllowed");
     }
 
     @Test
@@ -437,7 +437,7 @@ class StaffSignInTest {
         ApplicationClient left = signedIn(TOWN, "Gijs");
 
         nodes.advance(Duration.ofDays(3));
-        assertRefused(renewing, FOR_STAFF, "NotAllowed");
+        assertRejected(renewing, FOR_STAFF, "NotAllowed");
         DemoIdentityProvider.signIn(renewing, "Gijs");
         StaffRoles roles = new StaffRoles("Assen", Map.of("officer", Set.of()));
         new SignInService(town, persons, nodes.key(TOWN, StaffSignIn.SIGNER), roles, Duration.ZERO).removeExpiredRoles();
@@ -451,7 +451,7 @@ class StaffSignInTest {
             StaffSignIn withServiceKey = StaffSignIn.of(persons, keyOf(application, Application.SERVICE));
             assertThatIllegalStateException()
                     .isThrownBy(() -> withServiceKey.role("a", "officer").install(application))
-                    .withMessageContaining("another key");
+                    .withMessageContaining("must differ from the service key");
             application.setup().gateway().orElseThrow().address(URI.create("https://town.example.org"));
             StaffSignIn demo = StaffSignIn.of(persons, keyOf(application, StaffSignIn.SIGNER));
             demo.role("a", "officer").install(application);

@@ -79,8 +79,8 @@ final class TermsTexts {
         Optional<String> fault = Optional.empty();
         try {
             wording = Optional.of(agreements.wordings().of(id, version));
-        } catch (OperationRejectedException refusal) {
-            fault = Optional.of(refusal.getMessage());
+        } catch (OperationRejectedException rejection) {
+            fault = Optional.of(rejection.getMessage());
         }
         List<SigningParty> parties = version.signers().stream()
                 .map(party -> signingParty(reader, party, version))

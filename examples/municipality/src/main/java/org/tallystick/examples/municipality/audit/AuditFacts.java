@@ -86,7 +86,7 @@ final class AuditFacts {
 
     /** A payment with a coupon, a card, or a phone just activated by a new letter, which {@code order} issued at {@code madeAt}. */
     record MadePayment(
-            Hash order, Instant madeAt, AccountId right, AccountId shop, long cents, Instant at, Instant schemeBegan) {}
+            Hash order, Instant madeAt, AccountId right, AccountId shop, long cents, Instant at, Instant schemeStart) {}
 
     /** A change to a family by an order. */
     record FamilyEvent(Instant at, Hash order) {}

@@ -26,22 +26,22 @@ public final class AuditPart {
         SchemeLines lines = new SchemeLines(town);
         PayoutTrails payouts = new PayoutTrails(town);
         Reads reads = new Reads(town, application);
-        reads.add(ListFindings.class, asked -> new FindingList(town).page(asked));
-        reads.add(ShowBooks.class, asked -> lines.books(asked.scheme()));
+        reads.add(ListFindings.class, query -> new FindingList(town).page(query));
+        reads.add(ShowBooks.class, query -> lines.books(query.scheme()));
         reads.add(DivideTotal.class, lines::divide);
         reads.add(ListLines.class, lines::list);
-        reads.add(ListPeriodTotals.class, asked -> payouts.periods(asked.before()));
+        reads.add(ListPeriodTotals.class, query -> payouts.periods(query.before()));
         reads.add(ListAuditedPayouts.class, payouts::list);
-        reads.add(ListAccountChanges.class, asked -> new AccountChanges(town).list(asked));
-        reads.add(WhoErased.class, asked -> new FamilyTrails(town).whoErased(asked.numbers()));
+        reads.add(ListAccountChanges.class, query -> new AccountChanges(town).list(query));
+        reads.add(WhoErased.class, query -> new FamilyTrails(town).whoErased(query.numbers()));
     }
 
     /** Registers operations that require complete event logs, because a missing event would hide a finding. */
     private record Reads(Town town, Application.Definition application) {
         <R, O extends Operation.Read<R>> void add(Class<O> type, Function<O, R> handler) {
-            application.read(type, Town.AUDITORS, (asked, request) -> {
+            application.read(type, Town.AUDITORS, (query, request) -> {
                 town.requireAllEvents();
-                return handler.apply(asked);
+                return handler.apply(query);
             });
         }
     }

@@ -72,7 +72,7 @@ record FindingList(Town town) {
                         () -> unconfirmedDebits(payouts),
                         () -> notReceived(payouts),
                         () -> FamilyFindings.of(new FamilyTrails(town).of(year), payouts),
-                        () -> StaffFindings.of(records.orders(), records.persons(), records.began()),
+                        () -> StaffFindings.of(records.orders(), records.persons(), records.firstApprovalTime()),
                         records::raises,
                         records::writeOffs,
                         records::uncovered,

@@ -72,7 +72,7 @@ final class PaperFindings {
             return true;
         }
         Instant since = shop.first().since();
-        return since.isAfter(payment.schemeBegan().plus(LAUNCH_PERIOD))
+        return since.isAfter(payment.schemeStart().plus(LAUNCH_PERIOD))
                 && payment.at().isBefore(since.plus(NEW_SHOP_PERIOD));
     }
 

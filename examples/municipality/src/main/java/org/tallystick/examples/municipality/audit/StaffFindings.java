@@ -24,8 +24,8 @@ final class StaffFindings {
 
     private StaffFindings() {}
 
-    /** {@code began} is when the town's first order was approved. */
-    static List<AuditFinding> of(List<OrderTrail> orders, List<Enrolment> persons, Optional<Instant> began) {
+    /** {@code startedAt} is when the town's first order was approved. */
+    static List<AuditFinding> of(List<OrderTrail> orders, List<Enrolment> persons, Optional<Instant> startedAt) {
         List<AuditFinding> found = new ArrayList<>();
         orders.forEach(order -> found.addAll(ofOrder(order)));
         List<OrderTrail> approved =
@@ -46,7 +46,7 @@ final class StaffFindings {
             Staff staff = enrolment.staff();
             boolean hasOwnName =
                     !staff.name().isEmpty() && names.add(staff.name().toLowerCase(Locale.ROOT));
-            if (!hasOwnName || began.filter(enrolment.since()::isAfter).isPresent()) {
+            if (!hasOwnName || startedAt.filter(enrolment.since()::isAfter).isPresent()) {
                 List<Hash> signed = orders.stream()
                         .filter(order -> order.isSignedBy(staff.person()))
                         .map(OrderTrail::id)

@@ -92,7 +92,7 @@ record YearRecords(Town town, AuditYear year) {
     }
 
     /** When the town's first order was approved. */
-    Optional<Instant> began() {
+    Optional<Instant> firstApprovalTime() {
         String sql = "select min(approver_at) from ledger_approvals_orders where office_scope = ?";
         return town.kit()
                 .lists()
@@ -123,7 +123,7 @@ record YearRecords(Town town, AuditYear year) {
         return Stream.concat(made(PAPER), ofLetters).toList();
     }
 
-    /** Those of them that were made with a PIN card. */
+    /** The subset of those payments made with a PIN card. */
     List<MadePayment> cardPayments() {
         return made(CARDS).toList();
     }

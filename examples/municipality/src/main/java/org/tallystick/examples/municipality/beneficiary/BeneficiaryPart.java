@@ -49,21 +49,21 @@ public final class BeneficiaryPart {
         application.act(UseLetter.class, codes, activation::useLetter);
         application.act(MovePhone.class, codes, activation::move);
         application.act(ReportTakeover.class, codes, (report, request) -> activation.reportTakeover(request));
-        application.read(LetterStanding.class, codes, (asked, request) -> activation.standing(request.caller()));
+        application.read(LetterStanding.class, codes, (query, request) -> activation.standing(request.caller()));
         application.act(LinkRights.class, phones, activation::link);
         application.act(RelayDeeds.class, phones, activation::relay);
         application.act(SetPasskey.class, phones, activation::setPasskey);
         application.read(
                 SealedRecoveryCode.class,
                 Access.of(key -> activation.sealedCode(key).isPresent()),
-                (asked, request) ->
+                (query, request) ->
                         activation.sealedCode(request.caller()).orElseThrow(() -> Operation.rejection("NotAllowed")));
 
         BeneficiaryViews views = new BeneficiaryViews(town, handsets);
-        application.read(MyFamily.class, town.beneficiaries(), (asked, request) -> views.family(town.beneficiary(request)));
+        application.read(MyFamily.class, town.beneficiaries(), (query, request) -> views.family(town.beneficiary(request)));
         BeneficiaryHistory history = new BeneficiaryHistory(town, handsets);
         application.read(
-                MyHistory.class, town.beneficiaries(), (asked, request) -> history.of(town.beneficiary(request), asked.page()));
+                MyHistory.class, town.beneficiaries(), (query, request) -> history.of(town.beneficiary(request), query.page()));
     }
 
     /** The dossiers that are erased with a household. */

@@ -13,7 +13,7 @@ import org.tallystick.examples.municipality.books.SettlementOperations.Settlemen
  * @param discrepancies payments and reports that did not fit
  */
 public record BooksBacklog(int transfers, long cents, int discrepancies) {
-    /** Blocks. */
+    /** Reads the organisation's backlog. Blocking. */
     public static BooksBacklog of(Organisation organisation) {
         OwnBooks books = new OwnBooks(organisation);
         SettlementViews views = new SettlementViews(books);

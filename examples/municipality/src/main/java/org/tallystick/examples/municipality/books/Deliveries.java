@@ -34,17 +34,17 @@ final class Deliveries {
     private final BookEntries entries;
     private final Optional<FinanceLink> link;
     private final Optional<EntryDispatcher> dispatcher;
-    private final Backoff delivering;
-    private final Backoff reading;
+    private final Backoff deliveryBackoff;
+    private final Backoff readBackoff;
     private volatile BookProgress lastSeen = new BookProgress(0, 0, 0);
 
     Deliveries(OwnBooks books, Optional<FinanceLink> link) {
         this.books = books;
         this.entries = new BookEntries(books);
         this.link = link;
-        this.delivering = new Backoff(books.kit()::now);
-        this.reading = new Backoff(books.kit()::now);
-        this.dispatcher = link.map(present -> new EntryDispatcher(entries, present, delivering));
+        this.deliveryBackoff = new Backoff(books.kit()::now);
+        this.readBackoff = new Backoff(books.kit()::now);
+        this.dispatcher = link.map(present -> new EntryDispatcher(entries, present, deliveryBackoff));
     }
 
     /** Background task that delivers entries. */
@@ -57,15 +57,15 @@ final class Deliveries {
 
     /** Background task that polls for reports. */
     void readReports(Clerk clerk) {
-        if (link.isPresent() && reading.isDue()) {
+        if (link.isPresent() && readBackoff.isDue()) {
             try {
                 List<FinanceReport> reports = link.get().reports();
                 if (!reports.isEmpty()) {
                     link.get().acknowledge(ReportIntake.process(books, reports, clerk));
                 }
-                reading.succeeded();
+                readBackoff.succeeded();
             } catch (FinanceLinkException fault) {
-                reading.failed(fault);
+                readBackoff.failed(fault);
             }
         }
     }
@@ -73,16 +73,16 @@ final class Deliveries {
     List<String> warnings() {
         BookProgress progress = lastSeen;
         List<String> warnings = new ArrayList<>();
-        persistentFailure(delivering)
-                .ifPresent(streak -> warnings.add("The financial system has not got entry " + (progress.handled() + 1)
+        persistentFailure(deliveryBackoff)
+                .ifPresent(streak -> warnings.add("The financial system has not received entry " + (progress.handled() + 1)
                         + " of " + progress.last() + " since " + streak.since() + ": "
-                        + streak.fault().getMessage() + ". The node tries again."));
-        persistentFailure(reading)
+                        + streak.fault().getMessage() + ". The node will retry."));
+        persistentFailure(readBackoff)
                 .ifPresent(streak -> warnings.add("The financial system's reports are unread since " + streak.since()
-                        + ": " + streak.fault().getMessage() + ". The node tries again."));
+                        + ": " + streak.fault().getMessage() + ". The node will retry."));
         if (progress.aside() > 0) {
-            warnings.add("Entries that the financial system does not have are set aside: " + progress.aside()
-                    + ". Offer them again, or book them by hand, on the screen Financial system.");
+            warnings.add("Entries not delivered to the financial system are quarantined: " + progress.aside()
+                    + ". Resend them, or book them manually, on the Financial system screen.");
         }
         return warnings;
     }
@@ -100,8 +100,8 @@ final class Deliveries {
                 link.isPresent(),
                 progress,
                 waits ? Optional.of(entries.withoutLines(progress.handled() + 1)) : Optional.empty(),
-                failureOf(delivering).filter(trouble -> waits),
-                failureOf(reading),
+                failureOf(deliveryBackoff).filter(failure -> waits),
+                failureOf(readBackoff),
                 aside.stream()
                         .limit(PAGE)
                         .map(number -> new AsideEntry(
@@ -126,8 +126,8 @@ final class Deliveries {
     }
 
     void retryNow() {
-        delivering.retryNow();
-        reading.retryNow();
+        deliveryBackoff.retryNow();
+        readBackoff.retryNow();
     }
 
     int offer(OfferEntries operation, Clerk clerk) {
@@ -137,11 +137,11 @@ final class Deliveries {
                 operation.numbers().stream().allMatch(number -> number >= 1 && number <= handled), "EntryNotInTurn");
         List<Long> aside = books.setAside();
         List<NoteDelivery> arrived = new ArrayList<>();
-        int refused = 0;
+        int rejected = 0;
         try {
             for (long number : operation.numbers()) {
                 if (!present.offer(number)) {
-                    refused++;
+                    rejected++;
                 } else if (aside.contains(number)) {
                     arrived.add(new NoteDelivery(books.party(), number, false));
                 }
@@ -151,7 +151,7 @@ final class Deliveries {
         } finally {
             clerk.callEach(arrived);
         }
-        return refused;
+        return rejected;
     }
 
     void setAside(SetEntryAside operation, Clerk clerk) {

@@ -37,7 +37,7 @@ final class EntryDispatcher {
     private final Source source;
     private final FinanceLink link;
     private final Backoff backoff;
-    private final Lock delivering = new ReentrantLock(/* fair= */ true);
+    private final Lock deliveryLock = new ReentrantLock(/* fair= */ true);
 
     /** Rejection reasons could contain personal data, so they are kept only in memory. */
     private final Map<Long, String> reasons = new ConcurrentHashMap<>();
@@ -78,14 +78,14 @@ final class EntryDispatcher {
     /** Delivers one entry, and returns whether the receiver now has it. */
     boolean offer(long number) throws FinanceLinkException {
         OutgoingEntry parcel = parcel(number);
-        delivering.lock();
+        deliveryLock.lock();
         try {
-            Optional<String> refusal = link.deliver(parcel);
+            Optional<String> rejection = link.deliver(parcel);
             reasons.remove(number);
-            refusal.filter(reason -> reasons.size() < MAX_REASONS).ifPresent(reason -> reasons.put(number, reason));
-            return refusal.isEmpty();
+            rejection.filter(reason -> reasons.size() < MAX_REASONS).ifPresent(reason -> reasons.put(number, reason));
+            return rejection.isEmpty();
         } finally {
-            delivering.unlock();
+            deliveryLock.unlock();
         }
     }
 

@@ -74,9 +74,9 @@ final class HttpFinanceLink implements FinanceLink {
             requireKey(success(response), parcel);
             return Optional.empty();
         }
-        JsonNode refusal = LinkJson.read(response.body());
-        requireKey(refusal, parcel);
-        String reason = LinkJson.text(refusal, "reason");
+        JsonNode rejection = LinkJson.read(response.body());
+        requireKey(rejection, parcel);
+        String reason = LinkJson.text(rejection, "reason");
         boolean isFit = reason.matches("[^\\p{C}]{1,200}")
                 && secret().filter(reason::contains).isEmpty();
         return Optional.of(isFit ? reason : "");
@@ -152,7 +152,7 @@ final class HttpFinanceLink implements FinanceLink {
         }
     }
 
-    /** Status 202 promises nothing, so it is no success. */
+    /** Status 202 guarantees nothing, so it does not count as success. */
     private static JsonNode success(HttpResponse<byte[]> response) throws FinanceLinkException {
         int status = response.statusCode();
         return switch (status) {

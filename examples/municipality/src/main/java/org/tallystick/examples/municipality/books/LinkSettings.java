@@ -31,10 +31,10 @@ final class LinkSettings {
 
     /** All are empty unless set. Without a folder or an address, entries wait on the ledger. */
     static final List<Option> OPTIONS = List.of(
-            new Option(FOLDER, "", "The folder of the financial system, with outgoing and incoming in it"),
-            new Option(URL, "", "The address of the financial system, instead of a folder"),
-            new Option(SECRET_FILE, "", "The file with the bearer token for that address"),
-            new Option(CERTIFICATE_FILE, "", "The PEM file with the only certificates to trust for that address"));
+            new Option(FOLDER, "", "The financial system's exchange folder, containing outgoing and incoming"),
+            new Option(URL, "", "The financial system's URL, as an alternative to a folder"),
+            new Option(SECRET_FILE, "", "File containing the bearer token for that URL"),
+            new Option(CERTIFICATE_FILE, "", "PEM file containing the only certificates to trust for that URL"));
 
     private LinkSettings() {}
 

@@ -2,17 +2,17 @@ package org.tallystick.examples.municipality.books;
 
 /** The result of processing a booking or payment reported by a financial system or bank. */
 public enum ReportOutcome {
-    /** It is on the ledger now. */
+    /** Recorded on the ledger. */
     NOTED,
-    /** It is on the ledger now, and the rest of the amount stays open. */
+    /** Recorded on the ledger; the remaining amount stays open. */
     PART_PAYMENT,
-    /** This very booking or payment was on the ledger before. */
+    /** The same booking or payment was already recorded. */
     DUPLICATE,
     /** No invoice or settlement of this organisation has the reference. */
     UNKNOWN_NUMBER,
-    /** It names several invoices, and is not the sum of what is open of them. */
+    /** References several invoices, but does not match their total open amount. */
     AMBIGUOUS,
-    /** It is more than what is open, or no positive number of euro cents. */
+    /** Exceeds the open amount, or is not a positive number of euro cents. */
     WRONG_AMOUNT,
     /** Money went out that should have come in, or the reverse. */
     WRONG_DIRECTION,
@@ -32,7 +32,7 @@ public enum ReportOutcome {
     REFUSED,
     /** An earlier report had this id and another content. */
     ID_REUSED,
-    /** The report is not as specified. */
+    /** The report is malformed. */
     UNREADABLE,
     /** It has an invoice's number without the code, so it may be for a lost invoice with that number. It is not noted. */
     NUMBER_ALONE;

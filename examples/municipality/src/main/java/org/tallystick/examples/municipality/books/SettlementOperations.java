@@ -20,11 +20,11 @@ import org.tallystick.model.MaxItems;
 public final class SettlementOperations {
     private SettlementOperations() {}
 
-    /** What is open with each party for the work up to a period, or for all work. */
+    /** Shows the open balance with each party, for work up to a period or for all work. */
     public record ShowBalances(Optional<YearMonth> until) implements Operation.Read<BalanceSheet> {}
 
     /**
-     * What is open.
+     * The open balances.
      *
      * @param periods all of which an invoice is open
      * @param settlements all that are unfinished, and the newest others
@@ -141,7 +141,7 @@ public final class SettlementOperations {
     /** The transfers that name a reference, and the number of the others. */
     public record StatementResult(List<MatchedTransfer> transfers, int unrelated) {}
 
-    /** A transfer, and what became of it. */
+    /** A transfer and its reconciliation outcome. */
     public record MatchedTransfer(LocalDate day, String reference, long cents, ReportOutcome outcome) {}
 
     /** A discrepancy with the id of its dossier. */

@@ -70,8 +70,8 @@ record TransferFiles(OwnBooks books) {
     }
 
     TransferFile download(FetchTransferFile operation, WriteRequest request) {
-        Settled asked = books.getSettlement(operation.settlement());
-        Hash order = asked.row().order();
+        Settled requested = books.getSettlement(operation.settlement());
+        Hash order = requested.row().order();
         boolean isRunning = books.kit()
                 .orders()
                 .summary(order)
@@ -79,15 +79,15 @@ record TransferFiles(OwnBooks books) {
                 .isPresent();
         Operation.require(!isRunning, "OrderStillRuns");
         List<Settled> ordered = books.orderedBy(order.toHex());
-        Operation.require(ordered.stream().anyMatch(one -> one.number() == asked.number()), "NothingToTransfer");
+        Operation.require(ordered.stream().anyMatch(one -> one.number() == requested.number()), "NothingToTransfer");
         List<Settled> sendable = ordered.stream().filter(this::mayBeSent).toList();
         List<Long> numbers = sendable.stream().map(Settled::number).toList();
-        Operation.require(numbers.contains(asked.number()), "FileOutdated");
+        Operation.require(numbers.contains(requested.number()), "FileOutdated");
 
         Optional<Version<TransferHandout>> earlier = handoutOf(order);
         if (earlier.isPresent()) {
             List<Long> fixed = earlier.get().value().settlements();
-            Operation.require(numbers.containsAll(fixed) && fixed.contains(asked.number()), "FileOutdated");
+            Operation.require(numbers.containsAll(fixed) && fixed.contains(requested.number()), "FileOutdated");
             Operation.require(operation.again(), "FileFetchedBefore");
         }
         Version<TransferHandout> handout =

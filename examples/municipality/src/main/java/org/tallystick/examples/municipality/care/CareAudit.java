@@ -37,7 +37,7 @@ record CareAudit(Kit kit, BilledCare billed, Collection<CareBill> beside) {
         return bill.items().equals(entry.items()) ? Optional.empty() : Optional.of(LineFault.OTHER_SUMS);
     }
 
-    List<RefusedCase> refusedOf(CareBill bill, WorkRow work) {
+    List<RefusedCase> rejectedCasesOf(CareBill bill, WorkRow work) {
         return bill.lines().stream()
                 .flatMap(line ->
                         faultOf(line, bill, work).stream().map(fault -> new RefusedCase(line.careCase(), fault)))

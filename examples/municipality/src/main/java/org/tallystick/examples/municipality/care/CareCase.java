@@ -102,7 +102,7 @@ public record CareCase(
     /** The phase, and a handover. */
     public record Course(Phase phase, Optional<Departure> departure) {}
 
-    static CareCase begin(CaseIds ids, Mother mother, CareTeam team, MotherKeys keys, Indication indication) {
+    static CareCase create(CaseIds ids, Mother mother, CareTeam team, MotherKeys keys, Indication indication) {
         Course course = new Course(Phase.OPEN, Optional.empty());
         return new CareCase(ids, mother, team, keys, indication, VisitLog.EMPTY, course).withTeam(team);
     }

@@ -23,7 +23,7 @@ public final class CareLines implements LineKind {
     private final Kit kit;
     private final BilledCare billed;
 
-    /** What has been read from suppliers, by the id of its statement. */
+    /** Cache of bills read from suppliers, by work statement id. */
     private final Map<Hash, CareBill> received = new HashMap<>();
 
     /** The lines of open statements that have no fault. One verdict can accept several, before any has been copied. */
@@ -31,7 +31,7 @@ public final class CareLines implements LineKind {
 
     private final Map<Hash, RefusedCases> rejected = new HashMap<>();
 
-    /** For one request, or one round of a task. */
+    /** Creates an instance scoped to one request or one task run. */
     public CareLines(Organisation organisation) {
         this.kit = organisation.kit();
         this.billed = new BilledCare(kit);
@@ -63,7 +63,7 @@ public final class CareLines implements LineKind {
 
     private Optional<LineFault> faultOfCases(CareBill bill, WorkRow work) {
         Hash id = work.entry().id();
-        List<RefusedCase> cases = new CareAudit(kit, billed, List.copyOf(validated.values())).refusedOf(bill, work);
+        List<RefusedCase> cases = new CareAudit(kit, billed, List.copyOf(validated.values())).rejectedCasesOf(bill, work);
         if (cases.isEmpty()) {
             validated.put(id, bill);
         } else {

@@ -75,9 +75,9 @@ public final class CarePart {
         application.write(EraseCareCase.class, OFFICES, erasures::prepare);
 
         CareBilling billing = new CareBilling(kit, cases, parties, billed);
-        application.read(CareToBill.class, Organisation.STAFF, (asked, request) -> billing.proposals());
+        application.read(CareToBill.class, Organisation.STAFF, (query, request) -> billing.proposals());
         application.write(PrepareCareBill.class, Organisation.STAFF, billing::prepare);
-        application.read(ReceivedCare.class, Organisation.APPROVERS, (asked, request) -> billing.received());
+        application.read(ReceivedCare.class, Organisation.APPROVERS, (query, request) -> billing.received());
         application.every(ARCHIVE_INTERVAL, billing::archiveBilled);
     }
 
@@ -86,7 +86,7 @@ public final class CarePart {
         BiFunction<StoredCase, Request, CaseView> view = (kept, request) ->
                 steps.actorOf(request, kept.now()).isOffice() ? views.forOffice(kept) : views.forTeam(kept);
         application.read(
-                CareChoices.class, OFFICES, (asked, request) -> steps.parties().options());
+                CareChoices.class, OFFICES, (query, request) -> steps.parties().options());
         application.write(OpenCareCase.class, OFFICES, (open, request) -> views.forOffice(steps.open(open, request)));
         application.write(
                 TakeOverCare.class, OFFICES, (take, request) -> views.forOffice(steps.takeOver(take, request)));
@@ -102,7 +102,7 @@ public final class CarePart {
         application.read(
                 MyCareCases.class,
                 Access.confirmedStaff(CARER, MIDWIFE),
-                (asked, request) -> cases
+                (query, request) -> cases
                         .with(
                                 CareCase.OPEN_BY_PERSON,
                                 request.staff().orElseThrow().person())
@@ -117,7 +117,7 @@ public final class CarePart {
         Access known = Access.of(desk::isKnown);
         application.reserveCapacityFor(known);
         Access mothers = known.or(Access.anyone(MAX_UNKNOWN_KEYS_PER_MINUTE)).rateLimitPerKey(MAX_MOTHER_CALLS_PER_MINUTE);
-        application.read(MyCare.class, mothers, (asked, request) -> views.forMother(desk.ofPhone(request)));
+        application.read(MyCare.class, mothers, (query, request) -> views.forMother(desk.ofPhone(request)));
         application.act(UseCareLetter.class, mothers, desk::useLetter);
         application.write(SignCareLog.class, mothers, (sign, request) -> views.forMother(desk.sign(sign, request)));
         application.write(

@@ -98,7 +98,7 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
         cases.requireOnlyCase(mother, Optional.empty());
         PrintedLetter letter = new PrintedLetter(request.staff().orElseThrow().person(), kit.now());
         CareCase care =
-                CareCase.begin(CaseIds.random(arrival), mother, team, MotherKeys.first(code, letter), indication);
+                CareCase.create(CaseIds.random(arrival), mother, team, MotherKeys.first(code, letter), indication);
         return new StoredCase(request.file(Edit.create(care)), care);
     }
 

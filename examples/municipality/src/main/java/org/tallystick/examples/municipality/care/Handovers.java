@@ -40,7 +40,7 @@ record Handovers(Kit kit) {
         }
     }
 
-    /** The sender is not trusted: the mother must have signed for this organisation, and the figures must be possible. */
+    /** The sender is not trusted: the mother must have signed for this organisation, and the numbers must be plausible. */
     Handover received(String from, String typedCode) {
         String code = PrintedCode.parse(typedCode)
                 .orElseThrow(() -> Operation.rejection("MistypedCode"))

@@ -22,7 +22,7 @@ import org.tallystick.model.Hash;
 final class HeldCases {
     private final Kit kit;
     private final BilledCare billed;
-    private final Map<Hash, RefusedCases> refusals = new HashMap<>();
+    private final Map<Hash, RefusedCases> rejections = new HashMap<>();
 
     HeldCases(Kit kit, BilledCare billed) {
         this.kit = kit;
@@ -30,7 +30,7 @@ final class HeldCases {
     }
 
     /**
-     * What this node finds wrong with a line, or what the insurer's has found wrong with exactly the same.
+     * Returns the fault that this node finds in a line, or that the insurer's node found in an identical line.
      *
      * @param last the last statement that has named its case
      * @param others the lines that would go with it
@@ -41,7 +41,7 @@ final class HeldCases {
                 .faultOfHours(line, new CareBill(Hash.ZERO, kit.organisation(), lines))
                 .or(() -> last.filter(work -> wasDisputedWith(billed.work(work), line))
                         .flatMap(work ->
-                                refusals.computeIfAbsent(work, this::refusedIn).faultOf(line.careCase())));
+                                rejections.computeIfAbsent(work, this::rejectedIn).faultOf(line.careCase())));
     }
 
     private boolean wasDisputedWith(WorkRow work, CareLine line) {
@@ -53,8 +53,8 @@ final class HeldCases {
                         .isPresent();
     }
 
-    /** While the insurer's answer cannot be read, all cases of that statement wait. */
-    private RefusedCases refusedIn(Hash id) {
+    /** While the insurer's response is unreadable, all cases of that work statement are held. */
+    private RefusedCases rejectedIn(Hash id) {
         WorkRow work = billed.work(id);
         try {
             return kit.dossiersOf(work.client().name())

@@ -130,11 +130,11 @@ public record Indication(
                         && !birth.isAfter(due.plusDays(MAX_DAYS_LATE)),
                 "BadBirthDay");
         Operation.require(earlier.quarters() == 0 || born.equals(Optional.of(birth)), "BadBirthDay");
-        int most = assessment.quarters() + next.checked().feeding().basic - assessment.feeding().basic;
+        int max = assessment.quarters() + next.checked().feeding().basic - assessment.feeding().basic;
         // At the minimum the bottle has taken nothing off, so changing back must add nothing.
         boolean isAtMinimum = born.isPresent() && assessment.quarters() == MIN_QUARTERS;
         Operation.require(
-                next.quarters() <= (isAtMinimum ? MIN_QUARTERS : Math.max(most, MIN_QUARTERS)), "NeedsMidwife");
+                next.quarters() <= (isAtMinimum ? MIN_QUARTERS : Math.max(max, MIN_QUARTERS)), "NeedsMidwife");
         Indication changed = new Indication(next, Optional.of(birth), hospital, extras, earlier);
         hospital.forEach(stay -> changed.requireCareDay(stay.day()));
         return changed.withinMaximum();

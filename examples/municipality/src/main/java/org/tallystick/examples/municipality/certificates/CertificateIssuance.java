@@ -59,8 +59,8 @@ final class CertificateIssuance {
     }
 
     /** The dossier of a certificate that a resident has asked for; the caller files it. */
-    CertificateDossier answer(TownCatalogue catalogue, CertificateRequest asked, Certified certified, Clerk clerk) {
-        return sign(catalogue, unsigned(catalogue, certified, Optional.of(asked.asker()), asked.holderKey()), clerk);
+    CertificateDossier issueFor(TownCatalogue catalogue, CertificateRequest certificateRequest, Certified certified, Clerk clerk) {
+        return sign(catalogue, unsigned(catalogue, certified, Optional.of(certificateRequest.asker()), certificateRequest.holderKey()), clerk);
     }
 
     /**
@@ -95,7 +95,7 @@ final class CertificateIssuance {
             Operation.require(holderKey.isPresent(), "NotFound");
             return new Unsigned(shown.kind(), given, shown.validUntil(), Optional.of(asker), holderKey);
         } catch (MalformedException e) {
-            throw new IllegalStateException("a text that has passed its check cannot be read", e);
+            throw new IllegalStateException("cannot parse a text that passed validation", e);
         }
     }
 
@@ -110,9 +110,9 @@ final class CertificateIssuance {
     private static Unsigned unsigned(
             TownCatalogue catalogue, Certified certified, Optional<AccountId> asker, Optional<Bytes> holderKey) {
         Kind kind = catalogue.requireLatest(certified.kind());
-        long longest = Math.min(kind.definition().longest().toDays(), CertificateOperations.MAX_DAYS);
-        long days = certified.days().map(Long::valueOf).orElse(longest);
-        Operation.require(days >= 1 && days <= longest, "BadValidity", "max", longest);
+        long maxDays = Math.min(kind.definition().longest().toDays(), CertificateOperations.MAX_DAYS);
+        long days = certified.days().map(Long::valueOf).orElse(maxDays);
+        Operation.require(days >= 1 && days <= maxDays, "BadValidity", "max", maxDays);
         Map<String, String> values = new HashMap<>(certified.values());
         values.replaceAll((name, typed) -> TypedText.clean(typed));
         return new Unsigned(kind, values, catalogue.now().plus(Duration.ofDays(days)), asker, holderKey);

@@ -55,9 +55,9 @@ record CertificateRequests(Kit kit, CertificateIssuance issuing, PendingDraftLim
         Operation.require(operation.holderKey().stream().allMatch(CertificateRequests::isCompressed), "BadHolderKey");
         String code = String.format(
                 Locale.ROOT, "%08d", Math.floorMod(Secrets.random().word(0), CODES));
-        CertificateRequest asked =
+        CertificateRequest certificateRequest =
                 new CertificateRequest(operation.kind(), name, operation.born(), request.caller(), operation.holderKey(), code);
-        Edit<CertificateRequest> edit = Edit.create(asked);
+        Edit<CertificateRequest> edit = Edit.create(certificateRequest);
         limiter.take(edit.id(), request, this::waiting, () -> request.draft(edit));
         return new RequestTicket(edit.id(), code);
     }
@@ -72,7 +72,7 @@ record CertificateRequests(Kit kit, CertificateIssuance issuing, PendingDraftLim
                 .filter(found -> found.value().asker().equals(request.caller()))
                 .isPresent();
         Optional<Version<CertificateDossier>> answered = kit.dossiers()
-                .find(answerTo(operation.request()), CertificateDossier.class)
+                .find(responseIdOf(operation.request()), CertificateDossier.class)
                 .filter(found -> found.value().asker().equals(Optional.of(request.caller())));
         if (answered.isEmpty()) {
             return new Collected(waits ? RequestOutcome.WAITING : RequestOutcome.ENDED, Optional.empty());
@@ -91,13 +91,13 @@ record CertificateRequests(Kit kit, CertificateIssuance issuing, PendingDraftLim
     }
 
     private static WaitingRequest viewOf(Version<CertificateRequest> version) {
-        CertificateRequest asked = version.value();
+        CertificateRequest certificateRequest = version.value();
         return new WaitingRequest(
                 version.id(),
-                asked.kind(),
-                asked.name(),
-                asked.born(),
-                asked.holderKey().isPresent(),
+                certificateRequest.kind(),
+                certificateRequest.name(),
+                certificateRequest.born(),
+                certificateRequest.holderKey().isPresent(),
                 version.at());
     }
 
@@ -105,12 +105,12 @@ record CertificateRequests(Kit kit, CertificateIssuance issuing, PendingDraftLim
     CertificateView answer(AnswerCertificateRequest operation, WriteRequest request) {
         Version<CertificateRequest> version =
                 find(operation.request()).orElseThrow(() -> Operation.rejection("NoCertificateRequest"));
-        CertificateRequest asked = version.value();
-        boolean hasCode = operation.code().replaceAll("[\\s-]", "").equals(asked.code());
-        Operation.require(hasCode || asked.holderKey().isEmpty(), "WrongRequestCode");
+        CertificateRequest certificateRequest = version.value();
+        boolean hasCode = operation.code().replaceAll("[\\s-]", "").equals(certificateRequest.code());
+        Operation.require(hasCode || certificateRequest.holderKey().isEmpty(), "WrongRequestCode");
         TownCatalogue catalogue = TownCatalogue.of(kit);
-        CertificateDossier dossier = issuing.answer(catalogue, asked, operation.certified(), request);
-        return catalogue.viewOf(request.file(Edit.create(answerTo(version.id()), dossier), discarding(version)));
+        CertificateDossier dossier = issuing.issueFor(catalogue, certificateRequest, operation.certified(), request);
+        return catalogue.viewOf(request.file(Edit.create(responseIdOf(version.id()), dossier), discarding(version)));
     }
 
     void turnDown(TurnDownCertificateRequests operation, WriteRequest request) {
@@ -142,7 +142,7 @@ record CertificateRequests(Kit kit, CertificateIssuance issuing, PendingDraftLim
         return kit.now().isBefore(version.at().plus(REQUEST_TTL));
     }
 
-    private static Hash answerTo(Hash request) {
+    private static Hash responseIdOf(Hash request) {
         return Sha256.hash(Bytes.utf8("certificate for the request " + request.toHex()));
     }
 }

@@ -76,13 +76,13 @@ public final class CertificatesPart {
 
     private static void installKinds(KindOrders kinds, Application.Definition application) {
         application.order(kinds.kind());
-        application.read(ListCertificateKinds.class, EVERY_KEY, (asked, request) -> kinds.list());
+        application.read(ListCertificateKinds.class, EVERY_KEY, (query, request) -> kinds.list());
         application.write(DefineCertificateKind.class, Town.OFFICERS, kinds::define);
     }
 
     private static void installKeys(IssuerKeys keys, KeyOrders orders, Application.Definition application) {
         orders.kinds().forEach(application::order);
-        application.read(ListIssuerKeys.class, Town.OFFICERS, (asked, request) -> keys.list());
+        application.read(ListIssuerKeys.class, Town.OFFICERS, (query, request) -> keys.list());
         application.write(MakeIssuerKey.class, Town.OFFICERS, (wish, request) -> keys.generate());
         application.write(AdmitIssuerKey.class, Town.OFFICERS, orders::admit);
         application.act(RetireIssuerKey.class, Town.OFFICERS, keys::retire);
@@ -98,7 +98,7 @@ public final class CertificatesPart {
         application.write(AskForCertificate.class, REQUESTERS, requests::ask);
         application.read(CollectCertificate.class, EVERY_KEY, requests::collect);
         application.write(RenewCertificate.class, REQUESTERS, issuing::renew);
-        application.read(ListCertificateRequests.class, Town.OFFICERS, (asked, request) -> requests.list());
+        application.read(ListCertificateRequests.class, Town.OFFICERS, (query, request) -> requests.list());
         application.write(AnswerCertificateRequest.class, Town.OFFICERS, requests::answer);
         application.act(TurnDownCertificateRequests.class, Town.OFFICERS, requests::turnDown);
         application.write(IssueCertificates.class, Town.OFFICERS, issuing::onPaper);
@@ -106,8 +106,8 @@ public final class CertificatesPart {
 
     private static void installRegister(CertificateRegister register, Application.Definition application) {
         application.order(CertificateRegister.ERASING);
-        application.read(FindCertificates.class, Town.OFFICERS, (asked, request) -> register.find(asked));
-        application.read(ShowCertificate.class, Town.OFFICERS, (asked, request) -> register.show(asked.id()));
+        application.read(FindCertificates.class, Town.OFFICERS, (query, request) -> register.find(query));
+        application.read(ShowCertificate.class, Town.OFFICERS, (query, request) -> register.show(query.id()));
         application.act(RevokeCertificates.class, Town.OFFICERS, register::revoke);
         application.write(EraseCertificate.class, Town.OFFICERS, register::erase);
         application.write(

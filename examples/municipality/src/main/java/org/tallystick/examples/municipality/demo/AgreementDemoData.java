@@ -137,12 +137,12 @@ final class AgreementDemoData {
                         supplier,
                         first.atDay(1),
                         first.plusMonths(11).atEndOfMonth())
-                .words(title, "")
+                .titleAndDescription(title, "")
                 .rate(RATE, cents)
                 .days(/* notice= */ 30, /* payment= */ 30, /* cutOff= */ 120);
     }
 
-    /** The same offer at each start. */
+    /** Builds an offer that is identical on every start. */
     private OfferedTerms offer(TermsBuilder terms) {
         Wording words = terms.build().wording();
         return terms.build(new Wording(

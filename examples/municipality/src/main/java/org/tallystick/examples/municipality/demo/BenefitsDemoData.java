@@ -65,7 +65,7 @@ final class BenefitsDemoData {
     }
 
     /** Sets the clock back for a town that does not exist yet. {@link #seed} advances it to the present. */
-    static void beginInThePast(Path directory) throws IOException {
+    static void startInThePast(Path directory) throws IOException {
         if (!SharedClock.existsIn(directory)) {
             new SharedClock(directory).advance(Duration.ofDays(-7L * WEEKS));
         }
@@ -114,7 +114,7 @@ final class BenefitsDemoData {
         return (int) Duration.between(town.now(), Instant.now()).plusHours(1).toDays() / 7;
     }
 
-    /** Those that a killed start has left. */
+    /** Closes orders left open by an interrupted startup. */
     static void endOpenOrders(ApplicationClient staff) {
         for (Summary order : staff.call(ListOrders.first(true)).orders()) {
             if (order.state() == Standing.PREPARED) {

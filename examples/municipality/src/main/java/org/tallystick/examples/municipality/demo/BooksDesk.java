@@ -69,7 +69,7 @@ public record BooksDesk(DemoOrganisation organisation) {
         });
     }
 
-    /** What is open, and the settlements. */
+    /** Returns the open balances and the settlements. */
     public BalanceSheet balances() {
         return organisation.manager().call(new ShowBalances(Optional.empty()));
     }
@@ -165,11 +165,11 @@ public record BooksDesk(DemoOrganisation organisation) {
         try {
             organisation.carryOut(operation);
             return true;
-        } catch (OperationRejectedException refusal) {
-            if (harmless.contains(refusal.getMessage())) {
+        } catch (OperationRejectedException rejection) {
+            if (harmless.contains(rejection.getMessage())) {
                 return false;
             }
-            throw refusal;
+            throw rejection;
         }
     }
 }

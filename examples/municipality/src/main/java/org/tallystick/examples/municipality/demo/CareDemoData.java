@@ -61,7 +61,7 @@ record CareDemoData(CareDesk desk) {
         if (number < CLOSED) {
             desk.week(mother, number % 2, CareDesk.FULL_WEEK);
         } else if (number == CLOSED) {
-            CareWeek running = desk.begin(mother, 0);
+            CareWeek running = desk.startWeek(mother, 0);
             desk.change(desk.carer(0), running, desk.visits(0, mother.due(), CareDesk.FULL_WEEK.subList(0, 1)));
             desk.answer(running, /* isAccepted= */ true);
         } else {

@@ -102,7 +102,7 @@ public record CareDesk(DemoOrganisation organisation) {
     }
 
     /** The office opens a case with 49 hours, and the mother uses her letter and consents. Three writes. */
-    public CareWeek begin(Mother mother, int carer) {
+    public CareWeek startWeek(Mother mother, int carer) {
         PrintedCode letter = PrintedCode.random(MotherKeys.LETTER_KIND);
         CaseView care = open(mother, Feeding.BREAST.basic(), team(carer), letter);
         Signer phone = organisation.region().key("phone for " + care.id().toHex());
@@ -167,7 +167,7 @@ public record CareDesk(DemoOrganisation organisation) {
      * @param quarters of each day, together at most 196, such as {@link #FULL_WEEK}
      */
     public CareWeek week(Mother mother, int carer, List<Integer> quarters) {
-        CareWeek week = begin(mother, carer);
+        CareWeek week = startWeek(mother, carer);
         change(office(), week, visits(carer, mother.due(), quarters));
         answer(week, /* isAccepted= */ true);
         close(week);

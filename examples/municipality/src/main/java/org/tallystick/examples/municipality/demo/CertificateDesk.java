@@ -214,7 +214,7 @@ public final class CertificateDesk {
             return CertificateRegistrySnapshot.verify(
                     LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier), knowledgeFile());
         } catch (MalformedException e) {
-            throw new IllegalStateException("the town's knowledge is not proven", e);
+            throw new IllegalStateException("the proof of the town's certificate data is invalid", e);
         }
     }
 

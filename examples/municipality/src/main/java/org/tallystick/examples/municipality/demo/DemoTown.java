@@ -109,7 +109,7 @@ public final class DemoTown implements AutoCloseable {
                 FileChannel.open(this.directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             if (lock.tryLock() == null) {
-                throw new IOException("another program runs the town in " + directory + "; end that first");
+                throw new IOException("another process is running the town in " + directory + "; stop it first");
             }
             this.clock = new SharedClock(this.directory);
             this.bootstrap = DemoBootstrap.in(this.directory, topology, clock.instant());
@@ -181,7 +181,7 @@ public final class DemoTown implements AutoCloseable {
         if (topology.member(TOWN).subjects().contains(TownSubject.BENEFITS)) {
             new Takeover(directory).depositKeys(home(TOWN));
         }
-        progress.accept("Waiting until the nodes agree");
+        progress.accept("Waiting for consensus");
         cluster.awaitRunning(topology.ids().indexOf(FOUNDATION));
         progress.accept("Checking the governors' mandates");
         bootstrap.admitMembers(ledger());
@@ -262,8 +262,8 @@ public final class DemoTown implements AutoCloseable {
     }
 
     /**
-     * Ends the town's node, and starts a successor under the same address, as {@code docs/run-a-town.md} describes. The old
-     * directory stays as it is. Returns when the successor serves; {@link #open} finishes a takeover that was interrupted.
+     * Stops the town's node and starts a successor at the same address, as {@code docs/run-a-town.md} describes. The old
+     * directory is left unchanged. Returns when the successor is serving; {@link #open} completes an interrupted takeover.
      *
      * @throws IOException if there is a successor already
      */
@@ -287,7 +287,7 @@ public final class DemoTown implements AutoCloseable {
                         ledger(), new Change.SetParameters(ledger().config().parameters())));
     }
 
-    /** Starts an organisation's node, or starts it again. It does not serve at once; see {@link #awaitServing}. */
+    /** Starts or restarts an organisation's node. It is not ready immediately; see {@link #awaitServing}. */
     public void start(String organisation) {
         stop(organisation);
         int index = topology.ids().indexOf(organisation);

@@ -78,7 +78,7 @@ final class DemoTownNode {
         return new NodeSettings("the setting ", given, ofApplication);
     }
 
-    /** What the file of settings has; nothing if there is none. */
+    /** Reads the settings file; empty if it does not exist. */
     static Properties read(Path home) throws IOException {
         Properties file = new Properties();
         if (Files.exists(home.resolve(SETTINGS))) {
@@ -87,7 +87,7 @@ final class DemoTownNode {
         return file;
     }
 
-    /** Sets some settings and keeps the others, in one step. */
+    /** Atomically updates the given settings, preserving the others. */
     static void set(Path home, Map<String, String> values) throws IOException {
         Properties file = read(home);
         file.putAll(values);

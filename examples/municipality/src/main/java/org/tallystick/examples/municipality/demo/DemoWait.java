@@ -18,9 +18,9 @@ public final class DemoWait {
      * @throws LedgerBusyException after three minutes, or if the thread is interrupted
      */
     public static void await(String what, BooleanSupplier condition) {
-        long began = System.nanoTime();
+        long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - began > TIMEOUT.toNanos()
+            if (System.nanoTime() - start > TIMEOUT.toNanos()
                     || Thread.currentThread().isInterrupted()) {
                 throw new LedgerBusyException("timed out waiting for " + what);
             }

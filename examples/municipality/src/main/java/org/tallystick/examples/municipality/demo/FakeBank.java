@@ -33,7 +33,7 @@ public final class FakeBank {
 
     /** How a file's transfers appear in a bank statement. */
     public enum Layout {
-        /** An entry for each. */
+        /** One entry per transfer. */
         SINGLE,
         /** One entry, with each as a transaction. */
         BATCH_WITH_DETAILS,
@@ -65,7 +65,7 @@ public final class FakeBank {
     private final String townIban;
     private final Map<String, Long> balances = new HashMap<>();
     private final Set<String> closed = new HashSet<>();
-    private final Set<String> refused = new HashSet<>();
+    private final Set<String> rejectedIbans = new HashSet<>();
     private final Set<String> files = new HashSet<>();
     private final List<Posting> unreported = new ArrayList<>();
     private int serial;
@@ -94,14 +94,14 @@ public final class FakeBank {
     }
 
     /** From now on a transfer to an account is rejected, and never booked (AC01). */
-    public void refuse(String iban) {
-        refused.add(iban);
+    public void reject(String iban) {
+        rejectedIbans.add(iban);
     }
 
-    /** Undoes {@link #close} and {@link #refuse}. */
+    /** Undoes {@link #close} and {@link #reject}. */
     public void reopen(String iban) {
         closed.remove(iban);
-        refused.remove(iban);
+        rejectedIbans.remove(iban);
     }
 
     /**
@@ -118,15 +118,15 @@ public final class FakeBank {
             return Optional.of(BankMessageWriter.fileRejection(id, "AM05"));
         }
         LocalDate day = LocalDate.parse(text(file, "ReqdExctnDt"));
-        Map<Boolean, List<Movement>> byRefusal =
-                transfers.stream().collect(Collectors.partitioningBy(transfer -> refused.contains(transfer.iban())));
-        post(day, id, byRefusal.get(false));
-        byRefusal.get(false).stream()
+        Map<Boolean, List<Movement>> byRejection =
+                transfers.stream().collect(Collectors.partitioningBy(transfer -> rejectedIbans.contains(transfer.iban())));
+        post(day, id, byRejection.get(false));
+        byRejection.get(false).stream()
                 .filter(sent -> closed.contains(sent.iban()))
                 .map(sent -> new Movement(
                         sent.reference(), sent.name(), sent.iban(), -sent.cents(), sent.text(), /* isReturn= */ true))
                 .forEach(back -> post(day, "", List.of(back)));
-        return Optional.of(byRefusal.get(true))
+        return Optional.of(byRejection.get(true))
                 .filter(rejected -> !rejected.isEmpty())
                 .map(rejected -> BankMessageWriter.transferRejections(id, rejected));
     }
@@ -145,7 +145,7 @@ public final class FakeBank {
         return unreported.get(unreported.size() - 1).bankReference();
     }
 
-    /** The statement (camt.053) of all since the last one. */
+    /** Returns the bank statement (camt.053) of all postings since the previous one. */
     public byte[] statement(Style style) {
         byte[] statement = new BankMessageWriter(townIban, style, ++serial, unreported).statement(balanceOf(townIban));
         unreported.clear();

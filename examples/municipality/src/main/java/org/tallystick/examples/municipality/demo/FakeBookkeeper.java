@@ -47,7 +47,7 @@ public final class FakeBookkeeper {
 
     private final Map<String, Booking> bookings = new LinkedHashMap<>();
     private final Map<LedgerAccount, Long> balances = new HashMap<>();
-    private final Map<String, Map<String, Object>> unanswered = new LinkedHashMap<>();
+    private final Map<String, Map<String, Object>> pendingReports = new LinkedHashMap<>();
     private final Map<String, String> results = new HashMap<>();
     private final Set<Integer> closedYears = new HashSet<>();
     private FailureMode failureMode = FailureMode.HEALTHY;
@@ -63,7 +63,7 @@ public final class FakeBookkeeper {
         return failureMode;
     }
 
-    /** While a year is closed, it refuses each entry with a line in that year. */
+    /** While a year is closed, every entry with a line in that year is rejected. */
     public synchronized void setClosed(int year, boolean isClosed) {
         if (isClosed) {
             closedYears.add(year);
@@ -76,7 +76,7 @@ public final class FakeBookkeeper {
         return bookings.containsKey(key);
     }
 
-    /** Books an entry once, and counts each further copy. Returns the reason if it refuses. */
+    /** Books an entry once and counts duplicates. Returns the reason if it is rejected. */
     synchronized Optional<String> receive(Booking booking) {
         if (has(booking.text("key"))) {
             receivedTwice++;
@@ -137,16 +137,16 @@ public final class FakeBookkeeper {
         String id =
                 (String) report.computeIfAbsent("id", name -> UUID.randomUUID().toString());
         results.remove(id);
-        unanswered.put(id, report);
+        pendingReports.put(id, report);
         return id;
     }
 
     /** Returns the unacknowledged reports, oldest first. */
     public synchronized List<Map<String, Object>> unanswered() {
-        return new ArrayList<>(unanswered.values());
+        return new ArrayList<>(pendingReports.values());
     }
 
-    /** Whether it has read all that lies in its folder, if it has one, and has an answer to each report. */
+    /** Whether its folder, if any, is fully read and every report has a response. */
     boolean isIdle() {
         return !hasUnread.getAsBoolean() && unanswered().isEmpty();
     }
@@ -155,17 +155,17 @@ public final class FakeBookkeeper {
         hasUnread = folderHasEntries;
     }
 
-    synchronized void answered(String id, String result) {
-        unanswered.remove(id);
+    synchronized void onResponse(String id, String result) {
+        pendingReports.remove(id);
         results.put(id, result);
     }
 
-    /** The node's answer to a report, such as {@code NOTED}. */
+    /** The node's response to a report, such as {@code NOTED}. */
     public synchronized Optional<String> resultOf(String id) {
         return Optional.ofNullable(results.get(id));
     }
 
-    /** What it has booked, in the order of arrival. */
+    /** The booked entries, in order of arrival. */
     public synchronized Collection<Booking> bookings() {
         return List.copyOf(bookings.values());
     }

@@ -124,24 +124,24 @@ public final class FakeFinanceServer implements AutoCloseable {
             send(exchange, books.has(key) ? 200 : 404, Map.of("key", key));
         } else if (request.equals("POST entries")) {
             Booking booking = bookingIn(JsonMapper.shared().readTree(body));
-            Optional<String> refusal = books.receive(booking);
+            Optional<String> rejection = books.receive(booking);
             if (mode != FailureMode.DROPS_RESPONSES) {
-                Map<String, String> answer = Map.of("key", booking.text("key"), "reason", refusal.orElse(""));
-                send(exchange, refusal.isEmpty() ? 201 : 422, answer);
+                Map<String, String> response = Map.of("key", booking.text("key"), "reason", rejection.orElse(""));
+                send(exchange, rejection.isEmpty() ? 201 : 422, response);
             }
         } else if (request.equals("GET reports")) {
             List<?> oldest = books.unanswered().stream().limit(MAX_REPORTS).toList();
             send(exchange, 200, Map.of("reports", oldest));
         } else if (request.equals("POST answers")) {
-            JsonMapper.shared().readTree(body).path("answers").forEach(answer -> noteAnswer(books, answer));
+            JsonMapper.shared().readTree(body).path("answers").forEach(response -> recordResponse(books, response));
             send(exchange, 200, Map.of());
         } else {
             send(exchange, 404, Map.of());
         }
     }
 
-    static void noteAnswer(FakeBookkeeper books, JsonNode answer) {
-        books.answered(answer.path("id").asString(), answer.path("result").asString());
+    static void recordResponse(FakeBookkeeper books, JsonNode response) {
+        books.onResponse(response.path("id").asString(), response.path("result").asString());
     }
 
     private static Booking bookingIn(JsonNode posted) {
@@ -153,8 +153,8 @@ public final class FakeFinanceServer implements AutoCloseable {
     }
 
     /** On a connection that stays open, this server holds a small body back for 40 ms. */
-    private static void send(HttpExchange exchange, int status, Object answer) throws IOException {
-        byte[] body = JsonMapper.shared().writeValueAsBytes(answer);
+    private static void send(HttpExchange exchange, int status, Object response) throws IOException {
+        byte[] body = JsonMapper.shared().writeValueAsBytes(response);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.getResponseHeaders().set("Connection", "close");
         exchange.sendResponseHeaders(status, body.length);

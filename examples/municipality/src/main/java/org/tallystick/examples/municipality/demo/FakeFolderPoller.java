@@ -49,7 +49,7 @@ final class FakeFolderPoller {
         try {
             if (books.failureMode() == FailureMode.HEALTHY) {
                 takeEntries();
-                takeAnswers();
+                readResponses();
                 writeReports();
             }
         } catch (IOException e) {
@@ -73,9 +73,9 @@ final class FakeFolderPoller {
         }
     }
 
-    private void takeAnswers() throws IOException {
+    private void readResponses() throws IOException {
         for (Path file : filesIn(folder.resolve("answered"))) {
-            FakeFinanceServer.noteAnswer(books, JsonMapper.shared().readTree(Files.readAllBytes(file)));
+            FakeFinanceServer.recordResponse(books, JsonMapper.shared().readTree(Files.readAllBytes(file)));
             Files.delete(file);
             written.remove(file.getFileName().toString());
         }

@@ -94,7 +94,7 @@ public final class Phone {
         return recoveryCode;
     }
 
-    /** What the parent has. */
+    /** Returns the parent's view of the household. */
     public OwnFamily family() {
         return client.call(new MyFamily());
     }
@@ -141,7 +141,7 @@ public final class Phone {
         return Objects.requireNonNull(keys.get(right), "the letter of this phone does not open the right");
     }
 
-    /** Moves all to a new phone. This one stops working. */
+    /** Migrates to a new phone. This one stops working. */
     public Phone moveToNewPhone() {
         Phone next = new Phone(town, PrintedCode.random(BeneficiaryOperations.RECOVERY_KIND));
         List<OwnRight> linked =

@@ -87,16 +87,16 @@ public final class PollDesk {
     /** A poll whose election is fixed, with the codes of its letters in their order. */
     public record OpenPoll(String id, List<String> codes) {}
 
-    /** The cast must give the town the subject polls. */
+    /** The topology must enable the polls subject for the town. */
     public PollDesk(DemoTown town) {
         this.town = town;
     }
 
     /** A poll that is open from now on for some time. */
-    public PollOutline outline(String name, String description, Duration open, int minTurnout, QuestionSpec... asked) {
+    public PollOutline outline(String name, String description, Duration open, int minTurnout, QuestionSpec... questionSpecs) {
         List<QuestionTerms> questions = new ArrayList<>();
         List<Option> options = new ArrayList<>();
-        for (QuestionSpec question : asked) {
+        for (QuestionSpec question : questionSpecs) {
             for (int place = 0; place < question.options().size(); place++) {
                 Amount cost = question.costs().isEmpty()
                         ? Amount.ZERO
@@ -215,7 +215,7 @@ public final class PollDesk {
         return new RelayVoter(relays(), LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier));
     }
 
-    /** Votes with a code: for each question the places of the chosen options, from 0, or none for blank. */
+    /** Votes with a code: per question, the zero-based indexes of the chosen options, or none for blank. */
     public Vote vote(String poll, String code, List<List<Integer>> choices) {
         try {
             return voter().vote(poll, code, choices);

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 final class StartupProgress implements Consumer<String>, AutoCloseable {
     private static final long INTERVAL_SECONDS = 5;
 
-    private final long began = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private Future<?> reminder = CompletableFuture.completedFuture(null); // guarded by this
 
@@ -25,7 +25,7 @@ final class StartupProgress implements Consumer<String>, AutoCloseable {
     }
 
     private void print(String line) {
-        System.out.printf(Locale.ROOT, "%4d s  %s%n", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began), line);
+        System.out.printf(Locale.ROOT, "%4d s  %s%n", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos), line);
     }
 
     @Override

@@ -74,10 +74,10 @@ record Takeover(Path directory) {
     }
 
     /** A restored validator votes only from a new epoch, so this starts one if needed. */
-    void letVote(Runnable beginEpoch) {
+    void letVote(Runnable startEpoch) {
         Path mark = successor().resolve(AWAITS_EPOCH);
         if (Files.exists(mark)) {
-            beginEpoch.run();
+            startEpoch.run();
             try {
                 Files.delete(mark);
             } catch (IOException e) {
@@ -97,7 +97,7 @@ record Takeover(Path directory) {
         }
     }
 
-    /** Deletes a directory with all that it has, if it exists. */
+    /** Recursively deletes a directory, if it exists. */
     static void deleteTree(Path root) throws IOException {
         try (Stream<Path> tree = Files.exists(root) ? Files.walk(root) : Stream.empty()) {
             for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {

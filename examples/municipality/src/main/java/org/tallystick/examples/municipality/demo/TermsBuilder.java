@@ -95,7 +95,7 @@ public final class TermsBuilder {
         secret = wording.secret();
         rateNames.addAll(wording.rates());
         milestoneNames.addAll(wording.milestones());
-        words(wording.title(), wording.description());
+        titleAndDescription(wording.title(), wording.description());
         codes(wording.client(), wording.supplier(), wording.routing());
         exemption = wording.exemption();
     }
@@ -115,7 +115,7 @@ public final class TermsBuilder {
     }
 
     /** The title and the description. */
-    public TermsBuilder words(String nextTitle, String nextDescription) {
+    public TermsBuilder titleAndDescription(String nextTitle, String nextDescription) {
         title = nextTitle;
         description = nextDescription;
         return this;
@@ -152,7 +152,7 @@ public final class TermsBuilder {
         return this;
     }
 
-    /** The length of a period, and whether accepted work is billed at once instead of after it. */
+    /** Sets the period length, and whether accepted work is billed immediately instead of at period end. */
     public TermsBuilder periods(Cycle length, boolean isBilledAtOnce) {
         cycle = length;
         billAtOnce = isBilledAtOnce;

@@ -166,11 +166,11 @@ public final class TermsDesk {
             return Optional.of(party.budgetHolder(0)
                             .call(new ShowAgreement(offer.agreement(), Optional.of(offer.version()))))
                     .filter(view -> view.shown().after().terms().equals(offer.terms()));
-        } catch (OperationRejectedException refusal) {
-            if (refusal.getMessage().equals("NoAgreement")) {
+        } catch (OperationRejectedException rejection) {
+            if (rejection.getMessage().equals("NoAgreement")) {
                 return Optional.empty();
             }
-            throw refusal;
+            throw rejection;
         }
     }
 

@@ -71,7 +71,7 @@ public final class Till {
                 PhoneView shown = phone.show();
                 client.call(new AskHolder(shown.code(), scheme, amount));
                 phone.agree(shown, phone.awaitPaymentRequest(shown), amount);
-                return awaitAnswer(shown.code()).orElseThrow(() -> Operation.rejection("HolderDeclined"));
+                return awaitResponse(shown.code()).orElseThrow(() -> Operation.rejection("HolderDeclined"));
             } catch (OperationRejectedException e) {
                 if (scan == MAX_SCANS || !RETRYABLE_REASONS.contains(e.getMessage())) {
                     throw e;
@@ -81,7 +81,7 @@ public final class Till {
     }
 
     /** Waits for the beneficiary's pass; empty if they decline or leave. */
-    public Optional<Signed<Pass>> awaitAnswer(String code) {
+    public Optional<Signed<Pass>> awaitResponse(String code) {
         TillView view;
         do {
             view = client.call(new AwaitHolder(code));

@@ -22,8 +22,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import org.tallystick.examples.municipality.demo.AgreementDemoData.RoleLink;
 import org.tallystick.examples.municipality.demo.story.AgreementYear;
-import org.tallystick.examples.municipality.demo.story.PapersDecade;
-import org.tallystick.examples.municipality.demo.story.PapersPlan;
+import org.tallystick.examples.municipality.demo.story.CertificateDecade;
+import org.tallystick.examples.municipality.demo.story.CertificatePlan;
 import org.tallystick.examples.municipality.demo.story.PollPlan;
 import org.tallystick.examples.municipality.demo.story.PollScenario;
 import org.tallystick.examples.municipality.demo.story.RegionPlan;
@@ -60,7 +60,7 @@ public final class TownCommand implements Callable<Integer> {
             description = "Runs a scenario instead: a school year, a year of agreements and care, ten years of"
  + " certificates, documents and anchors, or two polls. The exit status is 0 if all checks"
  + " pass.")
-    private Story story;
+    private Scenario scenario;
 
     @Option(
             names = "--json",
@@ -72,7 +72,7 @@ public final class TownCommand implements Callable<Integer> {
     private int families = 2_000;
 
     @Option(names = "--months", paramLabel = "N", description = "Length of the papers scenario, 12 to 120; by default 120.")
-    private int months = PapersPlan.FULL.months();
+    private int months = CertificatePlan.FULL.months();
 
     @Option(
             names = "--percent",
@@ -89,7 +89,7 @@ public final class TownCommand implements Callable<Integer> {
     /** The terminal's standard error; {@link System#err} becomes the log. */
     private final PrintStream terminal = System.err;
 
-    private enum Story {
+    private enum Scenario {
         SCHOOL,
         AGREEMENTS,
         PAPERS,
@@ -121,11 +121,11 @@ public final class TownCommand implements Callable<Integer> {
             return 0;
         }
         Path home = directory == null ? Files.createTempDirectory("kerfstede") : Files.createDirectories(directory);
-        if (families < 50 || families > 9_000 || (story != null ? SharedClock.existsIn(home) : json != null)) {
+        if (families < 50 || families > 9_000 || (scenario != null ? SharedClock.existsIn(home) : json != null)) {
             terminal.println(
                     "municipality.sh: a scenario needs 50 to 9,000 families and a new directory; --json needs --story");
             return 2;
-        } else if (months < 12 || months > PapersPlan.FULL.months()) {
+        } else if (months < 12 || months > CertificatePlan.FULL.months()) {
             terminal.println("municipality.sh: --months takes 12 to 120");
             return 2;
         } else if (percent < PollPlan.MIN_PERCENT || percent > 100) {
@@ -134,20 +134,20 @@ public final class TownCommand implements Callable<Integer> {
         }
         logTo(home.resolve(LOG));
         System.out.println("Starting the nodes. Their files and logs are in " + home);
-        if (story == Story.AGREEMENTS) {
+        if (scenario == Scenario.AGREEMENTS) {
             ScenarioResults results = AgreementYear.run(home, RegionPlan.FULL, System.out::println);
             return report(results.toJson(), results.failures());
-        } else if (story == Story.PAPERS) {
-            ScenarioResults results = PapersDecade.run(home, PapersPlan.ofMonths(months), System.out::println);
+        } else if (scenario == Scenario.PAPERS) {
+            ScenarioResults results = CertificateDecade.run(home, CertificatePlan.ofMonths(months), System.out::println);
             return report(results.toJson(), results.failures());
-        } else if (story == Story.POLL) {
+        } else if (scenario == Scenario.POLL) {
             Path base = Objects.requireNonNullElse(json, home.resolve("poll"));
             ScenarioResults results = PollScenario.run(home, PollPlan.ofPercent(percent), base, System.out::println);
             return report(results.toJson(), results.failures());
-        } else if (story == Story.SCHOOL) {
+        } else if (scenario == Scenario.SCHOOL) {
             return runSchoolYear(home);
         }
-        BenefitsDemoData.beginInThePast(home);
+        BenefitsDemoData.startInThePast(home);
         try (DemoTown town = new DemoTown(home, DemoTopology.ALL_SUBJECTS, Set.of())) {
             town.anchorEvery(ANCHOR_INTERVAL, AUTHORITY_CERTIFICATES);
             return serve(town);
@@ -183,7 +183,7 @@ public final class TownCommand implements Callable<Integer> {
         terminal.println("municipality.sh: " + messageOf(failure));
         if (!terminal.equals(System.err)) {
             failure.printStackTrace();
-            terminal.println(LOG + " in the town's directory has more. It is safe to start again.");
+            terminal.println(LOG + " in the town's directory has details. It is safe to start again.");
         }
         return 1;
     }
@@ -235,7 +235,7 @@ public final class TownCommand implements Callable<Integer> {
         System.out.println("\nPolls with secret ballots:\n");
         toPolls.forEach(TownCommand::print);
         System.out.println("\nThe yellow bar on the pages of staff changes person and organisation in one click.");
-        System.out.println("Type takeover to lose the municipality's server. Ctrl-C ends the town.");
+        System.out.println("Type takeover to simulate losing the municipality's server. Ctrl-C ends the town.");
         new DemoGovernors(town).start();
         BufferedReader typed = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = typed.readLine(); line != null; line = typed.readLine()) {

@@ -28,7 +28,7 @@ import org.tallystick.model.Hash;
 
 /** HTTP client that simulates the payout screens. The first officer prepares, and the second approves. */
 public record Treasury(DemoTown town) {
-    /** What is owed in some schemes; in all without any. */
+    /** Returns the amounts owed in the given schemes, or in all schemes if none is given. */
     public List<Owed> owed(Scheme... schemes) {
         return town.officer(0).call(new ListOwed()).owed().stream()
                 .filter(owed -> schemes.length == 0
@@ -36,7 +36,10 @@ public record Treasury(DemoTown town) {
                 .toList();
     }
 
-    /** Closes the period for some schemes, or for all, and returns its number. Refused with {@code NothingDue} if it is empty. */
+    /**
+     * Closes the period for the given schemes, or for all, and returns its number. Rejected with {@code NothingDue} if it is
+     * empty.
+     */
     public long closePeriod(Scheme... schemes) {
         return town.carryOut(PreparePeriod.of(schemes)).period();
     }
@@ -70,7 +73,7 @@ public record Treasury(DemoTown town) {
         return town.officer(0).call(new UploadBankFile(Blob.of(Bytes.copyOf(file))));
     }
 
-    /** A whole round: closes the period, gives its file to the bank, and reads the answers. Each period has another style. */
+    /** Runs a full payout: closes the period, submits its file to the bank and reads the responses. The style varies per period. */
     public long payOut(FakeBank bank, Scheme... schemes) {
         long period = closePeriod(schemes);
         boolean isEven = period % 2 == 0;

@@ -119,7 +119,7 @@ public final class WorkDesk {
         return submit(person, agreement, period, person.call(new DraftUploaded(agreement, period, hours)));
     }
 
-    /** Prepares the statement of a milestone, by its position in the terms. A second time is refused with {@code StatedTwice}. */
+    /** Prepares the work statement for a milestone, by its index in the terms. A repeat is rejected with {@code StatedTwice}. */
     public static List<DeskStatement> milestone(ApplicationClient person, Hash agreement, YearMonth period, int index) {
         return submit(person, agreement, period, person.call(new DraftMilestone(agreement, period, index, "")));
     }
@@ -145,7 +145,7 @@ public final class WorkDesk {
         decide(person, works, WorkDecision.ACCEPT, Optional.empty(), Optional.empty());
     }
 
-    /** A person of the client disputes. The words may be empty, which saves a dossier. */
+    /** A member of the client's staff disputes. The explanation may be empty, which saves a dossier. */
     public static void dispute(
             ApplicationClient person, List<DeskStatement> works, DisputeGround ground, String words) {
         Optional<WorkNote> note =
@@ -247,10 +247,10 @@ public final class WorkDesk {
                             (number, end) ->
                                     new WorkVerdict(decision, ids, total, objection, number, end, Optional.empty())),
                     note));
-        } catch (OperationRejectedException refused) {
-            boolean mayBeDone = Set.of("WrongWorkState", "AlreadyReceived").contains(refused.getMessage());
+        } catch (OperationRejectedException rejection) {
+            boolean mayBeDone = Set.of("WrongWorkState", "AlreadyReceived").contains(rejection.getMessage());
             if (!mayBeDone || !rowsOf(person, works).stream().allMatch(row -> hasHad(row, decision))) {
-                throw refused;
+                throw rejection;
             }
         }
     }

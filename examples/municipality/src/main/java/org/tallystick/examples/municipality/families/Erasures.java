@@ -156,13 +156,13 @@ record Erasures(Town town) {
 
     /** Cancels an erasure. For a family's dossier, also cancels the erasures of everything that it submitted. */
     List<Step> cancel(long number) {
-        ErasureOrder asked = receipt(number).order();
+        ErasureOrder erasureOrder = receipt(number).order();
         Operation.require(
-                asked.status() == OrderStatus.PENDING && town.kit().now().isBefore(asked.dueAt()), "TooLateToCallOff");
+                erasureOrder.status() == OrderStatus.PENDING && town.kit().now().isBefore(erasureOrder.dueAt()), "TooLateToCallOff");
         Set<Long> numbers = new LinkedHashSet<>(List.of(number));
         town
                 .kit()
-                .query(new EntryOf(asked.commitments().get(0)))
+                .query(new EntryOf(erasureOrder.commitments().get(0)))
                 .map(entry -> entry.terms().subject().hash())
                 .flatMap(id -> town.dossiers().find(id, Household.class))
                 .stream()

@@ -40,8 +40,8 @@ public final class FamiliesPart {
         Erasures erasures = new Erasures(town);
         application.keep(ErasedGrants.KIND);
         orders.all().forEach(application::order);
-        application.read(ListErasures.class, Town.STAFF, (asked, request) -> erasures.list(asked.before()));
-        application.read(ProveErasure.class, Town.STAFF, (asked, request) -> erasures.prove(asked.number()));
+        application.read(ListErasures.class, Town.STAFF, (query, request) -> erasures.list(query.before()));
+        application.read(ProveErasure.class, Town.STAFF, (query, request) -> erasures.prove(query.number()));
         if (!town.isOperator()) {
             return;
         }
@@ -50,7 +50,7 @@ public final class FamiliesPart {
         application.read(
                 ErasureObstacles.class,
                 Town.OFFICERS,
-                (asked, request) -> erasures.obstacles(town.dossiers().get(asked.id(), Household.class)));
+                (query, request) -> erasures.obstacles(town.dossiers().get(query.id(), Household.class)));
         application.write(
                 EraseFamily.class,
                 Town.OFFICERS,
@@ -65,11 +65,11 @@ public final class FamiliesPart {
         operations.read(
                 InspectList.class,
                 Town.OFFICERS.sequential(),
-                (asked, request) -> ListColumns.open(asked.file()).layout(asked.sheet()));
+                (query, request) -> ListColumns.open(query.file()).layout(query.sheet()));
         operations.write(
                 PreviewList.class,
                 Town.OFFICERS.sequential(),
-                (asked, request) -> new ListImport(town, asked.upload()).preview());
+                (query, request) -> new ListImport(town, query.upload()).preview());
         operations.write(ImportList.class, Town.OFFICERS.sequential(), (wish, request) -> {
             ListImport list = new ListImport(town, wish.upload());
             return request.prepare(
@@ -78,7 +78,7 @@ public final class FamiliesPart {
         operations.write(
                 PreviewUndo.class,
                 Town.OFFICERS,
-                (asked, request) -> undo(town, orders, asked.order()).preview());
+                (query, request) -> undo(town, orders, query.order()).preview());
         operations.write(
                 UndoList.class,
                 Town.OFFICERS,
@@ -100,10 +100,10 @@ public final class FamiliesPart {
         FamilyViews views = new FamilyViews(town);
         FamilyEdits families = new FamilyEdits(town, orders);
         RightEdits rights = new RightEdits(town, orders);
-        operations.read(FindFamilies.class, Town.OFFICERS, (asked, request) -> views.find(asked.search()));
-        operations.read(ShowFamily.class, Town.OFFICERS, (asked, request) -> views.show(asked.id()));
-        operations.read(FamilyHistory.class, Town.OFFICERS, (asked, request) -> views.history(asked.id()));
-        operations.read(RightHistory.class, Town.OFFICERS, (asked, request) -> new RightQueries(town).history(asked));
+        operations.read(FindFamilies.class, Town.OFFICERS, (query, request) -> views.find(query.search()));
+        operations.read(ShowFamily.class, Town.OFFICERS, (query, request) -> views.show(query.id()));
+        operations.read(FamilyHistory.class, Town.OFFICERS, (query, request) -> views.history(query.id()));
+        operations.read(RightHistory.class, Town.OFFICERS, (query, request) -> new RightQueries(town).history(query));
         operations.write(NewFamily.class, Town.OFFICERS, families::create);
         operations.write(EditFamily.class, Town.OFFICERS, families::edit);
         operations.write(MoveMember.class, Town.OFFICERS, families::move);

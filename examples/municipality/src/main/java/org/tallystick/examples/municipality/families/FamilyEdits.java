@@ -82,7 +82,7 @@ record FamilyEdits(Town town, FamilyOrders orders) {
         return Optional.of(BankAccount.of(holder, new Iban(iban).value()));
     }
 
-    /** The kit would refuse these too, but could not name the other family. */
+    /** The application kit would reject these too, but could not name the other family. */
     private void requireFree(Household household, Optional<Hash> own) {
         Predicate<Version<Household>> isOther = found -> !own.equals(Optional.of(found.id()));
         town.households()

@@ -100,7 +100,7 @@ final class FamilyList {
         return List.of();
     }
 
-    /** Two families under one client number differ in these. An IBAN may stand on only some lines. */
+    /** Two families under one client number differ in these. An IBAN may appear on only some lines. */
     private List<ListedPerson> withoutContradictions(List<ListedPerson> family) {
         ListedPerson first = family.get(0);
         List<ListedPerson> withIban =

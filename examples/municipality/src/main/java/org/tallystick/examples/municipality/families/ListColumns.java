@@ -42,12 +42,12 @@ final class ListColumns {
 
     private ListColumns() {}
 
-    /** Refuses the operation as {@link ListFile#read} does. */
+    /** Rejects the operation as {@link ListFile#read} does. */
     static ListFile open(Blob file) throws IOException {
         return ListFile.read(file, FIELDS);
     }
 
-    /** Refuses the operation as {@link ListFile#lines} does. */
+    /** Rejects the operation as {@link ListFile#lines} does. */
     static FamilyList read(Upload upload, LocalDate today) throws IOException {
         MappedLines mapped = open(upload.file()).lines(upload.sheet(), upload.mapping(), MAX_LINES);
         return new FamilyList(mapped.lines(), mapped.mapping(), today);

@@ -54,9 +54,9 @@ record RightEdits(Town town, FamilyOrders orders) {
     }
 
     private static void requireAllowed(SchemeView view, Quantity amount) {
-        Quantity most = view.plan().terms().rules().quantity(view.plan().terms().each());
+        Quantity max = view.plan().terms().rules().quantity(view.plan().terms().each());
         Operation.require(
-                amount.measure() == most.measure() && amount.units().compareTo(most.units()) <= 0,
+                amount.measure() == max.measure() && amount.units().compareTo(max.units()) <= 0,
                 "AboveSchemeMaximum");
     }
 

@@ -15,7 +15,7 @@ import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.figures.Forecast.Expected;
 
 /** Anonymous statistics for the officer's charts, computed from the SQL projection. */
-public final class FiguresPart {
+public final class StatisticsPart {
     private static final String SPENT =
             "select day_, paid - refunded from ledger_entitlement_days where scheme_name = ?";
 
@@ -39,7 +39,7 @@ public final class FiguresPart {
     /** The weeks of a scheme, and how many of its rights have paid at least once, by whatever means. */
     public record SchemeFigures(List<WeekFigures> weeks, long used) {}
 
-    private FiguresPart() {}
+    private StatisticsPart() {}
 
     /** Registers the operation at the town's node. */
     public static void install(Town town, Application.Definition application) {
@@ -52,10 +52,10 @@ public final class FiguresPart {
         application.read(
                 ShowFigures.class,
                 Town.OFFICERS,
-                (asked, request) -> figures(town, town.schemes().get(asked.scheme())));
+                (query, request) -> statistics(town, town.schemes().get(query.scheme())));
     }
 
-    private static SchemeFigures figures(Town town, SchemeView view) {
+    private static SchemeFigures statistics(Town town, SchemeView view) {
         SqlTables lists = town.kit().lists();
         String scheme = view.scheme().name();
         SchemeWeeks days = new SchemeWeeks(

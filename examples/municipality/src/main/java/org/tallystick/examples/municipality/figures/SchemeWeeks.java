@@ -9,7 +9,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.tallystick.examples.municipality.figures.FiguresPart.WeekFigures;
+import org.tallystick.examples.municipality.figures.StatisticsPart.WeekFigures;
 
 /**
  * What has happened in a scheme on each day, and its division into weeks from the first day.

@@ -28,7 +28,7 @@ public record WorkSums(Organisation organisation) {
      * @param cents without VAT. A credit lowers it once both sides have signed
      */
     public record WorkSum(Hash agreement, YearMonth period, WorkState state, int invoiceYear, long cents) {
-        /** Whether the supplier has signed it, and the client has not refused. */
+        /** Whether the supplier has signed it and the client has not rejected it. */
         public boolean isDone() {
             return state.awaitsClient() || state == WorkState.ACCEPTED || state == WorkState.BILLED;
         }

@@ -41,6 +41,6 @@ public final class LettersPart {
                         new Handsets(town).block(decisions.addressee(block.household(), block.parent()), request));
         PrintRoom room = new PrintRoom(town, decisions, printings);
         application.write(OpenNotices.class, Town.OFFICERS, room::openNotices);
-        application.read(LettersOf.class, Town.OFFICERS, (asked, request) -> room.lettersOf(asked.household()));
+        application.read(LettersOf.class, Town.OFFICERS, (query, request) -> room.lettersOf(query.household()));
     }
 }

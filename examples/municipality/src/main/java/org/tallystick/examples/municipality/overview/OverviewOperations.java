@@ -55,7 +55,7 @@ public final class OverviewOperations {
     /**
      * The amounts of an agreement's whole life, without VAT and less credits. {@code agreed = done + byOthers + left}.
      *
-     * @param done signed by the supplier and not refused; {@code awaiting} is the part that the client has not answered
+     * @param done signed by the supplier and not rejected; {@code awaiting} is the part that the client has not answered
      * @param disputed disputed or outdated, and not yet corrected
      * @param byOthers done for or by the party whose place the caller's has taken
      */
@@ -91,7 +91,7 @@ public final class OverviewOperations {
     public enum ChoreKind {
         /** These work statements are accepted by silence after the given day. */
         ANSWER_NOTICE,
-        /** The financial system has refused entries. */
+        /** The financial system has rejected entries. */
         REFUSED_ENTRIES,
         /** Invoices of others are overdue. */
         PAY_OVERDUE,

@@ -75,7 +75,7 @@ public final class PaperOperations {
     }
 
     /**
-     * A shop asks the PIN key to sign a card's exact pass. Refused with {@code WrongPin}, {@code PinLocked} or {@code PinNotSent};
+     * A shop asks the PIN key to sign a card's exact pass. Rejected with {@code WrongPin}, {@code PinLocked} or {@code PinNotSent};
      * and after a right PIN with {@code CardHasLess}, whose {@code measure} and {@code units} say what the card can pay today.
      */
     public record CheckPin(Signed<Pass> pass, @MaxBytes(16) String pin) implements Operation.Write<Signed<PinCheck>> {

@@ -27,7 +27,7 @@ public final class PaperPart {
         PaperOrders orders = new PaperOrders(town);
         PaperRegister register = new PaperRegister(town);
         orders.kinds().forEach(application::order);
-        application.read(TracePaper.class, Town.STAFF, (asked, request) -> register.trace(asked));
+        application.read(TracePaper.class, Town.STAFF, (query, request) -> register.trace(query));
         if (!town.isOperator()) {
             return;
         }
@@ -37,15 +37,15 @@ public final class PaperPart {
         application.write(TopUpCard.class, Town.OFFICERS, orders::topUp);
         application.write(ReverseCoupon.class, Town.OFFICERS, orders::reverse);
         application.act(BlockPaper.class, Town.OFFICERS.or(town.beneficiaries()), orders::block);
-        application.read(ListPaper.class, Town.OFFICERS, (asked, request) -> register.ofRights(asked.rights(), true));
+        application.read(ListPaper.class, Town.OFFICERS, (query, request) -> register.ofRights(query.rights(), true));
         application.read(
                 MyPaper.class,
                 town.beneficiaries(),
-                (asked, request) -> town.beneficiary(request).members().stream()
+                (query, request) -> town.beneficiary(request).members().stream()
                         .map(member -> new OwnPaper(member.name(), register.ofRights(member.rights(), false)))
                         .filter(own -> !own.paper().isEmpty())
                         .toList());
-        application.read(ListPinLetters.class, Town.OFFICERS, (asked, request) -> pins.due(request));
+        application.read(ListPinLetters.class, Town.OFFICERS, (query, request) -> pins.due(request));
         application.write(PrintPinLetter.class, Town.OFFICERS, pins::print);
         application.write(CheckPin.class, town.shops().rateLimitPerKey(MAX_PIN_ATTEMPTS_PER_MINUTE), pins::check);
     }

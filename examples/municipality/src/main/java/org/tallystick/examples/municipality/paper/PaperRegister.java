@@ -44,7 +44,7 @@ record PaperRegister(Town town) {
     /** What a call puts on paper. */
     record PaperLoad(AccountId right, Quantity amount) {}
 
-    /** A coupon or a key of a PIN card; refuses the operation with {@code NotFound} for a phone. */
+    /** Returns a coupon or a PIN card key; rejects the operation with {@code NotFound} for a phone. */
     Card card(AccountId account) {
         return town.kit()
                 .query(new CardOf(account))

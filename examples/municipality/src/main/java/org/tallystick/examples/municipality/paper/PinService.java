@@ -126,14 +126,14 @@ record PinService(Town town) {
         Operation.require(isRight, "WrongPin", "triesLeft", left);
 
         Pass pass = operation.pass().statement();
-        Quantity most = availableToday(card);
+        Quantity max = availableToday(card);
         Operation.require(
-                pass.amount().units().compareTo(most.units()) <= 0,
+                pass.amount().units().compareTo(max.units()) <= 0,
                 "CardHasLess",
                 "measure",
-                most.measure().name(),
+                max.measure().name(),
                 "units",
-                most.units().units());
+                max.units().units());
         PinCheck check =
                 new PinCheck(operation.pass().signer(), pass, Secrets.random().word(0) & Long.MAX_VALUE);
         return codec().sign(town.kit().ledger().chainId(), check, account(), town.pinKey());

@@ -10,7 +10,7 @@ import org.tallystick.examples.municipality.TypedText;
 public final class ParticularsInput {
     private ParticularsInput() {}
 
-    /** The clean particulars; refuses the operation with the contract's reason. */
+    /** Returns the normalised particulars; rejects invalid ones with the contract's reason. */
     public static Particulars checked(Particulars typed) {
         Particulars clean = new Particulars(
                 TypedText.clean(typed.name()),

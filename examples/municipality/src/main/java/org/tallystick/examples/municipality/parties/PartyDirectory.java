@@ -53,7 +53,7 @@ public final class PartyDirectory {
         return version;
     }
 
-    /** As {@link #find(Party, int)}, but refuses the operation with {@code NoParticulars}. */
+    /** As {@link #find(Party, int)}, but rejects the operation with {@code NoParticulars}. */
     public Particulars get(Party party, int version) {
         return find(party, version).orElseThrow(() -> Operation.rejection("NoParticulars", "name", party.name()));
     }

@@ -176,7 +176,7 @@ final class BankReading {
                 cut(finding.returnReason()),
                 /* isOpen= */ true);
         // Banks reuse the ids of statements. What one officer has dismissed must not silence another file.
-        String scope = task.needsTwo() ? "" : upload.toHex();
+        String scope = task.needsFourEyes() ? "" : upload.toHex();
         tasks.putIfAbsent(town.kit().secret("bank task " + scope + key), task);
     }
 

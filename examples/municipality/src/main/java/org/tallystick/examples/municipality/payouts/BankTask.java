@@ -32,10 +32,10 @@ public record BankTask(
         String amount,
         String code,
         boolean isOpen) {
-    /** The matter of a transfer that the bank has refused. */
+    /** The matter of a transfer that the bank has rejected. */
     public static final String REJECTED = "REJECTED";
 
-    /** The matter of a whole file that the bank has refused. */
+    /** The matter of an entire file that the bank has rejected. */
     public static final String FILE_REJECTED = "FILE_REJECTED";
 
     static final Index<BankTask> BY_OPEN =
@@ -43,8 +43,8 @@ public record BankTask(
 
     static final Kind<BankTask> KIND = Kind.of(BankTask.class).listed().with(BY_OPEN);
 
-    /** Whether money may be at stake. It is not in a file of another account, nor in one that lacks pages. */
-    public boolean needsTwo() {
+    /** Whether money may be at stake. False for a file of another account, or one with missing pages. */
+    public boolean needsFourEyes() {
         return !is(Conclusion.OTHER_ACCOUNT) && !is(Conclusion.PAGES_MISSING);
     }
 
@@ -54,7 +54,7 @@ public record BankTask(
 
     /** Whether money came in that is no return. Anyone who knows a payout's reference can send that. */
     boolean isPlainCredit() {
-        return !amount.isEmpty() && !amount.startsWith("-") && asksFor().isEmpty() && !is(Conclusion.RETURNED_TWICE);
+        return !amount.isEmpty() && !amount.startsWith("-") && requestedSettlement().isEmpty() && !is(Conclusion.RETURNED_TWICE);
     }
 
     /** Returns whether the bank rejected a duplicate. The bank then has the original, so this is no reason to pay again. */
@@ -63,7 +63,7 @@ public record BankTask(
     }
 
     /** What the file asks to be booked, if it is plain. */
-    Optional<Settlement> asksFor() {
+    Optional<Settlement> requestedSettlement() {
         if (matter.equals(REJECTED) || matter.equals(FILE_REJECTED)) {
             return isDuplicate() ? Optional.empty() : Optional.of(Settlement.REJECTED);
         }

@@ -36,7 +36,7 @@ record BankTasks(Town town) {
                 .toList();
     }
 
-    /** A task; refuses the operation with {@code TaskClosed} unless it is open. */
+    /** Returns a task; rejects the operation with {@code TaskClosed} unless it is open. */
     Version<BankTask> requireOpen(Hash id) {
         Version<BankTask> task = town.dossiers().get(id, BankTask.class);
         Operation.require(isOpen(task), "TaskClosed");
@@ -84,7 +84,7 @@ record BankTasks(Town town) {
 
     void dismiss(Hash id, Clerk clerk) {
         Version<BankTask> task = requireOpen(id);
-        Operation.require(!task.value().needsTwo(), "NeedsTwo");
+        Operation.require(!task.value().needsFourEyes(), "NeedsTwo");
         clerk.file(task.revise(task.value().closed()));
     }
 
@@ -119,7 +119,7 @@ record BankTasks(Town town) {
                 .map(task -> new TaskRow(
                         task.id(),
                         task.value(),
-                        task.value().needsTwo(),
+                        task.value().needsFourEyes(),
                         evidence.find(task.value().upload()),
                         task.value().payout().flatMap(book::find).map(recipients::row),
                         Optional.ofNullable(waiting.get(task.id()))))

@@ -46,7 +46,7 @@ record PaymentFiles(Town town) {
         Operation.require(lines.stream().allMatch(line -> line.is(Settlement.ORDERED)), "BankHasIt");
         Set<AccountId> paidAfterAll = new BankTasks(town)
                 .payeesInDoubt(task -> task.is(Conclusion.DEBITED_THOUGH_CANCELLED)
-                        || (task.asksFor().isEmpty()
+                        || (task.requestedSettlement().isEmpty()
                                 && (task.period().equals(Optional.of(period)) || isOwedAgain(task, book))));
         Operation.require(
                 lines.stream()

@@ -41,7 +41,7 @@ record PayoutBook(Town town) {
         return town.kit().query(new OpenPeriodOf(town.id()));
     }
 
-    /** A period; refuses the operation with {@code NotFound} unless it is closed. */
+    /** Returns a period; rejects the operation with {@code NotFound} unless it is closed. */
     Period closed(long period) {
         return town.kit()
                 .query(new PeriodOf(town.id(), period))

@@ -67,7 +67,7 @@ final class SettlementOrders {
         Set<Hash> awaited = waiting().keySet();
         Map<Hash, List<Settle>> plain = new LinkedHashMap<>();
         for (Version<BankTask> task : raised) {
-            List<Settle> calls = awaited.contains(task.id()) ? List.of() : askedBy(task.value());
+            List<Settle> calls = awaited.contains(task.id()) ? List.of() : requestedBy(task.value());
             if (!calls.isEmpty()) {
                 plain.put(task.id(), calls);
             }
@@ -85,11 +85,11 @@ final class SettlementOrders {
     }
 
     /** A file that is rejected after part of it was debited is most likely a second copy, and needs a person. */
-    private List<Settle> askedBy(BankTask task) {
-        if (task.asksFor().isEmpty()) {
+    private List<Settle> requestedBy(BankTask task) {
+        if (task.requestedSettlement().isEmpty()) {
             return List.of();
         }
-        Settlement next = task.asksFor().orElseThrow();
+        Settlement next = task.requestedSettlement().orElseThrow();
         List<Line> lines = task.payout()
                 .map(payout -> book.find(payout).stream())
                 .orElseGet(() -> task.period().stream().flatMap(period -> book.of(period).stream()))

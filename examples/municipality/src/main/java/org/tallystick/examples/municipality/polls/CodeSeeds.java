@@ -31,7 +31,7 @@ final class CodeSeeds {
             try {
                 TownDisk.writeSecret(fileOf(poll), Secrets.random().toBytes());
             } catch (IOException e) {
-                throw new UncheckedIOException("cannot keep a seed in " + folder, e);
+                throw new UncheckedIOException("cannot store a seed in " + folder, e);
             }
         }
     }

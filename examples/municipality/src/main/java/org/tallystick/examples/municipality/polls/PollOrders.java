@@ -71,7 +71,7 @@ final class PollOrders {
         return orders;
     }
 
-    /** Refuses the operation once the draft waits for approval or is proposed. */
+    /** Rejects the operation once the draft is awaiting approval or proposed. */
     Version<PollDraft> changeableDraft(String poll) {
         Version<PollDraft> draft = store.draft(poll);
         require(!waiting().containsKey(poll), "PollWaits");
@@ -79,7 +79,7 @@ final class PollOrders {
         return draft;
     }
 
-    /** Refuses the operation for a flaw that the contract would find only after two officers have signed. */
+    /** Rejects the operation early for errors that the contract would detect only after two officers have signed. */
     void checkOutline(String poll, PollOutline outline, int voters) {
         CredentialList unmade = new CredentialList(voters, Hash.ZERO, Hash.ZERO);
         try {

@@ -204,7 +204,7 @@ final class PollPost {
         require(before.versions().size() < maxReprints(letters), "NoReprintsLeft", "max", maxReprints(letters));
     }
 
-    /** The handout follows the last one that was counted, so the ledger refuses it if another server has filed one meanwhile. */
+    /** The handout follows the last one counted, so the ledger rejects it if another server has filed one concurrently. */
     private List<PollLetter> handOut(int first, int last, Handouts before, WriteRequest request) {
         require(before.isPermitted(first, permitsOf(before.poll(), request)), "PrintNotApproved");
         PollCodes codes = store.codes(before.poll());

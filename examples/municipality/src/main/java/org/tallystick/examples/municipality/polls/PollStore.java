@@ -103,7 +103,7 @@ record PollStore(Kit kit, CodeSeeds seeds) {
                 .flatMap(status -> kit.query(new EntryOf(status.stored().commitment())));
     }
 
-    /** Refuses the operation with {@code NoPollCodes} without seed or roll. */
+    /** Rejects the operation with {@code NoPollCodes} if the seed or roll is missing. */
     PollCodes codes(String poll) {
         return roll(poll).map(roll -> codes(poll, roll)).orElseThrow(() -> Operation.rejection("NoPollCodes"));
     }

@@ -81,12 +81,12 @@ public final class PollsPart {
     private static void installDrafts(PollDrafts drafts, Definition application) {
         application.keep(PollStore.PollDraft.KIND);
         application.keep(VoterRoll.KIND);
-        application.read(ListPolls.class, Town.OFFICERS, (asked, request) -> drafts.list(asked));
-        application.read(ShowPoll.class, Town.OFFICERS, (asked, request) -> drafts.show(asked.poll()));
+        application.read(ListPolls.class, Town.OFFICERS, (query, request) -> drafts.list(query));
+        application.read(ShowPoll.class, Town.OFFICERS, (query, request) -> drafts.show(query.poll()));
         application.write(SavePollDraft.class, Town.OFFICERS, drafts::save);
         application.act(DropPollDraft.class, Town.OFFICERS, drafts::drop);
         application.read(
-                InspectResidents.class, Town.OFFICERS.sequential(), (asked, request) -> ResidentList.inspect(asked));
+                InspectResidents.class, Town.OFFICERS.sequential(), (query, request) -> ResidentList.inspect(query));
         application.write(
                 CountResidents.class,
                 Town.OFFICERS.sequential(),
@@ -95,8 +95,8 @@ public final class PollsPart {
         application.read(
                 ShowVoterRoll.class,
                 Town.OFFICERS,
-                (asked, request) -> drafts.store().roll(asked.poll()).map(Version::value));
-        application.read(FindVoters.class, Town.OFFICERS, (asked, request) -> drafts.find(asked));
+                (query, request) -> drafts.store().roll(query.poll()).map(Version::value));
+        application.read(FindVoters.class, Town.OFFICERS, (query, request) -> drafts.find(query));
     }
 
     private static void installOrders(PollOrders orders, PollWatch watch, Definition application) {
@@ -104,15 +104,15 @@ public final class PollsPart {
         application.order(orders.withdrawing);
         application.write(ProposePoll.class, Town.OFFICERS, orders::propose);
         application.write(WithdrawPoll.class, Town.OFFICERS, orders::withdraw);
-        application.read(FollowPoll.class, Town.OFFICERS, (asked, request) -> watch.follow(asked.poll()));
-        application.read(ProveVotersErased.class, Town.OFFICERS, (asked, request) -> watch.proveErasure(asked.poll()));
+        application.read(FollowPoll.class, Town.OFFICERS, (query, request) -> watch.follow(query.poll()));
+        application.read(ProveVotersErased.class, Town.OFFICERS, (query, request) -> watch.proveErasure(query.poll()));
     }
 
     private static void installLetters(PollPost post, Definition application) {
         application.keep(PollPost.CodeHandout.KIND);
         application.keep(PrintPermit.KIND);
         application.order(post.printing);
-        application.read(ShowPollLetters.class, Town.OFFICERS, (asked, request) -> post.log(asked.poll(), request));
+        application.read(ShowPollLetters.class, Town.OFFICERS, (query, request) -> post.log(query.poll(), request));
         application.write(AskToPrintParts.class, Town.OFFICERS, post::askToPrint);
         application.write(AskToReprintLetter.class, Town.OFFICERS, post::askToReprint);
         application.write(PrintPollLetters.class, Town.OFFICERS, post::print);

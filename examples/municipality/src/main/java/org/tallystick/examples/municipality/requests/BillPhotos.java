@@ -50,8 +50,8 @@ final class BillPhotos {
             return false;
         }
         ImageReader reader = ImageIO.getImageReadersByFormatName("jpeg").next();
-        AtomicBoolean isDamaged = new AtomicBoolean();
-        reader.addIIOReadWarningListener((source, warning) -> isDamaged.set(true));
+        AtomicBoolean isCorrupt = new AtomicBoolean();
+        reader.addIIOReadWarningListener((source, warning) -> isCorrupt.set(true));
         try (ImageInputStream in = new MemoryCacheImageInputStream(new ByteArrayInputStream(bytes))) {
             reader.setInput(in, true, true);
             int width = reader.getWidth(0);
@@ -64,7 +64,7 @@ final class BillPhotos {
             ImageReadParam small = reader.getDefaultReadParam();
             small.setSourceSubsampling(SUBSAMPLING, SUBSAMPLING, 0, 0);
             reader.readRaster(0, small);
-            return !isDamaged.get();
+            return !isCorrupt.get();
         } catch (IOException | RuntimeException e) { // the decoder throws many kinds at malformed input
             return false;
         } finally {

@@ -53,10 +53,10 @@ record ClaimIntake(Town town, Claims claims) {
         }
         Operation.require(town.kit().now().isBefore(signed.statement().validUntil()), "RequestExpired");
         CostClaim claim = claims.checked(addressee.household(), bill, operation.terms(), photo);
-        boolean paysAtOnce = claim.advice() == Advice.PAID_AUTOMATICALLY;
-        Edit<CostClaim> edit = Edit.create(claims.idOf(bill), claim.with(Optional.empty(), !paysAtOnce))
+        boolean paysImmediately = claim.advice() == Advice.PAID_AUTOMATICALLY;
+        Edit<CostClaim> edit = Edit.create(claims.idOf(bill), claim.with(Optional.empty(), !paysImmediately))
                 .withFile(photo);
-        Version<CostClaim> filed = paysAtOnce
+        Version<CostClaim> filed = paysImmediately
                 ? request.file(edit, new Relay(signed), new ApproveClaim(bill, amount))
                 : request.file(edit, new Relay(signed));
         return claims.view(filed, Optional.empty());

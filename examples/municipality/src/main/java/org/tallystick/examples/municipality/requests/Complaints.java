@@ -41,7 +41,7 @@ import org.tallystick.model.Hash;
 public record Complaints(Town town) {
     private static final int PAGE = 50;
 
-    /** Of one household. Two parents, the desk and the household's questions stay within what one lookup answers. */
+    /** Limit within one household. Two parents, the desk and the household's questions together fit in one lookup result. */
     static final int MAX_PER_PARENT = 200;
 
     static final int MAX_AT_DESK = 50;

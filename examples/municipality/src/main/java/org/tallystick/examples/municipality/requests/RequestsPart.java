@@ -77,9 +77,9 @@ public final class RequestsPart {
         application.read(
                 RequestsOf.class,
                 Town.OFFICERS,
-                (asked, request) ->
-                        new RequestList(claims.of(asked.id()), questions.of(asked.id(), question -> true, true)));
-        application.read(MyRequests.class, senders, (asked, request) -> own(town, request));
+                (query, request) ->
+                        new RequestList(claims.of(query.id()), questions.of(query.id(), question -> true, true)));
+        application.read(MyRequests.class, senders, (query, request) -> own(town, request));
         application.every(SWEEP_INTERVAL, orders::closeSettled);
     }
 

@@ -43,8 +43,8 @@ public final class SchemesPart {
      * @param last the last day on which people can pay
      * @param budget cents that can be granted in all
      * @param price cents that a provider gets for one use
-     * @param admitKnown whether the known shops of its trades that are not suspended are admitted at once
-     * @param guardsRepeats whether a payment that follows another within seconds is refused or held
+     * @param admitKnown whether the known shops of its trades that are not suspended are admitted immediately
+     * @param guardsRepeats whether a payment that follows another within seconds is rejected or held
      */
     public record CreateScheme(
             Offer offer,

@@ -27,7 +27,7 @@ public final class ShopOperations {
     private ShopOperations() {}
 
     /**
-     * What is typed about a shop. It is refused with {@code BadText}, {@code BadPostcode}, {@code BadHouseNumber},
+     * Form input for a shop. It is rejected with {@code BadText}, {@code BadPostcode}, {@code BadHouseNumber},
      * {@code BadChamberNumber}, {@code ShopIbanMistyped} or {@code ShopIbanOutsideSepa}.
      */
     public record ShopDetails(

@@ -35,16 +35,16 @@ public final class ShopsPart {
         orders.kinds().forEach(application::order);
         application.keep(Kind.of(ShopFindings.class).listed());
         application.keep(Kind.of(Registrations.ShopInvitation.class).listed());
-        application.read(ListShops.class, Town.STAFF, (asked, request) -> views.list(asked));
-        application.read(ListWaitingShops.class, Town.STAFF, (asked, request) -> views.waiting());
-        application.read(ShowShop.class, Town.STAFF, (asked, request) -> views.file(asked.shop()));
+        application.read(ListShops.class, Town.STAFF, (query, request) -> views.list(query));
+        application.read(ListWaitingShops.class, Town.STAFF, (query, request) -> views.waiting());
+        application.read(ShowShop.class, Town.STAFF, (query, request) -> views.file(query.shop()));
         application.read(ShopHistory.class, Town.STAFF.or(town.shops()), views::history);
         if (!town.isOperator()) {
             return;
         }
         Registrations registrations = new Registrations(town);
-        application.read(MyShop.class, EVERY_KEY, (asked, request) -> views.of(request.caller()));
-        application.read(ListPlaces.class, town.beneficiaries().or(Access.ANYONE), (asked, request) -> views.places());
+        application.read(MyShop.class, EVERY_KEY, (query, request) -> views.of(request.caller()));
+        application.read(ListPlaces.class, town.beneficiaries().or(Access.ANYONE), (query, request) -> views.places());
         application.act(RegisterShop.class, EVERY_KEY, registrations::register);
         application.write(InviteShop.class, Town.OFFICERS, (wish, request) -> registrations.invite(request));
         application.act(TurnDownShops.class, Town.OFFICERS, registrations::turnDown);

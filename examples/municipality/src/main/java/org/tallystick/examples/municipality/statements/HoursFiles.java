@@ -79,7 +79,7 @@ final class HoursFiles {
     /** The rows of a file, and those of them that were hidden. */
     record FileRows(List<TypedLine> rows, List<WorkRemark> hidden) {}
 
-    /** Refuses the operation as {@link ListFile#read} does. */
+    /** Rejects the operation as {@link ListFile#read} does. */
     static ListFile open(Blob file) throws IOException {
         return ListFile.read(file, FIELDS, MAX_BYTES);
     }

@@ -85,10 +85,10 @@ final class LineCollector {
         failedSuppliers.keySet().retainAll(bySupplier.keySet());
         bySupplier.forEach((supplier, deliveries) -> {
             Failures failed = failedSuppliers.get(supplier);
-            boolean goesOn =
+            boolean shouldContinue =
                     failed == null || !failed.isBackingOffAt(organisation.kit().now());
-            for (int i = 0; goesOn && i < Math.min(deliveries.size(), DOSSIERS_PER_ROUND); i++) {
-                goesOn = attempt(deliveries.get(i), waiting.get(deliveries.get(i)), clerk);
+            for (int i = 0; shouldContinue && i < Math.min(deliveries.size(), DOSSIERS_PER_ROUND); i++) {
+                shouldContinue = attempt(deliveries.get(i), waiting.get(deliveries.get(i)), clerk);
             }
         });
         idleAt = waiting.isEmpty() ? height : -1;

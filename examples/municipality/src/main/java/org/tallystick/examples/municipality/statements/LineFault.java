@@ -30,8 +30,8 @@ public enum LineFault {
     /** Hours of a birth have been billed before, by this or another organisation. */
     CARE_TWICE;
 
-    /** The refusal of an operation for this fault. */
-    public OperationRejectedException refusal() {
+    /** Returns the exception that rejects an operation for this fault. */
+    public OperationRejectedException rejection() {
         return switch (this) {
             case MISSING -> Operation.rejection("LinesMissing");
             case UNREACHABLE -> Operation.rejection("LinesUnreachable");

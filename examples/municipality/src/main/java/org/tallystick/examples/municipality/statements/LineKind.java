@@ -27,7 +27,7 @@ public interface LineKind {
     /** The dossiers that the client's node must file to have its own copy of lines without a fault. None if it has them. */
     List<Edit<?>> copiesOf(List<WorkRow> works);
 
-    /** The dossiers by which the client's node tells the supplier what {@link #faultOf} has found. None by default. */
+    /** The dossiers through which the client's node reports the findings of {@link #faultOf} to the supplier. None by default. */
     default List<Edit<?>> findingsOf(List<WorkRow> works) {
         return List.of();
     }

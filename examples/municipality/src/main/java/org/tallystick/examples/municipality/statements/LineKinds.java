@@ -47,7 +47,7 @@ final class LineKinds {
         fileAndCall(LineKind::copiesOf, works, clerk, call);
     }
 
-    /** The same for what tells the supplier about the faults. */
+    /** The same for the dossiers that report the faults to the supplier. */
     void explainAndCall(List<WorkRow> works, Clerk clerk, Call<?> call) {
         fileAndCall(LineKind::findingsOf, works, clerk, call);
     }
@@ -79,10 +79,10 @@ final class LineKinds {
         try {
             clerk.file(edit, with);
             return true;
-        } catch (OperationRejectedException | RevertedException refusal) {
-            String reason = refusal instanceof RevertedException reverted ? reverted.code() : refusal.getMessage();
+        } catch (OperationRejectedException | RevertedException rejection) {
+            String reason = rejection instanceof RevertedException reverted ? reverted.code() : rejection.getMessage();
             if (!"Overtaken".equals(reason)) {
-                throw refusal;
+                throw rejection;
             }
             return false;
         }

@@ -182,7 +182,7 @@ record WorkDrafts(Organisation organisation, WorkRows rows) {
         return basis;
     }
 
-    /** Refuses the operation unless an agreement takes typed statements for a period. */
+    /** Rejects the operation unless the agreement accepts typed work statements for the period. */
     static void requireOpenPeriod(WorkBasis basis, YearMonth period, LocalDate today) {
         Operation.require(basis.terms().minCases() == 0, "OnlyCareLog");
         Operation.require(!period.isAfter(YearMonth.from(basis.lastDay())), "AfterEnd", "lastDay", basis.lastDay());
@@ -193,7 +193,7 @@ record WorkDrafts(Organisation organisation, WorkRows rows) {
         List<PricedItem> price() throws ContractRevert;
     }
 
-    /** Refuses the operation with the reason that the contract would give. */
+    /** Rejects the operation with the reason that the contract would give. */
     private static List<PricedItem> priced(Pricer pricer) {
         try {
             return pricer.price();

@@ -2,9 +2,9 @@ package org.tallystick.examples.municipality.statements;
 
 import org.tallystick.examples.municipality.statements.WorkViews.WorkRemark;
 
-/** What is noticed about a row or a worker. */
+/** A validation finding for a row or a worker. */
 public enum WorkFinding {
-    /** The name is empty, too long, or damaged. */
+    /** The name is empty, too long or corrupt. */
     BAD_NAME(Weight.BLOCKS),
     /** The agreement has no rate of this name. */
     UNKNOWN_RATE(Weight.BLOCKS),
@@ -51,7 +51,7 @@ public enum WorkFinding {
     /** The client has disputed exactly these lines. */
     DISPUTED_BEFORE(Weight.WARNS);
 
-    /** What a finding does. */
+    /** The severity of a finding. */
     public enum Weight {
         /** Nothing is prepared. */
         BLOCKS,

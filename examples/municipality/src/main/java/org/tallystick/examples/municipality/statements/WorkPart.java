@@ -20,7 +20,7 @@ import org.tallystick.examples.municipality.statements.WorkOperations.ShowWorkFo
 import org.tallystick.examples.municipality.statements.WorkOperations.ShowWorkPeriod;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkTask;
 
-/** Statements of work, and credits. */
+/** Work statements and credits. */
 public final class WorkPart {
     private static final Duration COLLECTION_INTERVAL = Duration.ofSeconds(1);
 

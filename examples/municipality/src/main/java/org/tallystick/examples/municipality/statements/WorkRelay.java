@@ -39,14 +39,14 @@ record WorkRelay(Organisation organisation, WorkRows rows) {
                     entry.agreement().equals(first.agreement()) && entry.version() == first.version(), "WrongItems");
             Operation.require(entry.isCredit() == first.isCredit(), "WrongItems");
             if (!entry.dossier().equals(dossier)) {
-                throw LineFault.CHANGED.refusal();
+                throw LineFault.CHANGED.rejection();
             }
             if (!entry.isCredit()) {
                 WorkDrafts.requireOpenPeriod(basis, entry.period(), organisation.today());
             }
             TimesheetCheck.faultOf(sheets.get(i), entry, basis, organisation.today())
                     .ifPresent(fault -> {
-                        throw fault.refusal();
+                        throw fault.rejection();
                     });
             Operation.require(rows.find(entry.id()).isEmpty(), "StatedTwice");
         }
@@ -106,7 +106,7 @@ record WorkRelay(Organisation organisation, WorkRows rows) {
                 .flatMap(work -> lines.faultOf(work).stream())
                 .findFirst()
                 .ifPresent(fault -> {
-                    throw fault.refusal();
+                    throw fault.rejection();
                 });
     }
 

@@ -49,7 +49,7 @@ final class WorkRows {
         return agreements;
     }
 
-    /** Refuses the operation with {@code NotFound} unless the party may see it. */
+    /** Rejects the operation with {@code NotFound} unless the party may see it. */
     WorkRow get(Party party, Hash id) {
         return find(id).filter(row -> row.supplier().equals(party)
                         || (row.client().equals(party) && row.trail().approver().isPresent()))

@@ -1,2 +1,2 @@
-/** Statements of work, and credits. */
+/** Work statements and credits. */
 package org.tallystick.examples.municipality.statements;

@@ -71,7 +71,7 @@ final class SupplierIntake {
         });
     }
 
-    /** The contract would refuse it too, but only after two persons have signed. */
+    /** The contract would reject it too, but only after two persons have signed. */
     static void requireVatNumberKept(SupplierDossier present, Particulars next) {
         Operation.require(
                 present.particulars().vatNumber().isEmpty() || !next.vatNumber().isEmpty(), "SupplierVatNumberStays");

@@ -42,7 +42,7 @@ public final class SuppliersPart {
         application.keep(SupplierDossier.KIND);
         orders.kinds().forEach(application::order);
 
-        application.read(MySupplier.class, EVERY_KEY, (asked, request) -> suppliers.viewOf(request.caller()));
+        application.read(MySupplier.class, EVERY_KEY, (query, request) -> suppliers.viewOf(request.caller()));
         application.write(RegisterSupplier.class, EVERY_KEY.rateLimitPerKey(MAX_WRITES_PER_MINUTE), intake::register);
         application.act(ChangeSupplier.class, admitted, intake::change);
         application.act(
@@ -50,8 +50,8 @@ public final class SuppliersPart {
                 admitted,
                 (wish, request) -> suspend(suppliers, organisation.partyOf(request), request));
 
-        application.read(ListSuppliers.class, Organisation.STAFF, (asked, request) -> suppliers.list());
-        application.read(ShowSupplier.class, Organisation.STAFF, (asked, request) -> notes.file(asked.party()));
+        application.read(ListSuppliers.class, Organisation.STAFF, (query, request) -> suppliers.list());
+        application.read(ShowSupplier.class, Organisation.STAFF, (query, request) -> notes.file(query.party()));
         application.act(
                 SuspendOutsider.class,
                 Organisation.APPROVERS,

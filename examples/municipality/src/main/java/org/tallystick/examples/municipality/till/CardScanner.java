@@ -28,7 +28,7 @@ record CardScanner(Town town) {
     /** The least informative reasons, so any other card's reason takes precedence. */
     private static final List<String> VAGUE_REASONS = List.of("NotAdmitted", "NoRight");
 
-    /** At least one; else the refusal has the contract's reason. */
+    /** Returns at least one card, or rejects the operation with the contract's reason. */
     List<UsableCard> scan(AccountId shop, List<AccountId> cards) {
         List<UsableCard> usable = new ArrayList<>();
         List<String> reasons = new ArrayList<>();

@@ -103,7 +103,7 @@ public final class CheckoutOperations {
     /** The same for the accounts of a coupon, a PIN card or an offline code. */
     public record ScanCards(@MaxItems(MAX_CARDS) List<AccountId> cards) implements Operation.Read<List<UsableCard>> {}
 
-    /** For a paper list: the scheme of a coupon, also if that is used or the scheme has ended. The answer lists no cards. */
+    /** For a paper list: the scheme of a coupon, also if that is used or the scheme has ended. The response lists no cards. */
     public record SchemeOfCoupon(AccountId coupon) implements Operation.Read<CardList> {}
 
     /** Sends the single payment request that a code allows. */

@@ -67,7 +67,7 @@ final class CheckoutRelay {
         Access beneficiaries = town.beneficiaries();
         application.write(OpenCheckout.class, beneficiaries, this::open);
         application.readLater(WatchCheckout.class, beneficiaries, this::watch);
-        application.act(AnswerTill.class, beneficiaries, this::answer);
+        application.act(AnswerTill.class, beneficiaries, this::respond);
         application.write(VoidPass.class, beneficiaries, this::voidPass);
 
         Access shops = town.shops();
@@ -104,9 +104,9 @@ final class CheckoutRelay {
         return checkout.watch(watch.seen(), now(), polls);
     }
 
-    private void answer(AnswerTill answer, Request request) {
-        PhoneCheckout checkout = checkouts.ofPhone(request.caller(), answer.code(), now());
-        answer.pass().ifPresentOrElse(pass -> checkout.agree(pass, now()), checkout::end);
+    private void respond(AnswerTill response, Request request) {
+        PhoneCheckout checkout = checkouts.ofPhone(request.caller(), response.code(), now());
+        response.pass().ifPresentOrElse(pass -> checkout.agree(pass, now()), checkout::end);
     }
 
     private Optional<Booking> voidPass(VoidPass operation, WriteRequest request) {
@@ -150,13 +150,13 @@ final class CheckoutRelay {
 
     private CompletableFuture<TillView> awaitBeneficiary(AwaitHolder await, Request request) {
         return checkouts
-                .askedBy(request.caller(), await.code())
-                .map(checkout -> checkout.awaitAnswer(polls))
+                .requestedBy(request.caller(), await.code())
+                .map(checkout -> checkout.awaitResponse(polls))
                 .orElseGet(() -> CompletableFuture.completedFuture(new TillView(Stage.ENDED, Optional.empty())));
     }
 
     private void end(EndCheckout end, Request request) {
-        checkouts.askedBy(request.caller(), end.code()).ifPresent(checkout -> {
+        checkouts.requestedBy(request.caller(), end.code()).ifPresent(checkout -> {
             syncWithLedger(checkout);
             checkout.abandon();
         });

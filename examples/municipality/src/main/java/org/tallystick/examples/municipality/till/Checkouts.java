@@ -62,14 +62,17 @@ final class Checkouts {
         return Optional.ofNullable(byPhone.get(phone));
     }
 
-    /** Refuses with {@code NotShowing} unless the code is the phone's own. */
+    /** Rejects with {@code NotShowing} unless the code is the phone's own. */
     synchronized PhoneCheckout ofPhone(AccountId phone, String code, Instant now) {
         return lastOf(phone)
                 .filter(checkout -> checkout.codes().contains(code) && !checkout.isExpired(now))
                 .orElseThrow(() -> Operation.rejection("NotShowing"));
     }
 
-    /** The checkout that waits for a question under a code; else {@code NotShowing}, or {@code TooManyWrongDigits}. */
+    /**
+     * Returns the checkout awaiting a payment request under a code; otherwise rejects with {@code NotShowing} or
+     * {@code TooManyWrongDigits}.
+     */
     synchronized PhoneCheckout shownTo(AccountId shop, String code, Instant now) {
         boolean isGuessable = code.length() == DIGITS;
         Operation.require(!isGuessable || wrongDigits.hasLeft(shop, now), "TooManyWrongDigits");
@@ -84,8 +87,8 @@ final class Checkouts {
     }
 
     /** Returns empty unless this shop sent the code's payment request, so guessing reveals nothing. */
-    synchronized Optional<PhoneCheckout> askedBy(AccountId shop, String code) {
-        return Optional.ofNullable(byCode.get(code)).filter(checkout -> checkout.isAskedBy(shop));
+    synchronized Optional<PhoneCheckout> requestedBy(AccountId shop, String code) {
+        return Optional.ofNullable(byCode.get(code)).filter(checkout -> checkout.isRequestedBy(shop));
     }
 
     /** Evicts expired entries. */

@@ -28,7 +28,7 @@ final class LongPolls implements AutoCloseable {
     }
 
     /** A future that completes when the poll is over, unless its owner completes it earlier. */
-    CompletableFuture<Void> begin() {
+    CompletableFuture<Void> start() {
         CompletableFuture<Void> poll = new CompletableFuture<>();
         Future<?> end = timer.schedule(() -> poll.complete(null), length.toNanos(), TimeUnit.NANOSECONDS);
         poll.thenRun(() -> end.cancel(false));

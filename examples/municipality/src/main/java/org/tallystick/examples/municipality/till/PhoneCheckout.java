@@ -67,8 +67,8 @@ final class PhoneCheckout {
         return stage == Stage.SHOWING;
     }
 
-    synchronized boolean isAskedBy(AccountId shop) {
-        return question.filter(asked -> asked.shop().equals(shop)).isPresent();
+    synchronized boolean isRequestedBy(AccountId shop) {
+        return question.filter(paymentRequest -> paymentRequest.shop().equals(shop)).isPresent();
     }
 
     synchronized boolean isExpired(Instant now) {
@@ -78,19 +78,19 @@ final class PhoneCheckout {
     /** Returns the payment that the shop can still make with the beneficiary's pass. */
     synchronized Optional<PaymentId> openPayment() {
         boolean isOpen = stage == Stage.AGREED || stage == Stage.ABANDONED;
-        return question.filter(asked -> isOpen).map(TillQuestion::payment);
+        return question.filter(paymentRequest -> isOpen).map(TillQuestion::payment);
     }
 
-    synchronized void ask(TillQuestion asked) {
+    synchronized void ask(TillQuestion paymentRequest) {
         Operation.require(stage == Stage.SHOWING, "NotShowing");
-        question = Optional.of(asked);
+        question = Optional.of(paymentRequest);
         moveTo(Stage.ASKED);
     }
 
     /** The ledger checks the signature. */
     synchronized void agree(Signed<Pass> signed, Instant now) {
         Operation.require(stage == Stage.ASKED, "QuestionGone");
-        Operation.require(answers(signed, question.orElseThrow()), "NotThePassAskedFor");
+        Operation.require(matches(signed, question.orElseThrow()), "NotThePassAskedFor");
         Instant end = signed.statement().validUntil();
         Operation.require(end.isAfter(now) && !end.isAfter(now.plus(MAX_PASS_LIFETIME)), "RequestExpired");
         pass = Optional.of(signed);
@@ -99,17 +99,17 @@ final class PhoneCheckout {
     }
 
     /** No field is left to the phone's choice: a pass that the till cannot even send must not reach it. */
-    private static boolean answers(Signed<Pass> signed, TillQuestion asked) {
+    private static boolean matches(Signed<Pass> signed, TillQuestion paymentRequest) {
         Pass terms = signed.statement();
-        return signed.signer().equals(asked.card())
+        return signed.signer().equals(paymentRequest.card())
                 && signed.signatures().size() == 1
                 && signed.contract().equals(CONTRACT)
                 && terms.product().equals(Product.ANY)
                 && terms.mode() == Mode.EXACT
-                && terms.number() == asked.number()
-                && terms.submitter().equals(Optional.of(asked.shop()))
-                && terms.amount().measure() == asked.amount().measure()
-                && terms.amount().units().units() <= asked.amount().units().units();
+                && terms.number() == paymentRequest.number()
+                && terms.submitter().equals(Optional.of(paymentRequest.shop()))
+                && terms.amount().measure() == paymentRequest.amount().measure()
+                && terms.amount().units().units() <= paymentRequest.amount().units().units();
     }
 
     /** Closes the checkout, unless the beneficiary has signed. */
@@ -165,7 +165,7 @@ final class PhoneCheckout {
     }
 
     /** Completes with the point of sale's view when the beneficiary responds or the poll times out. */
-    synchronized CompletableFuture<TillView> awaitAnswer(LongPolls polls) {
+    synchronized CompletableFuture<TillView> awaitResponse(LongPolls polls) {
         tillWaits = nextPoll(tillWaits, stage == Stage.ASKED, polls);
         return tillWaits.thenApply(woken -> tillView());
     }
@@ -173,6 +173,6 @@ final class PhoneCheckout {
     private static CompletableFuture<Void> nextPoll(
             CompletableFuture<Void> earlier, boolean mustWait, LongPolls polls) {
         earlier.complete(null);
-        return mustWait ? polls.begin() : CompletableFuture.completedFuture(null);
+        return mustWait ? polls.start() : CompletableFuture.completedFuture(null);
     }
 }

@@ -101,8 +101,8 @@ class AgreementViewsTest {
         assertThat(view(gouda).versions()).containsExactly(1, 2);
         assertThat(view(gouda).row()).isEmpty();
         assertThat(view(breda).versions()).containsExactly(2, 3);
-        breda.refuses("NoAgreement", breda.teamLead(), new ShowAgreement(first.agreement(), Optional.of(1)));
-        gouda.refuses("NoSuchProposal", gouda.teamLead(), new ShowTerms(first.agreement(), 3, Optional.empty()));
+        breda.rejects("NoAgreement", breda.teamLead(), new ShowAgreement(first.agreement(), Optional.of(1)));
+        gouda.rejects("NoSuchProposal", gouda.teamLead(), new ShowTerms(first.agreement(), 3, Optional.empty()));
     }
 
     @Test

@@ -26,31 +26,31 @@ class OfferValidatorTest {
         return HarnessTerms.between(delft, gouda).rate("Adviser", 8_500);
     }
 
-    private void assertRefusedAtOnce(String reason, OfferedTerms offer) {
-        delft.refuses(reason, delft.teamLead(), new CheckTerms(offer));
-        delft.refuses(reason, delft.budgetHolder(0), new ProposeAgreement(offer));
+    private void assertRejectedImmediately(String reason, OfferedTerms offer) {
+        delft.rejects(reason, delft.teamLead(), new CheckTerms(offer));
+        delft.rejects(reason, delft.budgetHolder(0), new ProposeAgreement(offer));
     }
 
     @Test
     void namesWhatIsWrongWithTheFigures() {
         RateName distance = new RateName("Travel", Wording.Unit.KILOMETRE);
-        assertRefusedAtOnce(
+        assertRejectedImmediately(
                 "FractionOfCent", form().rate(distance, Decimal.parse("0.235")).build());
-        assertRefusedAtOnce(
+        assertRejectedImmediately(
                 "WrongDates",
                 form().term(region.today(), region.today().minusDays(1)).build());
-        assertRefusedAtOnce(
+        assertRejectedImmediately(
                 "WrongPrices", form().milestone("All", 200).maximum(100).build());
-        assertRefusedAtOnce("WrongVat", form().vat(VatCategory.S, 0, "").build());
-        assertRefusedAtOnce("NoMandates", form().mandates(0, 0).build());
-        assertRefusedAtOnce(
+        assertRejectedImmediately("WrongVat", form().vat(VatCategory.S, 0, "").build());
+        assertRejectedImmediately("NoMandates", form().mandates(0, 0).build());
+        assertRejectedImmediately(
                 "WrongRouting", form().codes(Codes.NONE, Codes.NONE, "12").build());
     }
 
     @Test
     void namesWhatIsWrongWithTheParties() {
         Party breda = new Party("breda");
-        assertRefusedAtOnce(
+        assertRejectedImmediately(
                 "NoParticulars", form().parties(new Party("delft"), breda).build());
         Particulars full = TermsDesk.particulars("Breda");
         region.organisation("breda")
@@ -64,14 +64,14 @@ class OfferValidatorTest {
                         "",
                         full.iban())));
 
-        assertRefusedAtOnce(
+        assertRejectedImmediately(
                 "NoVatNumber", form().parties(new Party("delft"), breda).build());
-        assertRefusedAtOnce(
+        assertRejectedImmediately(
                 "NoVatNumber",
                 form().parties(breda, new Party("delft"))
                         .vat(VatCategory.AE, 0, "")
                         .build());
-        assertRefusedAtOnce(
+        assertRejectedImmediately(
                 "WrongParties", form().parties(breda, new Party("gouda")).build());
         delft.carryOut(new ProposeAgreement(form().parties(new Party("delft"), breda)
                 .vat(VatCategory.O, 0, "")
@@ -81,11 +81,11 @@ class OfferValidatorTest {
     @Test
     void namesWhatIsWrongWithAnAmendment() {
         OfferedTerms first = HarnessTerms.agree(form().build(), delft, gouda);
-        assertRefusedAtOnce("OutOfDate", first);
-        assertRefusedAtOnce(
+        assertRejectedImmediately("OutOfDate", first);
+        assertRejectedImmediately(
                 "WrongAmendment",
                 TermsBuilder.after(first).periods(Cycle.QUARTER, true).build());
-        assertRefusedAtOnce(
+        assertRejectedImmediately(
                 "WrongAmendment",
                 TermsBuilder.after(first)
                         .parties(new Party("gouda"), new Party("delft"))
@@ -93,8 +93,8 @@ class OfferValidatorTest {
 
         OfferedTerms second = TermsBuilder.after(first).maximum(20_000_000).build();
         gouda.carryOut(new ProposeAgreement(second));
-        assertRefusedAtOnce("ProposalsOpen", TermsBuilder.after(first).build());
+        assertRejectedImmediately("ProposalsOpen", TermsBuilder.after(first).build());
         delft.carryOut(HarnessTerms.signing(second));
-        assertRefusedAtOnce("OutOfDate", TermsBuilder.after(first).build());
+        assertRejectedImmediately("OutOfDate", TermsBuilder.after(first).build());
     }
 }

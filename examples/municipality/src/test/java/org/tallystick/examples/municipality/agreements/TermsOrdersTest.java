@@ -35,7 +35,7 @@ class TermsOrdersTest {
     }
 
     @Test
-    void theApproversOfAnAmendmentAreWarnedOfTheStatementsThatLapse() {
+    void theApproversOfAnAmendmentAreWarnedOfTheStatementsThatExpire() {
         work.approved("Anna;Adviser;;10");
         OfferedTerms offer = amendment().price(0, 9_000).build();
         Note lapse = Note.warning("OpenStatementsLapse", "amount", Amount.of(80_000));
@@ -51,11 +51,11 @@ class TermsOrdersTest {
     @Test
     void noOrderIsPreparedForLessThanWhatIsAccepted() {
         work.billed("Anna;Adviser;;100");
-        town.refuses(
+        town.rejects(
                 "BelowAccepted",
                 town.budgetHolder(0),
                 new ProposeAgreement(amendment().maximum(799_999).build()));
-        town.refuses("BelowAccepted", town.budgetHolder(0), new ChangeYearBudget(2027, Amount.of(799_999)));
+        town.rejects("BelowAccepted", town.budgetHolder(0), new ChangeYearBudget(2027, Amount.of(799_999)));
     }
 
     @Test
@@ -63,7 +63,7 @@ class TermsOrdersTest {
         Draft own = town.call(
                 town.budgetHolder(0),
                 new ProposeAgreement(amendment().price(0, 7_000).build()));
-        town.refuses(
+        town.rejects(
                 "TermsOrderWaits",
                 town.budgetHolder(1),
                 new ProposeAgreement(amendment().build()));

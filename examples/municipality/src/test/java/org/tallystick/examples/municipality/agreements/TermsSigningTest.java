@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.agreements;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.HarnessTown.assertRefused;
+import static org.tallystick.examples.municipality.HarnessTown.assertRejected;
 
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -51,7 +51,7 @@ class TermsSigningTest {
     @Test
     void bothNodesReadWhatBothHaveSigned() {
         delft.carryOut(new ProposeAgreement(first));
-        assertRefused("NoAgreement", () -> at(delft));
+        assertRejected("NoAgreement", () -> at(delft));
         assertThat(new Agreements(gouda.organisation())
                         .awaiting(gouda.organisation().party()))
                 .containsExactly(new TermsId(id, 1));
@@ -61,25 +61,25 @@ class TermsSigningTest {
         assertThat(at(gouda)).isEqualTo(at(delft));
         assertThat(at(gouda).wording()).isEqualTo(first.wording());
         assertThat(gouda.call(gouda.teamLead(), new CountProposals())).isZero();
-        assertRefused("NoAgreement", () -> at(HarnessTerms.member(region, "breda")));
+        assertRejected("NoAgreement", () -> at(HarnessTerms.member(region, "breda")));
     }
 
     @Test
     void onlyBudgetHoldersBindTheirOrganisation() {
-        delft.refuses("NotAllowed", delft.manager(), new ProposeAgreement(first));
+        delft.rejects("NotAllowed", delft.manager(), new ProposeAgreement(first));
         delft.carryOut(new ProposeAgreement(first));
-        gouda.refuses("NotAllowed", gouda.teamLead(), HarnessTerms.signing(first));
-        gouda.refuses("NotAllowed", gouda.manager(), declining(first));
-        gouda.refuses("NotAllowed", delft.budgetHolder(0), HarnessTerms.signing(first));
+        gouda.rejects("NotAllowed", gouda.teamLead(), HarnessTerms.signing(first));
+        gouda.rejects("NotAllowed", gouda.manager(), declining(first));
+        gouda.rejects("NotAllowed", delft.budgetHolder(0), HarnessTerms.signing(first));
     }
 
     @Test
     void aSignatureIsForExactlyOneHashAndIsGivenOnce() {
         delft.carryOut(new ProposeAgreement(first));
-        gouda.refuses("NoSuchProposal", gouda.budgetHolder(0), new SignAgreement(id, 1, Secrets.random()));
-        delft.refuses("NoSuchProposal", delft.budgetHolder(0), HarnessTerms.signing(first));
+        gouda.rejects("NoSuchProposal", gouda.budgetHolder(0), new SignAgreement(id, 1, Secrets.random()));
+        delft.rejects("NoSuchProposal", delft.budgetHolder(0), HarnessTerms.signing(first));
         gouda.call(gouda.budgetHolder(0), HarnessTerms.signing(first));
-        gouda.refuses("TermsOrderWaits", gouda.budgetHolder(1), HarnessTerms.signing(first));
+        gouda.rejects("TermsOrderWaits", gouda.budgetHolder(1), HarnessTerms.signing(first));
     }
 
     @Test
@@ -95,11 +95,11 @@ class TermsSigningTest {
     @Test
     void anAmendmentKeepsTheSubjectsAndTheOldWords() {
         HarnessTerms.agree(first, delft, gouda);
-        OfferedTerms refused = TermsBuilder.after(first).price(0, 9_900).build();
-        gouda.carryOut(new ProposeAgreement(refused));
-        delft.call(delft.budgetHolder(0), declining(refused));
+        OfferedTerms rejected = TermsBuilder.after(first).price(0, 9_900).build();
+        gouda.carryOut(new ProposeAgreement(rejected));
+        delft.call(delft.budgetHolder(0), declining(rejected));
         HarnessTerms.agree(
-                TermsBuilder.after(first).price(0, 9_000).words("Advice", "").build(), gouda, delft);
+                TermsBuilder.after(first).price(0, 9_000).titleAndDescription("Advice", "").build(), gouda, delft);
 
         YearMonth march = YearMonth.of(2027, 3);
         assertThat(at(delft).wording().title()).isEqualTo("Advice");
@@ -121,9 +121,9 @@ class TermsSigningTest {
         delft.carryOut(HarnessTerms.signing(transfer));
 
         assertThat(at(breda).wording().secret()).isEqualTo(first.wording().secret());
-        assertRefused("NoAgreement", () -> new Agreements(breda.organisation()).get(id, 1));
-        gouda.refuses("NoAgreement", gouda.budgetHolder(0), new GiveNotice(id, region.today()));
-        gouda.refuses(
+        assertRejected("NoAgreement", () -> new Agreements(breda.organisation()).get(id, 1));
+        gouda.rejects("NoAgreement", gouda.budgetHolder(0), new GiveNotice(id, region.today()));
+        gouda.rejects(
                 "NoAgreement",
                 gouda.budgetHolder(0),
                 new ProposeAgreement(TermsBuilder.after(transfer).build()));
@@ -136,7 +136,7 @@ class TermsSigningTest {
 
         LocalDate end = region.today().plusDays(30);
         assertThat(at(delft).row().lastDay()).isEqualTo(end);
-        delft.refuses("EndsSooner", delft.budgetHolder(0), new GiveNotice(id, end.minusDays(1)));
+        delft.rejects("EndsSooner", delft.budgetHolder(0), new GiveNotice(id, end.minusDays(1)));
     }
 
     @Test
@@ -150,9 +150,9 @@ class TermsSigningTest {
         delft.carryOut(new ProposeAgreement(offer));
         SignTerms act = new SignTerms(painter.party(), offer.agreement(), 1, offer.agreement());
 
-        delft.refuses("NotAllowed", rival.key(), HarnessTerms.word(region, rival.key(), act));
-        delft.refuses("NotAllowed", delft.budgetHolder(0), HarnessTerms.word(region, painter.key(), act));
-        delft.refuses("NoAgreement", rival.key(), new ShowAgreement(offer.agreement(), Optional.empty()));
+        delft.rejects("NotAllowed", rival.key(), HarnessTerms.word(region, rival.key(), act));
+        delft.rejects("NotAllowed", delft.budgetHolder(0), HarnessTerms.word(region, painter.key(), act));
+        delft.rejects("NoAgreement", rival.key(), new ShowAgreement(offer.agreement(), Optional.empty()));
         assertThat(rival.call(new ListAgreements())).isEmpty();
         HarnessTerms.signAsSupplier(region, delft, painter.key(), offer);
         painter.call(HarnessTerms.word(

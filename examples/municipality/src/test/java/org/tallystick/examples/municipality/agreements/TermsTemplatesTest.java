@@ -25,19 +25,19 @@ class TermsTemplatesTest {
                 .containsExactly(saving("advice", "New").template());
 
         SaveTemplate removal = new SaveTemplate(new TermsTemplate("Advice", Map.of()));
-        delft.refuses("NotAllowed", delft.teamLead(), removal);
+        delft.rejects("NotAllowed", delft.teamLead(), removal);
         delft.call(delft.budgetHolder(0), removal);
         assertThat(delft.call(delft.teamLead(), new ListTemplates())).isEmpty();
-        delft.refuses("NotFound", delft.budgetHolder(0), removal);
+        delft.rejects("NotFound", delft.budgetHolder(0), removal);
     }
 
     @Test
     void namesAndNumberAreBounded() {
-        delft.refuses("WordsNeeded", delft.budgetHolder(0), saving("", "Title"));
+        delft.rejects("WordsNeeded", delft.budgetHolder(0), saving("", "Title"));
         for (int i = 0; i < TermsTemplates.MAX_TEMPLATES; i++) {
             delft.call(delft.budgetHolder(0), saving("Template " + i, "Title"));
         }
-        delft.refuses("TooManyTemplates", delft.budgetHolder(0), saving("One more", "Title"));
+        delft.rejects("TooManyTemplates", delft.budgetHolder(0), saving("One more", "Title"));
         delft.call(delft.budgetHolder(0), saving("Template 0", "Changed"));
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.examples.municipality.HarnessOrganisation;
 import org.tallystick.examples.municipality.HarnessRegion;
-import org.tallystick.examples.municipality.RefusingClerk;
+import org.tallystick.examples.municipality.RejectingClerk;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 
@@ -41,7 +41,7 @@ class WordingRenewalTest {
         region.advanceTo(region.today().plusYears(2));
         WordingRenewal renewal = new WordingRenewal(gouda.organisation(), new Agreements(gouda.organisation()));
 
-        assertThat(RefusingClerk.attemptsOf(renewal::run)).isEqualTo(2);
+        assertThat(RejectingClerk.attemptsOf(renewal::run)).isEqualTo(2);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.agreements;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.HarnessTown.assertRefused;
+import static org.tallystick.examples.municipality.HarnessTown.assertRejected;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,12 +22,12 @@ class WordingValidatorTest {
     }
 
     private void assertFault(String reason, String field) {
-        assertThat(assertRefused(reason, this::check)).containsEntry("field", field);
+        assertThat(assertRejected(reason, this::check)).containsEntry("field", field);
     }
 
     @Test
     void takesAccentsOtherScriptsAndWhatXmlOnlyEscapes() {
-        form.words("Coördinatie <R&D> \"’s-Gravendeel\" 翻訳", "One.\nTwo.");
+        form.titleAndDescription("Coördinatie <R&D> \"’s-Gravendeel\" 翻訳", "One.\nTwo.");
         check();
     }
 
@@ -37,7 +37,7 @@ class WordingValidatorTest {
                 0, 9, 0xb, 0xd, 0x7f, 0x85, 0xa0, 0xad, 0x200b, 0x2028, 0x202e, 0x2066, 0x3164, 0xd800, 0xe000, 0xfe0f,
                 0xfeff, 0xffff, 0xe0041
             })
-    void refusesWhatXmlOrTheEyeCannotTakeInEveryField(int character) {
+    void rejectsWhatXmlOrTheEyeCannotTakeInEveryField(int character) {
         String text = "a" + Character.toString(character) + "b";
         form.vat(VatCategory.E, 0, text);
         assertFault("HiddenCharacters", "exemption");
@@ -49,25 +49,25 @@ class WordingValidatorTest {
         assertFault("HiddenCharacters", "milestoneName0");
         form.rate(text, 1);
         assertFault("HiddenCharacters", "rateName1");
-        form.words("Title", text);
+        form.titleAndDescription("Title", text);
         assertFault("HiddenCharacters", "description");
-        form.words(text, "");
+        form.titleAndDescription(text, "");
         assertFault("HiddenCharacters", "title");
     }
 
     @Test
-    void refusesWordsThatPushOtherWordsOutOfSight() {
-        form.words("a" + Character.toString(0x301).repeat(4), "");
+    void rejectsWordsThatPushOtherWordsOutOfSight() {
+        form.titleAndDescription("a" + Character.toString(0x301).repeat(4), "");
         assertFault("HiddenCharacters", "title");
-        form.words("a     b", "");
+        form.titleAndDescription("a     b", "");
         assertFault("HiddenCharacters", "title");
-        form.words("a\nb", "");
+        form.titleAndDescription("a\nb", "");
         assertFault("HiddenCharacters", "title");
-        form.words("a".repeat(WordingValidator.MAX_TITLE + 1), "");
+        form.titleAndDescription("a".repeat(WordingValidator.MAX_TITLE + 1), "");
         assertFault("WordsTooLong", "title");
-        form.words("Title", "a\n".repeat(WordingValidator.MAX_PARAGRAPHS) + "a");
+        form.titleAndDescription("Title", "a\n".repeat(WordingValidator.MAX_PARAGRAPHS) + "a");
         assertFault("TooManyParagraphs", "description");
-        form.words("Title", "a".repeat(WordingValidator.MAX_DESCRIPTION + 1));
+        form.titleAndDescription("Title", "a".repeat(WordingValidator.MAX_DESCRIPTION + 1));
         assertFault("WordsTooLong", "description");
     }
 
@@ -84,7 +84,7 @@ class WordingValidatorTest {
         assertFault("WordsNeeded", "exemption");
         form.rate("ADVISER", 100);
         assertFault("PriceNamedTwice", "rateName1");
-        form.words("", "");
+        form.titleAndDescription("", "");
         assertFault("WordsNeeded", "title");
     }
 }

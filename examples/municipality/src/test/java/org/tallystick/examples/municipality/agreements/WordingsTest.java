@@ -39,7 +39,7 @@ class WordingsTest {
     }
 
     private void assertCannotBeSigned(String reason, OfferedTerms offer) {
-        gouda.refuses(reason, gouda.budgetHolder(0), HarnessTerms.signing(offer));
+        gouda.rejects(reason, gouda.budgetHolder(0), HarnessTerms.signing(offer));
         TermsView shown = gouda.call(gouda.manager(), new ShowAgreement(offer.agreement(), Optional.empty()))
                 .shown()
                 .after();
@@ -64,7 +64,7 @@ class WordingsTest {
     @Test
     void otherWordsThanThoseOfTheCommitmentCannotBeSigned() {
         OfferedTerms offer = form.build();
-        propose(offer, form.words("Something else", "").build().wording());
+        propose(offer, form.titleAndDescription("Something else", "").build().wording());
         assertCannotBeSigned("WordingDiffers", offer);
     }
 
@@ -79,7 +79,7 @@ class WordingsTest {
     @Test
     void wordsThatTurnTheTextRoundCannotBeSigned() {
         OfferedTerms offer =
-                form.words("Advice " + Character.toString(0x202e) + "001", "").build();
+                form.titleAndDescription("Advice " + Character.toString(0x202e) + "001", "").build();
         propose(offer, offer.wording());
         assertCannotBeSigned("WordingUnreadable", offer);
     }
@@ -90,7 +90,7 @@ class WordingsTest {
         Wording other =
                 HarnessTerms.between(delft, gouda).rate("Adviser", 8_500).build().wording();
         OfferedTerms next = TermsBuilder.after(first).build(other);
-        delft.refuses("SecretChanged", delft.budgetHolder(0), new ProposeAgreement(next));
+        delft.rejects("SecretChanged", delft.budgetHolder(0), new ProposeAgreement(next));
         propose(next, other);
         assertCannotBeSigned("SecretChanged", next);
     }
@@ -110,13 +110,13 @@ class WordingsTest {
         OfferedTerms offer = form.build();
         delft.carryOut(new ProposeAgreement(offer));
         delft.setAway(true);
-        gouda.refuses("WordingWithheld", gouda.budgetHolder(0), HarnessTerms.signing(offer));
+        gouda.rejects("WordingWithheld", gouda.budgetHolder(0), HarnessTerms.signing(offer));
         delft.setAway(false);
         region.advance(Duration.ofMinutes(1));
         Draft signature = gouda.call(gouda.budgetHolder(0), HarnessTerms.signing(offer));
 
         Hash dossier = Wordings.dossierOf(offer.agreement(), offer.terms().wording(), "gouda");
-        Wording changed = form.words("Changed", "").build().wording();
+        Wording changed = form.titleAndDescription("Changed", "").build().wording();
         delft.clerk()
                 .file(delft.organisation()
                         .dossiers()

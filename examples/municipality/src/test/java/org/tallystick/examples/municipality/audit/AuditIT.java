@@ -69,8 +69,8 @@ import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.Till;
 import org.tallystick.examples.municipality.demo.Treasury;
 import org.tallystick.examples.municipality.families.FamilyOperations.CorrectRight;
-import org.tallystick.examples.municipality.figures.FiguresPart.SchemeFigures;
-import org.tallystick.examples.municipality.figures.FiguresPart.ShowFigures;
+import org.tallystick.examples.municipality.figures.StatisticsPart.SchemeFigures;
+import org.tallystick.examples.municipality.figures.StatisticsPart.ShowFigures;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.WriteOffClaims;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 import org.tallystick.model.AccountId;
@@ -250,7 +250,7 @@ class AuditIT {
     }
 
     @Test
-    void aFamilyThatIsErasedPastTheServicesRefusalNeedsALook() {
+    void aFamilyThatIsErasedPastTheServicesRejectionNeedsALook() {
         Scheme own = SchemeDesk.create(town, SchemeDesk.budget("Audited erasure"));
         Resident family = Residents.household(town, own);
         PrintedCode letter = Postroom.replace(town, family.id(), Parent.FIRST);
@@ -304,8 +304,8 @@ class AuditIT {
     @Test
     void onlyAuditorsAskAndOnlyAtTheirOwnNode() {
         ListFindings asked = new ListFindings(Optional.empty(), Optional.empty(), 0);
-        ApplicationClient stranger = town.clientAt(DemoTown.AUDITOR, town.key("stranger at the auditor's"));
-        assertThatThrownBy(() -> stranger.call(asked)).hasMessageContaining("NotAllowed");
+        ApplicationClient thirdParty = town.clientAt(DemoTown.AUDITOR, town.key("stranger at the auditor's"));
+        assertThatThrownBy(() -> thirdParty.call(asked)).hasMessageContaining("NotAllowed");
         assertThatThrownBy(() -> town.officer(0).call(asked)).isInstanceOf(RuntimeException.class);
         assertThatThrownBy(() -> lines(Posting.PAID, Optional.empty(), 0)).hasMessageContaining("OutOfRange");
     }

@@ -20,7 +20,7 @@ class AuditYearTest {
     }
 
     @Test
-    void daysAheadAndLongAgoAreRefused() {
+    void daysAheadAndLongAgoAreRejected() {
         assertThatThrownBy(() -> AuditYear.upTo(Optional.of(TODAY.plusDays(1)), TODAY))
                 .hasMessageContaining("OutOfRange");
         assertThatThrownBy(() -> AuditYear.upTo(Optional.of(LocalDate.MIN), TODAY))

@@ -29,7 +29,7 @@ class PaperFindingsTest {
     }
 
     @Test
-    void aCouponThatIsSpentAtOnceAtANewShopIsFoundThreeTimes() {
+    void aCouponThatIsSpentImmediatelyAtANewShopIsFoundThreeTimes() {
         assertThat(of(30_000, spent(100, 100, "new", 30_000)))
                 .containsExactly(
                         FindingRule.SPENT_AT_NEW_SHOP, FindingRule.SPENT_AT_ONCE, FindingRule.SHOP_LIVES_ON_PAPER);

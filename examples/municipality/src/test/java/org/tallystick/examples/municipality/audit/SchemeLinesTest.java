@@ -77,8 +77,8 @@ class SchemeLinesTest {
         street.sell(100);
         town.skipEvents();
 
-        HarnessTown.assertRefused("EventsMissing", () -> town.auditor(raises));
-        HarnessTown.assertRefused("EventsMissing", () -> cents(Posting.PAID));
+        HarnessTown.assertRejected("EventsMissing", () -> town.auditor(raises));
+        HarnessTown.assertRejected("EventsMissing", () -> cents(Posting.PAID));
     }
 
     @Test
@@ -115,7 +115,7 @@ class SchemeLinesTest {
         assertThat(second.lines())
                 .extracting(BookLine::cents, BookLine::order)
                 .containsExactly(tuple(-10_000L, Optional.of(lowering.draftOrder())));
-        HarnessTown.assertRefused("OutOfRange", () -> lines(Posting.PAID, Optional.empty(), Optional.empty(), 0));
-        HarnessTown.assertRefused("OutOfRange", () -> lines(Posting.PAID, Optional.of("2027-13"), Optional.empty(), 1));
+        HarnessTown.assertRejected("OutOfRange", () -> lines(Posting.PAID, Optional.empty(), Optional.empty(), 0));
+        HarnessTown.assertRejected("OutOfRange", () -> lines(Posting.PAID, Optional.of("2027-13"), Optional.empty(), 1));
     }
 }

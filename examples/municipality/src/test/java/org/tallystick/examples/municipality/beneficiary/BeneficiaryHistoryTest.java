@@ -53,7 +53,7 @@ class BeneficiaryHistoryTest {
                         tuple("De Tol", Basis.PHONE, true, Quantity.cents(100)));
         assertThat(history().papers()).extracting(OwnPaper::card).containsExactly(unused);
         assertThat(town.call(key, new MyHistory(Integer.MAX_VALUE)).payments()).isEmpty();
-        HarnessTown.assertRefused("OutOfRange", () -> town.call(key, new MyHistory(-1)));
+        HarnessTown.assertRejected("OutOfRange", () -> town.call(key, new MyHistory(-1)));
     }
 
     @Test

@@ -93,7 +93,7 @@ class BeneficiaryIT {
         scheme = SchemeDesk.create(town, SchemeDesk.budget("Letters"));
     }
 
-    private static void refused(String reason, Runnable action) {
+    private static void rejected(String reason, Runnable action) {
         assertThatThrownBy(action::run).hasMessage(reason);
     }
 
@@ -111,18 +111,18 @@ class BeneficiaryIT {
         Hash overtaken = town.officer(0).submit(town.officer(0).call(withLost).order());
         PreparedLetters prepared = town.officer(0).call(Postroom.lettersOf(town, family.id(), family.household()));
         Hash order = town.officer(0).submit(prepared.order());
-        refused("UnknownCode", () -> Phone.activate(town, family.letter()));
+        rejected("UnknownCode", () -> Phone.activate(town, family.letter()));
         assertThat(town.query(onLedger)).isEmpty();
         town.officer(1).approve(order);
         assertThat(town.officer(1).approve(overtaken).failed()).isEqualTo(2);
-        refused("UnknownCode", () -> Phone.activate(town, lost));
+        rejected("UnknownCode", () -> Phone.activate(town, lost));
 
         DecisionLetter letter = prepared.letters().get(0);
         assertThat(letter.hasCode()).isTrue();
         assertThat(letter.lastDayToObject()).isEqualTo(letter.date().plusWeeks(6));
         assertThat(letter.rights()).extracting(AnnouncedRight::granted).containsExactly(Quantity.cents(30_000));
         OpenNotices notices = new OpenNotices(prepared.runs().get(0));
-        refused("OwnNotices", () -> town.officer(0).call(notices));
+        rejected("OwnNotices", () -> town.officer(0).call(notices));
         assertThat(town.officer(1).call(notices).get(0).hasCode()).isFalse();
 
         assertThat(town.carryOut(withLost).letters().get(0).hasCode()).isFalse();
@@ -152,14 +152,14 @@ class BeneficiaryIT {
         Phone thief = Phone.activate(town, code, newRecoveryCode());
         AccountId card = thief.family().rights().get(0).card().orElseThrow();
 
-        refused("UsedLetter", () -> Phone.activate(town, code, newRecoveryCode()));
+        rejected("UsedLetter", () -> Phone.activate(town, code, newRecoveryCode()));
         ApplicationClient parent = town.client(LetterKeys.signInKey(code));
         assertThat(parent.call(new LetterStanding()))
                 .matches(seen -> seen.used().isPresent() && seen.sealedLetter().isEmpty());
-        refused("NotAllowed", () -> parent.call(new MyFamily()));
+        rejected("NotAllowed", () -> parent.call(new MyFamily()));
         parent.call(new ReportTakeover());
         parent.call(new ReportTakeover());
-        refused("NotAllowed", thief::family);
+        rejected("NotAllowed", thief::family);
         town.catchUp();
         assertThat(town.query(new CardOf(card)).orElseThrow().isActive()).isFalse();
 
@@ -187,9 +187,9 @@ class BeneficiaryIT {
                 .isEqualTo(oldKey.publicKey());
 
         Phone next = old.moveToNewPhone();
-        refused("NotAllowed", old::family);
-        refused("NotAllowed", () -> town.client(oldKey).call(new MyFamily()));
-        refused("OldCode", () -> old.client().call(new MovePhone(new AccountId(Secrets.random()), Bytes.utf8(""))));
+        rejected("NotAllowed", old::family);
+        rejected("NotAllowed", () -> town.client(oldKey).call(new MyFamily()));
+        rejected("OldCode", () -> old.client().call(new MovePhone(new AccountId(Secrets.random()), Bytes.utf8(""))));
         assertThat(town.client(next.keyOf(family.right(scheme)))
                         .call(new MyHistory(0))
                         .phones())
@@ -203,15 +203,15 @@ class BeneficiaryIT {
         Phone thief = stolen.moveToNewPhone().moveToNewPhone();
 
         new Phone(town, stolen.recoveryCode()).client().call(new ReportTakeover());
-        refused("NotAllowed", thief::family);
-        refused("BlockedLetter", () -> Phone.activate(town, family.letter(), newRecoveryCode()));
+        rejected("NotAllowed", thief::family);
+        rejected("BlockedLetter", () -> Phone.activate(town, family.letter(), newRecoveryCode()));
 
         Phone own = Phone.activate(town, Postroom.replace(town, family.id(), Parent.FIRST));
         assertThat(own.family().rights())
                 .singleElement()
                 .matches(right -> right.card().isPresent());
-        refused("UnknownCode", () -> thief.client().call(new ReportTakeover()));
-        refused("UnknownCode", () -> Phone.activate(town, PrintedCode.random(LetterKeys.KIND)));
+        rejected("UnknownCode", () -> thief.client().call(new ReportTakeover()));
+        rejected("UnknownCode", () -> Phone.activate(town, PrintedCode.random(LetterKeys.KIND)));
     }
 
     @Test
@@ -219,14 +219,14 @@ class BeneficiaryIT {
         Resident family = Residents.household(town, scheme);
         Resident other = Residents.household(town, scheme);
         Phone phone = Phone.activate(town, family.letter());
-        Phone stranger = Phone.activate(town, other.letter());
-        Signed<Instruction> foreign = stranger.instruct(other.right(scheme), new Decline());
-        refused("NoRight", () -> phone.client().call(new RelayDeeds(List.of(foreign))));
+        Phone thirdParty = Phone.activate(town, other.letter());
+        Signed<Instruction> foreign = thirdParty.instruct(other.right(scheme), new Decline());
+        rejected("NoRight", () -> phone.client().call(new RelayDeeds(List.of(foreign))));
         Claim claim = new Claim(Secrets.random(), Trade.SCHOOL.product(), Quantity.cents(100));
-        refused(
+        rejected(
                 "NotAllowed",
                 () -> phone.client().call(new RelayDeeds(List.of(phone.instruct(family.right(scheme), claim)))));
-        refused(
+        rejected(
                 "NotAllowed",
                 () -> town.client(LetterKeys.signInKey(family.letter())).call(new LinkRights(List.of())));
     }
@@ -254,11 +254,11 @@ class BeneficiaryIT {
         OwnRight shared = second.family().rights().get(0);
         Signed<Instruction> spite =
                 first.instruct(shared.id(), new ReportLost(shared.card().orElseThrow()));
-        refused("NotAllowed", () -> first.client().call(new RelayDeeds(List.of(spite))));
+        rejected("NotAllowed", () -> first.client().call(new RelayDeeds(List.of(spite))));
         second.ask("Only for the office");
         assertThat(first.client().call(new MyRequests()).questions()).isEmpty();
         town.officer(0).call(new BlockLetter(id, Parent.FIRST));
-        refused("NotAllowed", first::family);
+        rejected("NotAllowed", first::family);
         assertThat(second.family().rights()).allMatch(right -> right.card().isPresent());
     }
 

@@ -1,6 +1,6 @@
 package org.tallystick.examples.municipality.beneficiary;
 
-import static org.tallystick.examples.municipality.HarnessTown.assertRefused;
+import static org.tallystick.examples.municipality.HarnessTown.assertRejected;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ class HandsetsTest {
 
         town.loseSecrets();
 
-        assertRefused("UsedLetter", () -> town.call(code, theft));
+        assertRejected("UsedLetter", () -> town.call(code, theft));
     }
 
     /** The key of a phone whose right another town has issued, in a scheme like one of this town. */
@@ -83,7 +83,7 @@ class HandsetsTest {
         AccountId own = people.key(family, scheme);
         AccountId foreign = phoneOfAnotherTown(scheme);
 
-        assertRefused("NotAllowed", () -> town.call(foreign, new VoidPass(people.instruction(foreign, new Decline()))));
+        assertRejected("NotAllowed", () -> town.call(foreign, new VoidPass(people.instruction(foreign, new Decline()))));
         town.call(own, new VoidPass(people.instruction(own, new Decline())));
     }
 
@@ -94,7 +94,7 @@ class HandsetsTest {
         town.loseSecrets();
 
         LetterWish wish = new LetterWish(family.id(), Parent.FIRST, town.account("new code"));
-        town.refuses("NoLetters", new PrepareLetters(List.of(wish)));
-        assertRefused("BlockedLetter", () -> town.call(code, theft));
+        town.rejects("NoLetters", new PrepareLetters(List.of(wish)));
+        assertRejected("BlockedLetter", () -> town.call(code, theft));
     }
 }

@@ -75,7 +75,7 @@ class DeliveriesTest extends HarnessBooks {
     }
 
     @Test
-    void aSuccessorWithNothingButTheLedgerGoesOnWithoutASecondCopy() {
+    void aSuccessorWithNothingButTheLedgerContinuesWithoutASecondCopy() {
         books.setFailureMode(FailureMode.DROPS_RESPONSES);
         town.runTasks();
         books.setFailureMode(FailureMode.HEALTHY);
@@ -88,10 +88,10 @@ class DeliveriesTest extends HarnessBooks {
     }
 
     @Test
-    void aRefusedEntryIsOfferedAgainOrBookedByHand() {
+    void aRejectedEntryIsOfferedAgainOrBookedByHand() {
         books.setClosed(2027, true);
         town.runTasks();
-        assertThat(town.health()).singleElement().asString().contains("set aside: 2");
+        assertThat(town.health()).singleElement().asString().contains("quarantined: 2");
         assertThat(status().aside()).map(AsideEntry::reason).containsOnly("Het boekjaar is afgesloten");
         assertThat(town.call(town.manager(), new OfferEntries(List.of(1L, 2L)))).isEqualTo(2);
 
@@ -106,13 +106,13 @@ class DeliveriesTest extends HarnessBooks {
 
     @Test
     void aPersonSetsOnlyTheOldestWaitingEntryAside() {
-        town.refuses("EntryNotInTurn", town.manager(), new SetEntryAside(2));
-        town.refuses("EntryNotInTurn", town.manager(), new OfferEntries(List.of(1L)));
-        town.refuses("NotAllowed", town.teamLead(), new SetEntryAside(1));
+        town.rejects("EntryNotInTurn", town.manager(), new SetEntryAside(2));
+        town.rejects("EntryNotInTurn", town.manager(), new OfferEntries(List.of(1L)));
+        town.rejects("NotAllowed", town.teamLead(), new SetEntryAside(1));
         town.call(town.manager(), new SetEntryAside(1));
         town.runTasks();
         assertThat(status().progress()).isEqualTo(new BookProgress(2, 2, 1));
         assertThat(books.bookings()).map(booking -> booking.text("number")).containsExactly("2");
-        neighbour.refuses("NoFinancialSystem", neighbour.manager(), new OfferEntries(List.of(1L)));
+        neighbour.rejects("NoFinancialSystem", neighbour.manager(), new OfferEntries(List.of(1L)));
     }
 }

@@ -131,7 +131,7 @@ class EntryDispatcherTest implements EntryDispatcher.Source, EntryDispatcher.Pro
     }
 
     @Test
-    void anEntryThatIsRefusedIsSetAsideAndCanBeOfferedAgain() throws FinanceLinkException {
+    void anEntryThatIsRejectedIsQuarantinedAndCanBeOfferedAgain() throws FinanceLinkException {
         books.setClosed(2002, true);
         turnLater();
         turnLater();

@@ -90,7 +90,7 @@ class FolderFinanceLinkTest {
         assertThat(taken).containsExactly(key(1));
     }
 
-    /** The program's umask leaves new files to the node's own user. */
+    /** The standalone node's umask restricts new files to the node's own user. */
     @Test
     @EnabledOnOs({OS.LINUX, OS.MAC})
     void theGroupOfOutgoingCanReadAndRemoveEntriesAndAnswers() throws Exception {

@@ -99,7 +99,7 @@ class HttpFinanceLinkTest {
         "429,ERROR_STATUS",
         "500,ERROR_STATUS"
     })
-    void otherStatusesNeitherDeliverNorRefuse(int status, Kind kind) {
+    void otherStatusesNeitherDeliverNorReject(int status, Kind kind) {
         respondToPosts(status, RECEIPT);
         assertFault(kind, this::deliver);
         assertThat(requests).hasSize(2);

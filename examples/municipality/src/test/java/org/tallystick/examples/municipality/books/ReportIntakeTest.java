@@ -74,9 +74,9 @@ class ReportIntakeTest extends HarnessBooks {
 
     @Test
     void aPaymentThatWasNotedByMistakeIsUndoneByOrder() {
-        town.refuses("NothingToUndo", town.budgetHolder(0), new PrepareUndo(reference));
+        town.rejects("NothingToUndo", town.budgetHolder(0), new PrepareUndo(reference));
         take(new Paid("a", reference, -10 * HOUR, DAY, ""));
-        town.refuses("NothingToPay", town.budgetHolder(0), payAll());
+        town.rejects("NothingToPay", town.budgetHolder(0), payAll());
         town.carryOut(new PrepareUndo(NUMBER));
         town.carryOut(payAll());
         assertThat(take(new Paid("b", referenceOf(town), -10 * HOUR, DAY, ""))).containsExactly("NOTED");

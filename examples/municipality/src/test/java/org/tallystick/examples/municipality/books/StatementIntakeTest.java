@@ -120,7 +120,7 @@ class StatementIntakeTest extends HarnessBooks {
         purchase(10);
         transfer(-10 * HOUR, "2027-00001");
         uploadStatement();
-        town.refuses("NothingToPay", town.budgetHolder(0), payAll());
+        town.rejects("NothingToPay", town.budgetHolder(0), payAll());
 
         purchase(5);
         sale(1);
@@ -161,15 +161,15 @@ class StatementIntakeTest extends HarnessBooks {
     }
 
     @Test
-    void aWrongFileIsRefusedWhole() {
+    void aWrongFileIsRejectedEntirely() {
         sale(1);
         transfer(HOUR, "2027-00001");
         String statement = new String(bank.statement(Style.USUAL), StandardCharsets.UTF_8);
-        neighbour.refuses(
+        neighbour.rejects(
                 "StatementOfOtherAccount", neighbour.manager(), importing(statement.getBytes(StandardCharsets.UTF_8)));
         byte[] edited = statement.replace(">121.00<", ">12.00<").getBytes(StandardCharsets.UTF_8);
-        town.refuses("StatementUnbalanced", town.manager(), importing(edited));
-        town.refuses("BankFile.EMPTY", town.manager(), importing(new byte[0]));
+        town.rejects("StatementUnbalanced", town.manager(), importing(edited));
+        town.rejects("BankFile.EMPTY", town.manager(), importing(new byte[0]));
     }
 
     @Test
@@ -188,7 +188,7 @@ class StatementIntakeTest extends HarnessBooks {
         credit(purchase(10), 9);
         transfer(1, referenceOf(town, 2));
         assertThat(uploadStatement()).containsExactly(PART_PAYMENT);
-        town.refuses("NothingToPay", town.budgetHolder(0), payAll());
+        town.rejects("NothingToPay", town.budgetHolder(0), payAll());
 
         transfer(9 * HOUR - 1, "2027-00002");
         uploadStatement();

@@ -80,10 +80,10 @@ class TransferFilesTest extends HarnessBooks {
         town.carryOut(payAll());
         byte[] file = fetch(town, 1);
         region.advance(Duration.ofDays(9));
-        town.refuses("FileFetchedBefore", town.budgetHolder(0), fetching(1));
+        town.rejects("FileFetchedBefore", town.budgetHolder(0), fetching(1));
         assertThat(BooksDesk.bytesOf(town.call(town.manager(), AGAIN))).isEqualTo(file);
         upload(town, FakeBank.statementFor(file));
-        town.refuses("FileOutdated", town.manager(), AGAIN);
+        town.rejects("FileOutdated", town.manager(), AGAIN);
     }
 
     @Test
@@ -93,7 +93,7 @@ class TransferFilesTest extends HarnessBooks {
         String oldAccount = ibanOf(third);
         changeAccount(third);
         assertThat(stage(town)).isEqualTo(SettlementStage.HELD);
-        town.refuses("FileOutdated", town.manager(), fetching(2));
+        town.rejects("FileOutdated", town.manager(), fetching(2));
         bank.submit(fetch(town, 1));
 
         town.carryOut(new PrepareUndo(referenceOf(town)));
@@ -130,7 +130,7 @@ class TransferFilesTest extends HarnessBooks {
         byte[] old = fetch(town, 1);
         town.carryOut(new PrepareUndo(referenceOf(town)));
         assertThat(upload(town, FakeBank.statementFor(old))).containsExactly(ReportOutcome.OLD_FILE);
-        town.refuses("FileOutdated", town.manager(), fetching(1));
+        town.rejects("FileOutdated", town.manager(), fetching(1));
     }
 
     @Test
@@ -139,8 +139,8 @@ class TransferFilesTest extends HarnessBooks {
         FakeBank theirs = new FakeBank(ibanOf(neighbour), 0);
         theirs.transferToTown(ibanOf(town), 10 * HOUR, referenceOf(town), DAY);
         assertThat(upload(neighbour, theirs.statement(Style.USUAL))).containsExactly(ReportOutcome.NOTED);
-        town.refuses("FileOutdated", town.manager(), fetching(1));
-        town.refuses("PayeeHasIt", town.budgetHolder(0), new PrepareUndo(referenceOf(town)));
+        town.rejects("FileOutdated", town.manager(), fetching(1));
+        town.rejects("PayeeHasIt", town.budgetHolder(0), new PrepareUndo(referenceOf(town)));
     }
 
     @Test
@@ -185,6 +185,6 @@ class TransferFilesTest extends HarnessBooks {
 
         assertThat(bank.balanceOf(ibanOf(neighbour))).isEqualTo(10 * HOUR);
         assertThat(stage(town)).isEqualTo(SettlementStage.HELD);
-        neighbour.refuses("WrongIban", neighbour.budgetHolder(0), new ChangeParticulars(next));
+        neighbour.rejects("WrongIban", neighbour.budgetHolder(0), new ChangeParticulars(next));
     }
 }

@@ -50,14 +50,14 @@ class TransferOrdersTest extends HarnessBooks {
         neighbour.carryOut(netWith(town));
         assertThat(stage(neighbour)).isEqualTo(SettlementStage.PROPOSED);
         assertThat(stage(town)).isEqualTo(SettlementStage.TO_SIGN);
-        town.refuses("NettingProposed", town.budgetHolder(0), netWith(neighbour));
-        town.refuses("NothingToTransfer", town.manager(), fetching(1));
-        neighbour.refuses("NettingNotOpen", neighbour.budgetHolder(0), new SignNetting(1));
+        town.rejects("NettingProposed", town.budgetHolder(0), netWith(neighbour));
+        town.rejects("NothingToTransfer", town.manager(), fetching(1));
+        neighbour.rejects("NettingNotOpen", neighbour.budgetHolder(0), new SignNetting(1));
 
         town.carryOut(new SignNetting(1));
-        town.refuses("NothingToPay", town.budgetHolder(0), payAll());
-        neighbour.refuses("NothingToPay", neighbour.budgetHolder(0), payAll());
-        neighbour.refuses("NothingToTransfer", neighbour.manager(), fetching(1));
+        town.rejects("NothingToPay", town.budgetHolder(0), payAll());
+        neighbour.rejects("NothingToPay", neighbour.budgetHolder(0), payAll());
+        neighbour.rejects("NothingToTransfer", neighbour.manager(), fetching(1));
         assertThat(BooksBacklog.of(town.organisation())).isEqualTo(new BooksBacklog(1, 5 * HOUR, 0));
 
         FakeBank bank = new FakeBank(ibanOf(town), FakeBank.OPENING_CENTS);
@@ -75,8 +75,8 @@ class TransferOrdersTest extends HarnessBooks {
         selling.billed(selling.hours(2, 4));
         PrepareNetting january =
                 new PrepareNetting(neighbour.organisation().party(), Optional.of(YearMonth.of(2027, 1)));
-        town.refuses("NothingToNet", town.budgetHolder(0), january);
-        town.refuses("NotAllowed", town.manager(), netWith(neighbour));
+        town.rejects("NothingToNet", town.budgetHolder(0), january);
+        town.rejects("NotAllowed", town.manager(), netWith(neighbour));
     }
 
     @Test
@@ -87,7 +87,7 @@ class TransferOrdersTest extends HarnessBooks {
         neighbour.carryOut(new SignNetting(1));
         assertThat(List.of(stage(town), stage(neighbour))).containsOnly(SettlementStage.PAID);
         assertThat(paidBy(town, bought)).isEqualTo(4 * HOUR);
-        town.refuses("NothingToTransfer", town.manager(), fetching(1));
+        town.rejects("NothingToTransfer", town.manager(), fetching(1));
     }
 
     @Test
@@ -120,7 +120,7 @@ class TransferOrdersTest extends HarnessBooks {
         InvoiceId bought = purchase(10);
         town.carryOut(payAll());
         credit(bought, 3);
-        town.refuses("NothingToPay", town.budgetHolder(0), payAll());
+        town.rejects("NothingToPay", town.budgetHolder(0), payAll());
         purchase(5);
         assertThat(sheet(town).parties().get(0).payment()).contains(-2 * HOUR);
         FakeBank theirs = new FakeBank(ibanOf(neighbour), 0);
@@ -149,8 +149,8 @@ class TransferOrdersTest extends HarnessBooks {
         purchase(10);
         town.carryOut(payAll());
         HarnessOrganisation third = region.organisation("duinoord");
-        third.refuses("NotFound", third.manager(), new ShowSettlement(1));
-        third.refuses("NotFound", third.budgetHolder(0), new PrepareUndo(referenceOf(town)));
+        third.rejects("NotFound", third.manager(), new ShowSettlement(1));
+        third.rejects("NotFound", third.budgetHolder(0), new PrepareUndo(referenceOf(town)));
         assertThat(town.call(town.manager(), new ShowSettlement(1)).account()).isEqualTo(ibanOf(neighbour));
     }
 
@@ -169,8 +169,8 @@ class TransferOrdersTest extends HarnessBooks {
         deal.runBilling();
 
         town.call(town.budgetHolder(0), new SuspendOutsider(painter.party()));
-        town.refuses("NothingToPay", town.budgetHolder(0), payAll());
-        town.refuses(
+        town.rejects("NothingToPay", town.budgetHolder(0), payAll());
+        town.rejects(
                 "PayeeSuspended",
                 town.budgetHolder(0),
                 new PreparePayments(List.of(painter.party()), Optional.empty()));
@@ -190,7 +190,7 @@ class TransferOrdersTest extends HarnessBooks {
         InvoiceId bought = purchase(10);
         town.carryOut(payAll());
         credit(bought, 9);
-        neighbour.refuses("NothingToPay", neighbour.budgetHolder(0), payAll());
+        neighbour.rejects("NothingToPay", neighbour.budgetHolder(0), payAll());
 
         FakeBank theirs = new FakeBank(ibanOf(neighbour), 0);
         theirs.transferToTown(ibanOf(town), 10 * HOUR, referenceOf(town), DAY);

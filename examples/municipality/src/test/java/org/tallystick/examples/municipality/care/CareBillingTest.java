@@ -15,7 +15,7 @@ import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
-import org.tallystick.examples.municipality.RefusingClerk;
+import org.tallystick.examples.municipality.RejectingClerk;
 import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.care.CareBilling.CareToBill;
@@ -118,9 +118,9 @@ class CareBillingTest {
         PrepareCareBill stale =
                 new PrepareCareBill(harness.listOf(harness.proposal().entry().orElseThrow()));
         harness.correct(third, 12);
-        harness.home.refuses("Overtaken", harness.home.teamLead(), stale);
+        harness.home.rejects("Overtaken", harness.home.teamLead(), stale);
         harness.home.call(second.phone(), new WithdrawCareConsent());
-        harness.home.refuses("TooFewClosedCases", harness.home.teamLead(), stale);
+        harness.home.rejects("TooFewClosedCases", harness.home.teamLead(), stale);
     }
 
     @Test
@@ -151,8 +151,8 @@ class CareBillingTest {
         harness.closed(2, 10);
         harness.bill();
         harness.change(harness.office, first, harness.correction(first, 24));
-        harness.refuses("NeedsMothersAnswer", harness.office, first, new RemindMother());
-        harness.refuses(
+        harness.rejects("NeedsMothersAnswer", harness.office, first, new RemindMother());
+        harness.rejects(
                 "CareBeingBilled",
                 harness.office,
                 first,
@@ -202,7 +202,7 @@ class CareBillingTest {
         harness.home.setAway(true);
         harness.decide(harness.insurer, WorkDecision.ACCEPT, work);
 
-        assertThat(RefusingClerk.attemptsOf(billingOfHome()::archiveBilled)).isEqualTo(3);
+        assertThat(RejectingClerk.attemptsOf(billingOfHome()::archiveBilled)).isEqualTo(3);
     }
 
     @Test

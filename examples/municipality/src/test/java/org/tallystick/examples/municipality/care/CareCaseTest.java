@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.care;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.HarnessTown.assertRefused;
+import static org.tallystick.examples.municipality.HarnessTown.assertRejected;
 import static org.tallystick.examples.municipality.care.SyntheticCases.BORN;
 import static org.tallystick.examples.municipality.care.SyntheticCases.KARIN;
 import static org.tallystick.examples.municipality.care.SyntheticCases.KHADIJA;
@@ -47,35 +47,35 @@ class CareCaseTest {
 
     @Test
     void careIsCountedInQuarterHours() {
-        assertRefused("NotQuarterHours", () -> care.withLine(visit(KARIN, at(1, "08:10"), 4)));
+        assertRejected("NotQuarterHours", () -> care.withLine(visit(KARIN, at(1, "08:10"), 4)));
         for (int quarters : List.of(0, -4, 49)) {
-            assertRefused("BadVisitLength", () -> care.withLine(visit(1, quarters)));
+            assertRejected("BadVisitLength", () -> care.withLine(visit(1, quarters)));
         }
     }
 
     @Test
-    void aVisitBeginsOnOneOfTheIndicatedDays() {
-        assertRefused("OutsideCareDays", () -> care.withLine(visit(KARIN, at(0, "23:45"), 8)));
-        assertRefused("OutsideCareDays", () -> care.withLine(visit(KARIN, at(9, "00:00"), 8)));
+    void aVisitStartsOnOneOfTheIndicatedDays() {
+        assertRejected("OutsideCareDays", () -> care.withLine(visit(KARIN, at(0, "23:45"), 8)));
+        assertRejected("OutsideCareDays", () -> care.withLine(visit(KARIN, at(9, "00:00"), 8)));
         care.withLine(visit(KARIN, at(8, "23:45"), 8));
         care.assessed(new Assessment(Feeding.BREAST, 196, 10), BORN, TODAY).withLine(visit(10, 8));
     }
 
     @Test
     void hoursAboveTheIndicationNeedAMidwife() {
-        assertThat(assertRefused("AboveIndication", () -> nearlyUsedUp().withLine(visit(5, 5))))
+        assertThat(assertRejected("AboveIndication", () -> nearlyUsedUp().withLine(visit(5, 5))))
                 .containsEntry("hours", 1);
-        assertRefused(
+        assertRejected(
                 "AboveIndication", () -> nearlyUsedUp().withLine(visit(5, 4)).withLine(visit(6, 1)));
         assertThat(nearlyUsedUp().withExtra(extra(1)).withLine(visit(5, 5)).left())
                 .isZero();
     }
 
     @Test
-    void twoCarersCannotBeThereAtOnceButCanFollowEachOther() {
+    void twoCarersCannotOverlapButCanFollowEachOther() {
         CareCase with = care.withLine(first);
-        assertRefused("TwoCarers", () -> with.withLine(visit(KHADIJA, at(1, "11:45"), 4)));
-        assertRefused("TwoCarers", () -> with.withLine(visit(KHADIJA, at(1, "07:00"), 24)));
+        assertRejected("TwoCarers", () -> with.withLine(visit(KHADIJA, at(1, "11:45"), 4)));
+        assertRejected("TwoCarers", () -> with.withLine(visit(KHADIJA, at(1, "07:00"), 24)));
         with.withLine(visit(KHADIJA, at(1, "12:00"), 4));
         answered(care, first, false).withLine(visit(KHADIJA, at(1, "08:00"), 16));
     }
@@ -83,7 +83,7 @@ class CareCaseTest {
     @Test
     void aNightVisitOverlapsTheNextMorning() {
         CareCase night = care.withLine(visit(KHADIJA, at(1, "23:00"), 40));
-        assertRefused("TwoCarers", () -> night.withLine(visit(2, 4)));
+        assertRejected("TwoCarers", () -> night.withLine(visit(2, 4)));
     }
 
     @Test
@@ -93,8 +93,8 @@ class CareCaseTest {
     }
 
     @Test
-    void aVisitThatIsTypedTwiceIsRefused() {
-        assertRefused("VisitTwice", () -> care.withLine(first).withLine(visit(1, 16)));
+    void aVisitThatIsTypedTwiceIsRejected() {
+        assertRejected("VisitTwice", () -> care.withLine(first).withLine(visit(1, 16)));
         VisitLine longer = new VisitLine(
                 first.id(),
                 first.id(),
@@ -105,24 +105,24 @@ class CareCaseTest {
                 false,
                 Answer.OPEN,
                 Optional.empty());
-        assertRefused("VisitDiffers", () -> care.withLine(first).withLine(longer));
+        assertRejected("VisitDiffers", () -> care.withLine(first).withLine(longer));
     }
 
     @Test
     void aVisitFromAPhoneWithoutConnectionArrivesWithinAWeekOrThroughTheOffice() {
         care.withLine(visit(3, 8)).withLine(entered(first, at(8, "12:00"), false));
-        assertRefused("VisitTooLate", () -> care.withLine(entered(first, at(8, "12:01"), false)));
+        assertRejected("VisitTooLate", () -> care.withLine(entered(first, at(8, "12:01"), false)));
         care.withLine(entered(first, at(40, "12:00"), true));
-        assertRefused("CareInFuture", () -> care.withLine(entered(first, at(1, "11:30"), false)));
+        assertRejected("CareInFuture", () -> care.withLine(entered(first, at(1, "11:30"), false)));
     }
 
     @Test
     void aLateVisitInAClosedCaseGoesThroughTheOffice() {
         CareCase closed = answered(care, first, true).closed();
-        assertRefused("CaseClosed", () -> closed.withLine(visit(2, 8)));
+        assertRejected("CaseClosed", () -> closed.withLine(visit(2, 8)));
         assertThat(closed.withLine(entered(visit(2, 8), at(9, "08:00"), true)).isOpen())
                 .isTrue();
-        assertRefused("CaseClosed", () -> closed.in(Phase.ON_PAPER).withLine(correction(first, 4)));
+        assertRejected("CaseClosed", () -> closed.in(Phase.ON_PAPER).withLine(correction(first, 4)));
     }
 
     @Test
@@ -140,7 +140,7 @@ class CareCaseTest {
     @Test
     void aCorrectionBeforeTheAnswerEndsTheQuestion() {
         CareCase corrected = care.withLine(first).withLine(correction(first, 12));
-        assertRefused("VisitNotOpen", () -> corrected.log().answered(first.id(), true));
+        assertRejected("VisitNotOpen", () -> corrected.log().answered(first.id(), true));
         assertThat(corrected.withLine(correction(first, 0)).log().open()).isEmpty();
     }
 
@@ -148,11 +148,11 @@ class CareCaseTest {
     void aCorrectionIsBoundByAllRulesOfAVisit() {
         CareCase full = nearlyUsedUp();
         VisitLine last = visit(5, 4);
-        assertRefused("AboveIndication", () -> full.withLine(last).withLine(correction(last, 5)));
+        assertRejected("AboveIndication", () -> full.withLine(last).withLine(correction(last, 5)));
         CareCase two = care.withLine(first).withLine(visit(KHADIJA, at(1, "12:00"), 4));
-        assertRefused("TwoCarers", () -> two.withLine(correction(first, 17)));
-        assertRefused("OtherCarer", () -> care.withLine(correction(first, 4)));
-        assertRefused("OtherCarer", () -> care.withLine(visit(VERA, at(1, "08:00"), 4)));
+        assertRejected("TwoCarers", () -> two.withLine(correction(first, 17)));
+        assertRejected("OtherCarer", () -> care.withLine(correction(first, 4)));
+        assertRejected("OtherCarer", () -> care.withLine(visit(VERA, at(1, "08:00"), 4)));
     }
 
     @Test
@@ -162,7 +162,7 @@ class CareCaseTest {
         assertThat(log.counted()).isEqualTo(16);
         assertThat(log.signed()).isZero();
         assertThat(log.unanswered()).extracting(Reminder::quarters).containsExactly(16);
-        assertRefused("NothingToRemind", () -> reminded.reminded(Secrets.random(), at(3, "09:00")));
+        assertRejected("NothingToRemind", () -> reminded.reminded(Secrets.random(), at(3, "09:00")));
     }
 
     @Test
@@ -175,37 +175,37 @@ class CareCaseTest {
 
     @Test
     void aCaseClosesOnlyWhenEveryVisitHasItsAnswer() {
-        assertRefused("OpenVisits", () -> care.withLine(first).closed());
+        assertRejected("OpenVisits", () -> care.withLine(first).closed());
     }
 
     @Test
     void nothingIsLoggedWithoutConsent() {
-        assertRefused("NoCareConsent", () -> care.withoutConsent().withLine(first));
+        assertRejected("NoCareConsent", () -> care.withoutConsent().withLine(first));
     }
 
     @Test
     void aCarerIsNeitherMidwifeNorPrinterOfTheLetter() {
-        assertRefused("MidwifeIsCarer", () -> care.withTeam(new CareTeam(List.of(VERA), Optional.of(VERA))));
-        assertRefused(
+        assertRejected("MidwifeIsCarer", () -> care.withTeam(new CareTeam(List.of(VERA), Optional.of(VERA))));
+        assertRejected(
                 "MidwifeIsCarer", () -> care.withLine(first).withTeam(new CareTeam(List.of(), Optional.of(KARIN))));
-        assertRefused(
+        assertRejected(
                 "MidwifeIsCarer",
                 () -> care.withExtra(extra(4)).withTeam(new CareTeam(List.of(VERA), Optional.empty())));
-        assertRefused("CarerPrintedLetter", () -> care.withTeam(new CareTeam(List.of(PIEN), Optional.empty())));
+        assertRejected("CarerPrintedLetter", () -> care.withTeam(new CareTeam(List.of(PIEN), Optional.empty())));
     }
 
     @Test
     void afterAHandoverHoursCanOnlyFall() {
-        assertRefused("NoMoveConsent", () -> care.handedOver("code"));
+        assertRejected("NoMoveConsent", () -> care.handedOver("code"));
         CareCase used = answered(care, first, true);
         MoveWish wish = new MoveWish(consent("other"), used.summary());
         CareCase moving = used.withKeys(used.keys().withMove(Optional.of(wish)));
-        assertRefused("OpenVisits", () -> moving.withLine(visit(2, 4)).handedOver("code"));
+        assertRejected("OpenVisits", () -> moving.withLine(visit(2, 4)).handedOver("code"));
         CareCase gone = moving.handedOver("code");
-        assertRefused("HandedOver", () -> gone.withLine(correction(first, 17)));
+        assertRejected("HandedOver", () -> gone.withLine(correction(first, 17)));
         CareCase lowered = answered(gone, correction(first, 8), true);
-        assertRefused("HandedOver", () -> lowered.withLine(entered(visit(2, 4), at(3, "08:00"), true)));
-        assertRefused("HandedOver", () -> lowered.withExtra(extra(4)));
+        assertRejected("HandedOver", () -> lowered.withLine(entered(visit(2, 4), at(3, "08:00"), true)));
+        assertRejected("HandedOver", () -> lowered.withExtra(extra(4)));
     }
 
     @Test
@@ -214,8 +214,8 @@ class CareCaseTest {
         assertThat(typed.cleaned(TODAY))
                 .extracting(Mother::name, Mother::insured)
                 .containsExactly("Noor A", "ZE70410001");
-        assertRefused("BadDueDate", () -> typed.cleaned(BORN.plusYears(2)));
-        assertRefused("BadInsuredNumber", () -> new Mother("N", typed.address(), "insurer", "12", BORN).cleaned(TODAY));
+        assertRejected("BadDueDate", () -> typed.cleaned(BORN.plusYears(2)));
+        assertRejected("BadInsuredNumber", () -> new Mother("N", typed.address(), "insurer", "12", BORN).cleaned(TODAY));
     }
 
     /** {@code care.test.mjs} has the same values. */

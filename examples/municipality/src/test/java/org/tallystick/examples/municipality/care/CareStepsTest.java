@@ -42,10 +42,10 @@ class CareStepsTest {
                 .singleElement()
                 .satisfies(view -> assertThat(view.office()).isEmpty());
         assertThat(harness.home.call(harness.colleague, new MyCareCases())).isEmpty();
-        harness.home.refuses("NotFound", harness.colleague, new ShowCareCase(care.id()));
-        harness.refuses("NotFound", harness.colleague, care, HarnessCare.visit(3, 8));
-        harness.home.refuses("NotAllowed", harness.carer, new ListCareCases(""));
-        harness.home.refuses("NotAllowed", harness.home.budgetHolder(0), new ShowCareCase(care.id()));
+        harness.home.rejects("NotFound", harness.colleague, new ShowCareCase(care.id()));
+        harness.rejects("NotFound", harness.colleague, care, HarnessCare.visit(3, 8));
+        harness.home.rejects("NotAllowed", harness.carer, new ListCareCases(""));
+        harness.home.rejects("NotAllowed", harness.home.budgetHolder(0), new ShowCareCase(care.id()));
         harness.change(harness.office, care, new CloseCase());
         assertThat(harness.home.call(harness.carer, new MyCareCases())).isEmpty();
     }
@@ -78,26 +78,26 @@ class CareStepsTest {
     @Test
     void eachRoleTakesOnlyItsOwnSteps() {
         for (CareStep step : List.of(new CloseCase(), new RemindMother(), new PrintCareLetter(harness.newKey()))) {
-            harness.refuses("NotAllowed", harness.carer, care, step);
+            harness.rejects("NotAllowed", harness.carer, care, step);
         }
-        harness.refuses("NotAllowed", harness.midwife, care, HarnessCare.visit(3, 8));
+        harness.rejects("NotAllowed", harness.midwife, care, HarnessCare.visit(3, 8));
         harness.change(harness.carer, care, HarnessCare.visit(3, 8));
         List<Hash> both = List.of(harness.carer.hash(), harness.colleague.hash());
         harness.change(harness.office, care, new SetCareTeam(new CareTeam(both, Optional.empty())));
-        harness.refuses("NotAllowed", harness.colleague, care, harness.correction(care, 4));
-        harness.refuses("TwoCarers", harness.colleague, care, HarnessCare.visit(3, 4));
+        harness.rejects("NotAllowed", harness.colleague, care, harness.correction(care, 4));
+        harness.rejects("TwoCarers", harness.colleague, care, HarnessCare.visit(3, 4));
         harness.home.dismiss(harness.carer, CarePart.CARER);
-        harness.refuses("NotAllowed", harness.carer, care, HarnessCare.visit(4, 8));
+        harness.rejects("NotAllowed", harness.carer, care, HarnessCare.visit(4, 8));
     }
 
     @Test
     void aCaseNeedsAnInsurerWithAnAgreementKnownStaffAndIsTheOnlyOneOfItsBirth() {
-        harness.home.refuses("CaseExists", harness.office, harness.opening(0, harness.newKey()));
+        harness.home.rejects("CaseExists", harness.office, harness.opening(0, harness.newKey()));
         Assessment basic = Feeding.BREAST.basic();
         Mother uninsured = CareDesk.mother(1, "other", HarnessCare.BORN);
-        harness.home.refuses(
+        harness.home.rejects(
                 "NoCareAgreement", harness.office, new OpenCareCase(uninsured, basic, harness.team(), harness.newKey()));
-        harness.refuses(
+        harness.rejects(
                 "NotCareStaff",
                 harness.office,
                 care,
@@ -111,13 +111,13 @@ class CareStepsTest {
     @Test
     void aCarerIsWithOneFamilyAtATime() {
         harness.change(harness.carer, care, HarnessCare.visit(3, 8));
-        harness.refuses("CarerElsewhere", harness.carer, harness.begin(1), HarnessCare.visit(3, 4));
+        harness.rejects("CarerElsewhere", harness.carer, harness.begin(1), HarnessCare.visit(3, 4));
     }
 
     @Test
     void stepsAreTakenAllOrNoneAndARepeatedVisitFilesNothing() {
         EnterVisit visit = HarnessCare.visit(3, 8);
-        harness.home.refuses("VisitTwice", harness.carer, new ChangeCare(care.id(), List.of(visit, HarnessCare.visit(3, 8))));
+        harness.home.rejects("VisitTwice", harness.carer, new ChangeCare(care.id(), List.of(visit, HarnessCare.visit(3, 8))));
         assertThat(harness.show(care).visits()).isEmpty();
         harness.change(harness.carer, care, visit);
         long height = harness.region.harness().nextHeight();
@@ -127,20 +127,20 @@ class CareStepsTest {
 
     @Test
     void extraHoursTakeTheSignatureOfTheCasesMidwifeForExactlyTheseHours() {
-        harness.refuses("NeedsMidwife", harness.carer, care, harness.extra(harness.carer, care, 8));
-        harness.refuses("NeedsMidwife", harness.office, care, harness.extra(harness.midwife, care, 8));
+        harness.rejects("NeedsMidwife", harness.carer, care, harness.extra(harness.carer, care, 8));
+        harness.rejects("NeedsMidwife", harness.office, care, harness.extra(harness.midwife, care, 8));
         GiveExtraHours word = harness.extra(harness.midwife, care, 8);
-        harness.refuses("WrongSignature", harness.midwife, care, new GiveExtraHours(12, "more", word.salt(), word.word()));
-        harness.refuses("WrongSignature", harness.midwife, harness.begin(1), word);
+        harness.rejects("WrongSignature", harness.midwife, care, new GiveExtraHours(12, "more", word.salt(), word.word()));
+        harness.rejects("WrongSignature", harness.midwife, harness.begin(1), word);
         assertThat(harness.change(harness.midwife, care, word).hours().left()).isEqualTo(204);
-        harness.refuses("AlreadyReceived", harness.midwife, care, word);
+        harness.rejects("AlreadyReceived", harness.midwife, care, word);
     }
 
     @Test
     void silenceNeverAcceptsWithoutAReminder() {
         harness.change(harness.carer, care, HarnessCare.visit(3, 8));
         harness.region.advance(Duration.ofDays(60));
-        harness.refuses("OpenVisits", harness.office, care, new CloseCase());
+        harness.rejects("OpenVisits", harness.office, care, new CloseCase());
     }
 
     @Test
@@ -157,7 +157,7 @@ class CareStepsTest {
     }
 
     @Test
-    void careGoesOnDuringAStopButNoTermBegins() {
+    void careContinuesDuringAStopButNoTermStarts() {
         harness.stopFor(Duration.ofDays(3));
         harness.change(harness.carer, care, HarnessCare.visit(3, 8));
         assertThatThrownBy(() -> harness.change(harness.office, care, new RemindMother()))

@@ -27,13 +27,13 @@ class CaseErasuresTest {
     }
 
     @Test
-    void aCaseIsErasedByTwoPersonsOnceItIsBilled() {
-        harness.home.refuses("NotAllowed", harness.carer, erase);
-        harness.home.refuses("CareNotSettled", harness.office, erase);
+    void aCaseIsErasedWithFourEyesOnceItIsBilled() {
+        harness.home.rejects("NotAllowed", harness.carer, erase);
+        harness.home.rejects("CareNotSettled", harness.office, erase);
         List.of(1, 2).forEach(mother -> harness.closed(mother, 4));
         Hash work = harness.submit();
-        harness.home.refuses("CareBeingBilled", harness.office, erase);
-        harness.refuses("CareBeingBilled", harness.office, care, new SettleOnPaper());
+        harness.home.rejects("CareBeingBilled", harness.office, erase);
+        harness.rejects("CareBeingBilled", harness.office, care, new SettleOnPaper());
         harness.decide(harness.insurer, WorkDecision.ACCEPT, work);
         eraseAndWait();
     }

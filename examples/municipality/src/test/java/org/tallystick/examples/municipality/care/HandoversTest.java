@@ -41,10 +41,10 @@ class HandoversTest {
         HarnessCase next = second.activate(second.home.call(second.office, take), take.code());
         assertThat(second.show(next).hours()).isEqualTo(new CareHours(196, 0, 0, 96, 0, 0, 100));
         assertThat(second.show(next).visits()).isEmpty();
-        second.refuses("BeforeHandover", second.carer, next, HarnessCare.visit(3, 4));
+        second.rejects("BeforeHandover", second.carer, next, HarnessCare.visit(3, 4));
         second.change(second.carer, next, HarnessCare.visit(4, 48), HarnessCare.visit(5, 48));
-        second.refuses("AboveIndication", second.carer, next, HarnessCare.visit(6, 5));
-        first.refuses("CaseClosed", first.carer, care, HarnessCare.visit(4, 4));
+        second.rejects("AboveIndication", second.carer, next, HarnessCare.visit(6, 5));
+        first.rejects("CaseClosed", first.carer, care, HarnessCare.visit(4, 4));
         second.answer(next, true);
         second.change(second.office, next, new CloseCase());
 
@@ -56,14 +56,14 @@ class HandoversTest {
 
     @Test
     void aHandoverNeedsTheMothersConsentWhichSheCanTakeBack() {
-        first.refuses("NoMoveConsent", first.office, care, new HandCaseOver());
-        first.home.refuses(
+        first.rejects("NoMoveConsent", first.office, care, new HandCaseOver());
+        first.home.rejects(
                 "NoCareAgreement",
                 care.phone(),
                 new WishCareMove(Optional.of(first.consent(care, List.of(), "insurer"))));
         first.home.call(care.phone(), new WishCareMove(Optional.of(first.consent(care, List.of(), "ooievaar"))));
         first.home.call(care.phone(), new WishCareMove(Optional.empty()));
-        first.refuses("NoMoveConsent", first.office, care, new HandCaseOver());
+        first.rejects("NoMoveConsent", first.office, care, new HandCaseOver());
     }
 
     @Test
@@ -72,7 +72,7 @@ class HandoversTest {
 
         first.region.decide(new MembersContract.RemoveOrganisation("ooievaar"));
 
-        first.refuses("NoCareAgreement", first.office, care, new HandCaseOver());
+        first.rejects("NoCareAgreement", first.office, care, new HandCaseOver());
         assertThat(first.phoneOf(care).colleagues()).isEmpty();
     }
 
@@ -80,26 +80,26 @@ class HandoversTest {
     void onlyTheChosenOrganisationTakesOverAndOnlyOnce() {
         HarnessCare third = new HarnessCare(first.region, "third");
         String code = handOver();
-        third.home.refuses("NoHandover", third.office, taking(third, code));
-        second.home.refuses("NoHandover", second.office, taking(second, Handovers.newCode()));
-        second.home.refuses("MistypedCode", second.office, taking(second, "V123"));
+        third.home.rejects("NoHandover", third.office, taking(third, code));
+        second.home.rejects("NoHandover", second.office, taking(second, Handovers.newCode()));
+        second.home.rejects("MistypedCode", second.office, taking(second, "V123"));
         assertThat(first.change(first.office, care, new HandCaseOver())
                         .office()
                         .orElseThrow()
                         .handover())
                 .contains(code);
         second.home.call(second.office, taking(second, code));
-        second.home.refuses("CaseExists", second.office, taking(second, code));
+        second.home.rejects("CaseExists", second.office, taking(second, code));
     }
 
     @Test
-    void aHandoverThatTheMotherHasNotSignedIsRefused() {
+    void aHandoverThatTheMotherHasNotSignedIsRejected() {
         CareCase kept = first.kept(care);
         String code = Handovers.newCode();
         Handover forged = new Handover(
                 kept.mother(), kept.indication(), kept.keys().consent().orElseThrow(), kept.summary());
         first.home.clerk().file(Edit.create(Handovers.idOf(code), forged).sharedWith("ooievaar"));
-        second.home.refuses("BadHandover", second.office, taking(second, code));
+        second.home.rejects("BadHandover", second.office, taking(second, code));
     }
 
     @Test
@@ -125,6 +125,6 @@ class HandoversTest {
         Handover forged =
                 new Handover(later, kept.indication(), first.consent(care, List.of(), "ooievaar"), kept.summary());
         first.home.clerk().file(Edit.create(Handovers.idOf(code), forged).sharedWith("ooievaar"));
-        second.home.refuses("BadHandover", second.office, taking(second, code));
+        second.home.rejects("BadHandover", second.office, taking(second, code));
     }
 }

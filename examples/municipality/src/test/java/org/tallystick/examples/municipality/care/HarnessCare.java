@@ -146,8 +146,8 @@ final class HarnessCare {
         return home.call(staff, new ChangeCare(care.id(), List.of(steps)));
     }
 
-    void refuses(String reason, AccountId staff, HarnessCase care, CareStep step) {
-        home.refuses(reason, staff, new ChangeCare(care.id(), List.of(step)));
+    void rejects(String reason, AccountId staff, HarnessCase care, CareStep step) {
+        home.rejects(reason, staff, new ChangeCare(care.id(), List.of(step)));
     }
 
     GiveExtraHours extra(AccountId signer, HarnessCase care, int quarters) {

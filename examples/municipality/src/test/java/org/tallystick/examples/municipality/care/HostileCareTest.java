@@ -48,7 +48,7 @@ class HostileCareTest {
     }
 
     @Test
-    void aCaseThatTheInsurerRefusesIsNamedAndHoldsUpNoOther() {
+    void aCaseThatTheInsurerRejectsIsNamedAndHoldsUpNoOther() {
         HarnessCare other = new HarnessCare(harness.region, "ooievaar");
         halfUsed(other, 0);
         closeOthers(other, 20, 2);
@@ -101,7 +101,7 @@ class HostileCareTest {
                 Hash.ZERO, "insurer", "wieg", Hash.ZERO, hers.number(), hers.validUntil(), Optional.empty());
         harness.insurer.clerk().call(new FileConsents(List.of(harness.region.harness().sign(spoilt.phone(), elsewhere))));
 
-        harness.home.refuses("CareConsentSpent", harness.home.teamLead(), signedProposal(harness));
+        harness.home.rejects("CareConsentSpent", harness.home.teamLead(), signedProposal(harness));
         assertThat(harness.show(spoilt).hasConsent()).isFalse();
         assertThat(harness.bill().entry().cases()).hasSize(3);
     }
@@ -116,7 +116,7 @@ class HostileCareTest {
                 one.statement(),
                 one.signer(),
                 Collections.nCopies(16, one.signatures().get(0)));
-        harness.home.refuses("WrongSignature", care.phone(), new SignCareLog(List.of(), padded));
+        harness.home.rejects("WrongSignature", care.phone(), new SignCareLog(List.of(), padded));
     }
 
     @Test
@@ -147,7 +147,7 @@ class HostileCareTest {
         harness.change(harness.carer, care, HarnessCare.visit(3, 20));
         harness.answer(care, false);
         harness.change(harness.office, care, harness.correction(care, 20));
-        harness.refuses("RejectedBefore", harness.office, care, new RemindMother());
+        harness.rejects("RejectedBefore", harness.office, care, new RemindMother());
 
         harness.change(harness.office, care, harness.correction(care, 0));
         harness.change(harness.carer, care, HarnessCare.visit(3, 20), HarnessCare.visit(4, 8));
@@ -163,7 +163,7 @@ class HostileCareTest {
         harness.change(harness.office, care, harness.correction(care, 24));
         harness.answer(care, false);
         harness.change(harness.office, care, harness.correction(care, 20));
-        harness.refuses("RejectedBefore", harness.office, care, new RemindMother());
+        harness.rejects("RejectedBefore", harness.office, care, new RemindMother());
         harness.change(harness.office, care, harness.correction(care, 16), new RemindMother());
         harness.region.advance(Duration.ofDays(7));
         assertThat(harness.change(harness.office, care, new CloseCase()).hours().accepted())
@@ -185,7 +185,7 @@ class HostileCareTest {
         HarnessCase care = harness.begin(0);
         IntStream.rangeClosed(2, 5).forEach(day -> harness.change(harness.carer, care, HarnessCare.visit(day, 48)));
         EnterHospitalDay stay = new EnterHospitalDay(HarnessCare.BORN, true);
-        harness.refuses("OpenVisits", harness.carer, care, stay);
+        harness.rejects("OpenVisits", harness.carer, care, stay);
         harness.answer(care, false);
         assertThat(harness.change(harness.carer, care, stay).hours().left()).isEqualTo(196 - 24);
     }

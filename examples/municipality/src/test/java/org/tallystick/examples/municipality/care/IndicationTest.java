@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.care;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.HarnessTown.assertRefused;
+import static org.tallystick.examples.municipality.HarnessTown.assertRejected;
 import static org.tallystick.examples.municipality.care.SyntheticCases.BORN;
 import static org.tallystick.examples.municipality.care.SyntheticCases.TODAY;
 import static org.tallystick.examples.municipality.care.SyntheticCases.born;
@@ -35,7 +35,7 @@ class IndicationTest {
         "196,11,BadCareDays"
     })
     void anIndicationHas24To80HoursOver8To10Days(int quarters, int days, String reason) {
-        assertRefused(reason, () -> expecting(new Assessment(Feeding.BREAST, quarters, days)));
+        assertRejected(reason, () -> expecting(new Assessment(Feeding.BREAST, quarters, days)));
         assertThat(expecting(new Assessment(Feeding.BREAST, 96, 8)).left()).isEqualTo(96);
         assertThat(expecting(new Assessment(Feeding.BREAST, 320, 10)).left()).isEqualTo(320);
     }
@@ -43,33 +43,33 @@ class IndicationTest {
     @Test
     void noVisitComesBeforeTheAssessmentAfterTheBirth() {
         CareCase care = expecting(Feeding.BREAST.basic());
-        assertRefused("NotAssessed", () -> care.withLine(visit(1, 8)));
-        assertRefused("NotAssessed", () -> care.withExtra(extra(8)));
-        assertRefused("BadBirthDay", () -> care.assessed(Feeding.BREAST.basic(), TODAY.plusDays(1), TODAY));
-        assertRefused("BadBirthDay", () -> care.assessed(Feeding.BREAST.basic(), BORN.minusYears(1), TODAY));
+        assertRejected("NotAssessed", () -> care.withLine(visit(1, 8)));
+        assertRejected("NotAssessed", () -> care.withExtra(extra(8)));
+        assertRejected("BadBirthDay", () -> care.assessed(Feeding.BREAST.basic(), TODAY.plusDays(1), TODAY));
+        assertRejected("BadBirthDay", () -> care.assessed(Feeding.BREAST.basic(), BORN.minusYears(1), TODAY));
     }
 
     @Test
     void anAssessmentAddsOnlyTheHoursOfAnotherWayOfFeeding() {
         CareCase bottle = born(Feeding.BOTTLE.basic());
         assertThat(bottle.assessed(Feeding.BREAST.basic(), BORN, TODAY).left()).isEqualTo(196);
-        assertRefused("NeedsMidwife", () -> bottle.assessed(new Assessment(Feeding.BREAST, 197, 8), BORN, TODAY));
-        assertRefused("NeedsMidwife", () -> breast.assessed(new Assessment(Feeding.BOTTLE, 196, 8), BORN, TODAY));
+        assertRejected("NeedsMidwife", () -> bottle.assessed(new Assessment(Feeding.BREAST, 197, 8), BORN, TODAY));
+        assertRejected("NeedsMidwife", () -> breast.assessed(new Assessment(Feeding.BOTTLE, 196, 8), BORN, TODAY));
     }
 
     @Test
     void changingTheFeedingBackAndForthGainsNothing() {
         CareCase least = born(new Assessment(Feeding.BREAST, 96, 8))
                 .assessed(new Assessment(Feeding.BOTTLE, 96, 8), BORN, TODAY);
-        assertRefused("NeedsMidwife", () -> least.assessed(new Assessment(Feeding.BREAST, 97, 8), BORN, TODAY));
+        assertRejected("NeedsMidwife", () -> least.assessed(new Assessment(Feeding.BREAST, 97, 8), BORN, TODAY));
         CareCase back = least.assessed(new Assessment(Feeding.BREAST, 96, 8), BORN, TODAY);
-        assertRefused("NeedsMidwife", () -> back.assessed(new Assessment(Feeding.BOTTLE, 97, 8), BORN, TODAY));
+        assertRejected("NeedsMidwife", () -> back.assessed(new Assessment(Feeding.BOTTLE, 97, 8), BORN, TODAY));
     }
 
     @Test
     void anAssessmentLeavesRoomForTheCareThatWasGiven() {
-        assertRefused("BelowGivenHours", () -> nearlyUsedUp().assessed(Feeding.BOTTLE.basic(), BORN, TODAY));
-        assertRefused(
+        assertRejected("BelowGivenHours", () -> nearlyUsedUp().assessed(Feeding.BOTTLE.basic(), BORN, TODAY));
+        assertRejected(
                 "OutsideCareDays", () -> nearlyUsedUp().assessed(Feeding.BREAST.basic(), BORN.plusDays(1), TODAY));
     }
 
@@ -90,18 +90,18 @@ class IndicationTest {
 
     @Test
     void aDayIsSpentInHospitalOrAtHome() {
-        assertRefused("InHospital", () -> breast.withHospital(BORN, true, TODAY).withLine(visit(1, 8)));
-        assertRefused("CareOnThatDay", () -> breast.withLine(visit(1, 8)).withHospital(BORN, true, TODAY));
-        assertRefused("OutsideCareDays", () -> breast.withHospital(BORN.plusDays(8), true, TODAY));
-        assertRefused("CareInFuture", () -> breast.withHospital(BORN.plusDays(2), true, BORN));
+        assertRejected("InHospital", () -> breast.withHospital(BORN, true, TODAY).withLine(visit(1, 8)));
+        assertRejected("CareOnThatDay", () -> breast.withLine(visit(1, 8)).withHospital(BORN, true, TODAY));
+        assertRejected("OutsideCareDays", () -> breast.withHospital(BORN.plusDays(8), true, TODAY));
+        assertRejected("CareInFuture", () -> breast.withHospital(BORN.plusDays(2), true, BORN));
     }
 
     @Test
     void extraHoursEndAt80() {
         assertThat(breast.withExtra(extra(124)).left()).isEqualTo(320);
-        assertRefused("AboveEightyHours", () -> breast.withExtra(extra(124)).withExtra(extra(1)));
-        assertRefused("AboveEightyHours", () -> breast.withExtra(extra(-8)));
-        assertRefused("AboveEightyHours", () -> breast.withExtra(extra(Integer.MAX_VALUE)));
+        assertRejected("AboveEightyHours", () -> breast.withExtra(extra(124)).withExtra(extra(1)));
+        assertRejected("AboveEightyHours", () -> breast.withExtra(extra(-8)));
+        assertRejected("AboveEightyHours", () -> breast.withExtra(extra(Integer.MAX_VALUE)));
     }
 
     @Test

@@ -27,10 +27,10 @@ class MotherHandlerTest {
     @Test
     void aLetterWorksOnceAndShowsNothingItself() {
         harness.home.call(care.letter(), new UseCareLetter(care.phone()));
-        harness.home.refuses("CareLetterUsed", care.letter(), new UseCareLetter(harness.newKey()));
-        harness.home.refuses("CarePhoneUnknown", care.letter(), new MyCare());
-        harness.home.refuses("CareLetterUnknown", harness.newKey(), new UseCareLetter(harness.newKey()));
-        harness.home.refuses("CareLetterUnknown", care.phone(), new UseCareLetter(harness.newKey()));
+        harness.home.rejects("CareLetterUsed", care.letter(), new UseCareLetter(harness.newKey()));
+        harness.home.rejects("CarePhoneUnknown", care.letter(), new MyCare());
+        harness.home.rejects("CareLetterUnknown", harness.newKey(), new UseCareLetter(harness.newKey()));
+        harness.home.rejects("CareLetterUnknown", care.phone(), new UseCareLetter(harness.newKey()));
     }
 
     @Test
@@ -40,7 +40,7 @@ class MotherHandlerTest {
         SignCareLog first = harness.signing(care, List.of(yes));
         assertThat(harness.home.call(care.phone(), first).care().hours())
                 .isEqualTo(new CareHours(196, 0, 0, 0, 8, 12, 176));
-        harness.home.refuses("VisitNotOpen", care.phone(), first);
+        harness.home.rejects("VisitNotOpen", care.phone(), first);
         assertThat(harness.answer(care, false).hours()).isEqualTo(new CareHours(196, 0, 0, 0, 8, 0, 188));
     }
 
@@ -49,18 +49,18 @@ class MotherHandlerTest {
         harness.change(harness.carer, care, HarnessCare.visit(3, 8));
         List<VisitAnswer> yes = MothersSignature.toAll(harness.phoneOf(care), true);
         List<VisitAnswer> no = MothersSignature.toAll(harness.phoneOf(care), false);
-        harness.home.refuses("Overtaken", care.phone(), new SignCareLog(yes, harness.consent(care, no, "insurer")));
-        harness.home.refuses("Overtaken", care.phone(), new SignCareLog(yes, harness.consent(care, yes, "other")));
+        harness.home.rejects("Overtaken", care.phone(), new SignCareLog(yes, harness.consent(care, no, "insurer")));
+        harness.home.rejects("Overtaken", care.phone(), new SignCareLog(yes, harness.consent(care, yes, "other")));
         CareConsent right = harness.consent(care, yes, "insurer").statement();
-        harness.home.refuses(
+        harness.home.rejects(
                 "WrongSignature",
                 care.phone(),
                 new SignCareLog(yes, harness.region.harness().sign(harness.carer, right)));
-        harness.home.refuses("CarePhoneUnknown", harness.carer, harness.signing(care, yes));
+        harness.home.rejects("CarePhoneUnknown", harness.carer, harness.signing(care, yes));
     }
 
     @Test
-    void aConsentThatWouldRevertOrDateHerCaseIsRefusedAtOnce() {
+    void aConsentThatWouldRevertOrDateHerCaseIsRejectedImmediately() {
         CareConsent right = harness.consent(care, List.of(), "insurer").statement();
         Instant tomorrow = harness.region.now().plus(Duration.ofDays(1));
         for (CareConsent wrong : List.of(
@@ -76,7 +76,7 @@ class MotherHandlerTest {
                         right.number(),
                         right.validUntil(),
                         Optional.empty()))) {
-            harness.home.refuses(
+            harness.home.rejects(
                     "WrongSignature",
                     care.phone(),
                     new SignCareLog(List.of(), harness.region.harness().sign(care.phone(), wrong)));
@@ -88,8 +88,8 @@ class MotherHandlerTest {
         harness.change(harness.carer, care, HarnessCare.visit(3, 8));
         harness.change(harness.office, care, new RemindMother());
         harness.home.call(care.phone(), new WithdrawCareConsent());
-        harness.refuses("NoCareConsent", harness.carer, care, HarnessCare.visit(4, 8));
-        harness.refuses("NoCareConsent", harness.office, care, new RemindMother());
+        harness.rejects("NoCareConsent", harness.carer, care, HarnessCare.visit(4, 8));
+        harness.rejects("NoCareConsent", harness.office, care, new RemindMother());
         harness.region.advance(Duration.ofDays(30));
         CaseView again =
                 harness.home.call(care.phone(), harness.signing(care, List.of())).care();
@@ -103,8 +103,8 @@ class MotherHandlerTest {
         harness.answer(care, true);
         HarnessCase next = new HarnessCase(care.id(), care.onLedger(), harness.newKey(), harness.newKey());
         harness.change(harness.office, care, new PrintCareLetter(next.letter()));
-        harness.home.refuses("CarePhoneUnknown", care.phone(), new MyCare());
-        harness.home.refuses("CareLetterUnknown", care.letter(), new UseCareLetter(harness.newKey()));
+        harness.home.rejects("CarePhoneUnknown", care.phone(), new MyCare());
+        harness.home.rejects("CareLetterUnknown", care.letter(), new UseCareLetter(harness.newKey()));
         harness.change(harness.carer, care, HarnessCare.visit(4, 4));
 
         harness.home.call(next.letter(), new UseCareLetter(next.phone()));

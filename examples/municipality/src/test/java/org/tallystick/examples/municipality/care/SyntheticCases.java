@@ -48,7 +48,7 @@ final class SyntheticCases {
 
     static CareCase expecting(Assessment assessment) {
         MotherKeys keys = MotherKeys.first(new AccountId(Secrets.random()), new PrintedLetter(PIEN, Instant.EPOCH));
-        return CareCase.begin(
+        return CareCase.create(
                 CaseIds.random(Optional.empty()),
                 CareDesk.mother(0, "insurer", BORN),
                 new CareTeam(List.of(KARIN, KHADIJA), Optional.of(VERA)),

@@ -80,7 +80,7 @@ class CertificateIssuanceTest {
                         new MakeIssuerKey(),
                         new RetireIssuerKey(1),
                         new ReportKeyStolen(1))
-                .forEach(operation -> counter.refuses("NotAllowed", counter.phone, operation));
+                .forEach(operation -> counter.rejects("NotAllowed", counter.phone, operation));
     }
 
     @Test
@@ -91,18 +91,18 @@ class CertificateIssuanceTest {
             values.putAll(change);
             Certified bad = new Certified(BRAM.kind(), values, Optional.empty());
 
-            counter.refuses("BadCertificateValues", new IssueCertificates(List.of(ANNA, bad)));
+            counter.rejects("BadCertificateValues", new IssueCertificates(List.of(ANNA, bad)));
         }
         assertThat(counter.officer(new FindCertificates(""))).isEmpty();
     }
 
     @Test
     void theValidityStaysWithinKindAndKey() {
-        counter.refuses("BadValidity", annaFor(0));
-        counter.refuses("BadValidity", annaFor(91));
+        counter.rejects("BadValidity", annaFor(0));
+        counter.rejects("BadValidity", annaFor(91));
         counter.carryOut(CertificateDesk.extractKind(300));
 
-        counter.refuses("IssuerKeyEndsTooSoon", annaFor(300));
+        counter.rejects("IssuerKeyEndsTooSoon", annaFor(300));
 
         CertificateView issued = counter.officer(annaFor(1)).get(0);
         counter.advanceDays(1);
@@ -118,12 +118,12 @@ class CertificateIssuanceTest {
     void aPhoneRenewsOnlyItsOwnCertificateOnceAndOnlyAfterVouching() {
         CertificateView old = counter.onPhone();
         RenewCertificate renew = new RenewCertificate(old.line().id());
-        counter.refuses("NothingToDo", counter.phone, renew);
+        counter.rejects("NothingToDo", counter.phone, renew);
         counter.officer(new ReportKeyStolen(1));
         counter.admitKey();
-        counter.refuses("NothingToDo", counter.phone, renew);
+        counter.rejects("NothingToDo", counter.phone, renew);
         counter.carryOut(new VouchForCertificates(1, counter.kit.now()));
-        counter.refuses("NotFound", counter.account("stranger"), renew);
+        counter.rejects("NotFound", counter.account("stranger"), renew);
 
         CertificateView next = counter.service.call(counter.phone, renew);
 
@@ -131,7 +131,7 @@ class CertificateIssuanceTest {
         assertThat(next.line().validUntil()).isEqualTo(old.line().validUntil());
         assertThat(counter.check(next.sdJwt())).isEqualTo(Status.VALID);
         assertThat(counter.check(old.paper())).isEqualTo(Status.REVOKED);
-        counter.refuses("NothingToDo", counter.phone, renew);
+        counter.rejects("NothingToDo", counter.phone, renew);
     }
 
     @Test
@@ -141,7 +141,7 @@ class CertificateIssuanceTest {
         counter.stealAndVouch();
         counter.admitKey();
 
-        counter.refuses(
+        counter.rejects(
                 "NotFound", counter.phone, new RenewCertificate(posted.line().id()));
     }
 

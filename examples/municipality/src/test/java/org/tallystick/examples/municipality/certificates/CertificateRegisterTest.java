@@ -44,7 +44,7 @@ class CertificateRegisterTest {
         assertThat(Stream.of(anna.paper(), anna.sdJwt(), bram.paper()).map(counter::check))
                 .containsExactly(Status.REVOKED, Status.REVOKED, Status.VALID);
         assertThat(counter.standing(anna)).isEqualTo(CertificateStanding.REVOKED);
-        counter.refuses("NothingToDo", new RevokeCertificates(List.of(found)));
+        counter.rejects("NothingToDo", new RevokeCertificates(List.of(found)));
     }
 
     @Test
@@ -65,12 +65,12 @@ class CertificateRegisterTest {
     void aDossierIsErasedOnlyOnceItsCertificateHasEnded() {
         CertificateView anna = counter.onPaper(ANNA);
         Hash id = anna.line().id();
-        counter.refuses("CertificateNotEnded", new EraseCertificate(id));
+        counter.rejects("CertificateNotEnded", new EraseCertificate(id));
         counter.officer(new RevokeCertificates(List.of(id)));
 
         counter.carryOut(new EraseCertificate(id));
 
-        counter.refuses("NotFound", new ShowCertificate(id));
+        counter.rejects("NotFound", new ShowCertificate(id));
         assertThat(counter.check(anna.paper())).isEqualTo(Status.REVOKED);
     }
 
@@ -78,7 +78,7 @@ class CertificateRegisterTest {
     void whatExpiredInEarlierYearsIsErasedInOneOrder() {
         counter.onPaper(ANNA);
         counter.advanceDays(100);
-        counter.refuses("NoExpiredCertificates", new EraseExpiredCertificates());
+        counter.rejects("NoExpiredCertificates", new EraseExpiredCertificates());
         counter.advanceDays(300);
         counter.admitKey();
         CertificateView bram = counter.onPaper(BRAM);
@@ -89,7 +89,7 @@ class CertificateRegisterTest {
     }
 
     @Test
-    void aRenewalThatIsUnderWayDoesNotOutliveTheRevocation() {
+    void aRenewalThatIsInFlightDoesNotOutliveTheRevocation() {
         CertificateView vouched = counter.onPhone();
         Hash id = vouched.line().id();
         counter.stealAndVouch();
@@ -97,7 +97,7 @@ class CertificateRegisterTest {
         Runnable revoke = () -> counter.officer(new RevokeCertificates(List.of(id)));
         Kit racing = Interleaving.before(Kit.class, counter.kit, "dossiers", 2, revoke);
 
-        HarnessTown.assertRefused(
+        HarnessTown.assertRejected(
                 "Overtaken", () -> counter.serviceOn(racing).call(counter.phone, new RenewCertificate(id)));
 
         assertThat(counter.standing(vouched)).isEqualTo(CertificateStanding.REVOKED);

@@ -59,15 +59,15 @@ class CertificateRequestsTest {
         assertThat(collect(counter.account("stranger"), ticket))
                 .isEqualTo(new Collected(RequestOutcome.ENDED, Optional.empty()));
         assertThat(counter.officer(new ListCertificateRequests())).isEmpty();
-        counter.refuses("NoCertificateRequest", new AnswerCertificateRequest(ticket.id(), ticket.code(), ANNA));
+        counter.rejects("NoCertificateRequest", new AnswerCertificateRequest(ticket.id(), ticket.code(), ANNA));
     }
 
     @Test
     void anImpostorsRequestIsNotAnsweredWithoutItsCode() {
         RequestTicket impostors = counter.ask(Optional.of(counter.phoneKey.publicKey()));
 
-        counter.refuses("WrongRequestCode", new AnswerCertificateRequest(impostors.id(), "", ANNA));
-        counter.refuses("WrongRequestCode", new AnswerCertificateRequest(impostors.id(), impostors.code() + "0", ANNA));
+        counter.rejects("WrongRequestCode", new AnswerCertificateRequest(impostors.id(), "", ANNA));
+        counter.rejects("WrongRequestCode", new AnswerCertificateRequest(impostors.id(), impostors.code() + "0", ANNA));
     }
 
     @Test
@@ -103,7 +103,7 @@ class CertificateRequestsTest {
                         .limit(CertificateOperations.MAX_WAITING)
                         .toList());
 
-        HarnessTown.assertRefused("CertificateRequestsFull", () -> counter.ask(Optional.empty()));
+        HarnessTown.assertRejected("CertificateRequestsFull", () -> counter.ask(Optional.empty()));
 
         assertThat(counter.check(counter.onPaper(ANNA).paper())).isEqualTo(Status.VALID);
     }
@@ -115,7 +115,7 @@ class CertificateRequestsTest {
             counter.service.callFrom("hostile", counter.phone, wish);
         }
 
-        HarnessTown.assertRefused(
+        HarnessTown.assertRejected(
                 "CertificateRequestsFull", () -> counter.service.callFrom("hostile", counter.phone, wish));
         counter.ask(Optional.empty());
     }
@@ -124,10 +124,10 @@ class CertificateRequestsTest {
     void aRequestIsCheckedBeforeItIsKept() {
         LocalDate born = LocalDate.of(2000, 1, 1);
         Optional<Bytes> paper = Optional.empty();
-        counter.refuses("NoCertificateKind", counter.phone, new AskForCertificate("passport", "A", born, paper));
-        counter.refuses("BadText", counter.phone, new AskForCertificate("extract", "\n", born, paper));
-        counter.refuses("BadDateOfBirth", counter.phone, new AskForCertificate("extract", "A", LocalDate.MAX, paper));
-        HarnessTown.assertRefused("BadHolderKey", () -> counter.ask(Optional.of(Bytes.utf8("no point"))));
+        counter.rejects("NoCertificateKind", counter.phone, new AskForCertificate("passport", "A", born, paper));
+        counter.rejects("BadText", counter.phone, new AskForCertificate("extract", "\n", born, paper));
+        counter.rejects("BadDateOfBirth", counter.phone, new AskForCertificate("extract", "A", LocalDate.MAX, paper));
+        HarnessTown.assertRejected("BadHolderKey", () -> counter.ask(Optional.of(Bytes.utf8("no point"))));
     }
 
     @Test

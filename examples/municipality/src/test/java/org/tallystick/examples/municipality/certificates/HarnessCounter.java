@@ -99,12 +99,12 @@ final class HarnessCounter {
         return service.call(officer, operation);
     }
 
-    void refuses(String reason, Operation<?> operation) {
-        refuses(reason, officer, operation);
+    void rejects(String reason, Operation<?> operation) {
+        rejects(reason, officer, operation);
     }
 
-    void refuses(String reason, AccountId caller, Operation<?> operation) {
-        HarnessTown.assertRefused(reason, () -> service.call(caller, operation));
+    void rejects(String reason, AccountId caller, Operation<?> operation) {
+        HarnessTown.assertRejected(reason, () -> service.call(caller, operation));
     }
 
     void approve(Draft order) {

@@ -47,7 +47,7 @@ class IssuerKeysTest {
     void theNewestKeySignsAndARetiredOnesCertificatesStayValid() {
         CertificateView earlier = counter.onPaper(ANNA);
         counter.officer(new RetireIssuerKey(1));
-        counter.refuses("NoSigningKey", new IssueCertificates(List.of(BRAM)));
+        counter.rejects("NoSigningKey", new IssueCertificates(List.of(BRAM)));
 
         counter.admitKey();
         counter.admitKey();
@@ -72,7 +72,7 @@ class IssuerKeysTest {
         assertThat(counter.standing(earlier)).isEqualTo(CertificateStanding.KEY_STOLEN);
         assertThat(counter.warnings(admission)).containsExactly("certificates.foreignKey");
         assertThat(counter.officer(new MakeIssuerKey()).publicKey()).isNotEqualTo(spare.publicKey());
-        counter.refuses("NotFound", new ReportKeyStolen(2));
+        counter.rejects("NotFound", new ReportKeyStolen(2));
     }
 
     @Test
@@ -88,7 +88,7 @@ class IssuerKeysTest {
         SpareKey next = counter.officer(new MakeIssuerKey());
         assertThat(next.publicKey()).isNotEqualTo(stolen.publicKey());
         assertThat(counter.officer(new MakeIssuerKey()).publicKey()).isEqualTo(next.publicKey());
-        counter.refuses("NoSpareKey", new AdmitIssuerKey(stolen.publicKey(), 9, 9, ""));
+        counter.rejects("NoSpareKey", new AdmitIssuerKey(stolen.publicKey(), 9, 9, ""));
         assertThat(counter.warnings(admission)).containsExactly("certificates.foreignKey");
     }
 
@@ -97,7 +97,7 @@ class IssuerKeysTest {
         CertificateView earlier = counter.onPaper(ANNA);
         counter.folder.destroy(counter.key(1).terms().publicKey());
 
-        counter.refuses("NoSigningKey", new IssueCertificates(List.of(BRAM)));
+        counter.rejects("NoSigningKey", new IssueCertificates(List.of(BRAM)));
         counter.officer(new RevokeCertificates(List.of(earlier.line().id())));
 
         assertThat(counter.check(earlier.paper())).isEqualTo(Status.REVOKED);

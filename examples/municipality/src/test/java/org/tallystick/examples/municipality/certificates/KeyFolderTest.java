@@ -32,7 +32,7 @@ class KeyFolderTest {
     }
 
     @Test
-    void damagedAndStrayFilesAreNoKeys() throws IOException {
+    void corruptAndStrayFilesAreNoKeys() throws IOException {
         KeyFolder folder = new KeyFolder(home.resolve("keys"));
         P256Key key = folder.generate(0);
 

@@ -57,17 +57,17 @@ class KeyOrdersTest {
     }
 
     @Test
-    void aKeyOrChainThatCouldNotServeIsRefused() {
+    void aKeyOrChainThatCouldNotServeIsRejected() {
         Bytes spare = counter.officer(new MakeIssuerKey()).publicKey();
         Bytes admitted = counter.key(1).terms().publicKey();
 
-        counter.refuses("NoSpareKey", new AdmitIssuerKey(admitted, 10, 10, ""));
-        counter.refuses("NoSpareKey", new AdmitIssuerKey(counter.phoneKey.publicKey(), 10, 10, ""));
-        counter.refuses("BadValidity", new AdmitIssuerKey(spare, 10, 0, ""));
-        counter.refuses("BadKeyChain", new AdmitIssuerKey(spare, 10, 10, "no PEM"));
-        counter.refuses("BadKeyChain", new AdmitIssuerKey(spare, 10, 10, chainFor(admitted, 21)));
-        counter.refuses("BadKeyChain", new AdmitIssuerKey(spare, 10, 10, chainFor(spare, 21) + chainFor(admitted, 21)));
-        counter.refuses("KeyChainEndsTooSoon", new AdmitIssuerKey(spare, 10, 10, chainFor(spare, 19)));
+        counter.rejects("NoSpareKey", new AdmitIssuerKey(admitted, 10, 10, ""));
+        counter.rejects("NoSpareKey", new AdmitIssuerKey(counter.phoneKey.publicKey(), 10, 10, ""));
+        counter.rejects("BadValidity", new AdmitIssuerKey(spare, 10, 0, ""));
+        counter.rejects("BadKeyChain", new AdmitIssuerKey(spare, 10, 10, "no PEM"));
+        counter.rejects("BadKeyChain", new AdmitIssuerKey(spare, 10, 10, chainFor(admitted, 21)));
+        counter.rejects("BadKeyChain", new AdmitIssuerKey(spare, 10, 10, chainFor(spare, 21) + chainFor(admitted, 21)));
+        counter.rejects("KeyChainEndsTooSoon", new AdmitIssuerKey(spare, 10, 10, chainFor(spare, 19)));
     }
 
     @Test
@@ -79,7 +79,7 @@ class KeyOrdersTest {
         counter.advanceDays(1);
         CertificateView doubtful = counter.onPaper(BRAM);
         VouchForCertificates vouch = new VouchForCertificates(1, breakIn);
-        counter.refuses("KeyNotStolen", vouch);
+        counter.rejects("KeyNotStolen", vouch);
         counter.officer(new ReportKeyStolen(1));
 
         Draft order = counter.officer(vouch);
@@ -89,7 +89,7 @@ class KeyOrdersTest {
         assertThat(Stream.of(honest, revoked, doubtful).map(view -> counter.check(view.paper())))
                 .containsExactly(Status.VALID, Status.KEY_STOLEN, Status.KEY_STOLEN);
         assertThat(counter.standing(honest)).isEqualTo(CertificateStanding.VOUCHED);
-        counter.refuses("NothingToVouchFor", vouch);
+        counter.rejects("NothingToVouchFor", vouch);
     }
 
     @Test

@@ -44,12 +44,12 @@ class KindOrdersTest {
     }
 
     @Test
-    void aFlawIsRefusedBeforeAnyPersonSigns() {
+    void aFlawIsRejectedBeforeAnyPersonSigns() {
         DefineCertificateKind good = CertificateDesk.extractKind(90);
 
-        counter.refuses("NothingToDo", good);
-        counter.refuses("BadValidity", CertificateDesk.extractKind(CertificateOperations.MAX_DAYS + 1));
-        counter.refuses(
+        counter.rejects("NothingToDo", good);
+        counter.rejects("BadValidity", CertificateDesk.extractKind(CertificateOperations.MAX_DAYS + 1));
+        counter.rejects(
                 "FlawedKind",
                 new DefineCertificateKind("short", good.title(), good.fields().subList(0, 1), 9));
     }

@@ -40,7 +40,7 @@ class PublicListsTest {
     }
 
     @Test
-    void walletsSeeARevocationAtOnce() throws MalformedException {
+    void walletsSeeARevocationImmediately() throws MalformedException {
         CertificateView anna = counter.onPaper(ANNA);
         assertThat(walletsFindRevoked(anna)).isFalse();
 
@@ -50,7 +50,7 @@ class PublicListsTest {
     }
 
     @Test
-    void walletsRefuseAllOfAStolenKeyAlsoWhatIsVouchedFor() throws MalformedException {
+    void walletsRejectAllOfAStolenKeyAlsoWhatIsVouchedFor() throws MalformedException {
         CertificateView anna = counter.onPaper(ANNA);
 
         counter.stealAndVouch();

@@ -82,14 +82,14 @@ class TownCommandIT {
 
         try (ChildJvm town = start(home)) {
             awaitServing(town);
-            assertFails(home, "another program runs the town");
+            assertFails(home, "another process is running the town");
         }
         assertThat(Files.readAllLines(home.resolve("town.log")))
                 .filteredOn(line -> line.startsWith("The town starts"))
                 .hasSize(4);
     }
 
-    /** Kills each step of a first start three times, ever later after it has begun; then two steps of a takeover. */
+    /** Kills each step of a first start three times, progressively later; then two steps of a takeover. */
     @Test
     @Tag("on-demand")
     @Timeout(3_600)
@@ -109,8 +109,8 @@ class TownCommandIT {
                 System.out.println("Killing " + delay + " ns after: " + step);
                 try (ChildJvm town = start(home)) {
                     awaitMoment(town, () -> hasPrinted(step));
-                    long began = System.nanoTime();
-                    awaitMoment(town, () -> System.nanoTime() - began > delay);
+                    long startTime = System.nanoTime();
+                    awaitMoment(town, () -> System.nanoTime() - startTime > delay);
                 }
             }
         }

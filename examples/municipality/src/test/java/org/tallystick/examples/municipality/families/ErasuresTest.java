@@ -68,8 +68,8 @@ class ErasuresTest {
     }
 
     @Test
-    void aRightStandsInTheWayUntilItsSchemeEnds() {
-        town.refuses("StillRunning", new EraseFamily(family.id()));
+    void aRightBlocksErasureUntilItsSchemeEnds() {
+        town.rejects("StillRunning", new EraseFamily(family.id()));
 
         town.advance(Duration.ofDays(367));
 
@@ -102,7 +102,7 @@ class ErasuresTest {
     }
 
     @Test
-    void aRefundThatAShopStillOwesStandsInTheWay() {
+    void aRefundThatAShopStillOwesBlocksErasure() {
         AccountId shop = people.shop("De Tol", scheme);
         PaymentId payment = people.pay(people.key(family, scheme), shop, 900);
         town.approve(town.officer(PreparePeriod.of()).order());
@@ -158,10 +158,10 @@ class ErasuresTest {
     void nothingIsFiledAboutAFamilyWhileItsErasureWaits() {
         erase();
 
-        town.refuses("BeingErased", people.edit(family, HarnessPeople.ADDRESS, new ParentForm("Q. Aal", "", false)));
-        town.refuses("BeingErased", new ChangeFamilyAccount(family.id(), "P. Aal", Shopkeepers.iban("5550000001")));
-        town.refuses("BeingErased", new LiftBlock(family.right(scheme)));
-        town.refuses("BeingErased", new EraseFamily(family.id()));
+        town.rejects("BeingErased", people.edit(family, HarnessPeople.ADDRESS, new ParentForm("Q. Aal", "", false)));
+        town.rejects("BeingErased", new ChangeFamilyAccount(family.id(), "P. Aal", Shopkeepers.iban("5550000001")));
+        town.rejects("BeingErased", new LiftBlock(family.right(scheme)));
+        town.rejects("BeingErased", new EraseFamily(family.id()));
     }
 
     @Test
@@ -174,24 +174,24 @@ class ErasuresTest {
         assertThat(town.auditor(new ListErasures(Optional.empty())))
                 .hasSizeGreaterThan(1)
                 .allMatch(receipt -> receipt.order().status() == OrderStatus.CALLED_OFF);
-        town.refuses("TooLateToCallOff", new CallOffErasure(number));
-        town.refuses("NotFound", new CallOffErasure(99));
+        town.rejects("TooLateToCallOff", new CallOffErasure(number));
+        town.rejects("NotFound", new CallOffErasure(99));
     }
 
     @Test
     void anErasedChildGetsNoSecondRightInTheSameScheme() {
         long number = erase();
         town.advance(CANCELLATION_PERIOD);
-        town.refuses("TooLateToCallOff", new CallOffErasure(number));
+        town.rejects("TooLateToCallOff", new CallOffErasure(number));
         town.enforceErasure();
-        town.refuses("NotFound", new ShowFamily(family.id()));
+        town.rejects("NotFound", new ShowFamily(family.id()));
 
         Member child = family.child();
         MemberForm same = new MemberForm(Optional.empty(), child.bsn(), child.name(), child.born(), Optional.empty());
         FamilyForm again = new FamilyForm(
                 "Aal", HarnessPeople.ADDRESS, 100, people.form("Aal").parents(), List.of(same));
 
-        town.refuses("HadRight", new NewFamily(again, "", List.of(scheme)));
+        town.rejects("HadRight", new NewFamily(again, "", List.of(scheme)));
         assertThat(people.family(again, people.scheme("Sport")).household().rights())
                 .hasSize(1);
     }

@@ -91,7 +91,7 @@ class FamiliesIT {
     private final AccountId right = family.right(SCHEME);
     private final Member child = family.household().members().get(0);
 
-    private static void refused(String reason, Operation<?> operation) {
+    private static void rejected(String reason, Operation<?> operation) {
         assertThatThrownBy(() -> TOWN.officer(0).call(operation)).hasMessage(reason);
     }
 
@@ -139,19 +139,19 @@ class FamiliesIT {
         TOWN.officer(1).approve(waiting);
         assertThat(rightView().blocked()).isFalse();
 
-        refused("BelowSpent", new CorrectRight(right, Quantity.cents(1_999), Ground.REVIEW));
-        refused("AboveSchemeMaximum", new CorrectRight(right, Quantity.cents(99_000_000), Ground.REVIEW));
+        rejected("BelowSpent", new CorrectRight(right, Quantity.cents(1_999), Ground.REVIEW));
+        rejected("AboveSchemeMaximum", new CorrectRight(right, Quantity.cents(99_000_000), Ground.REVIEW));
         TOWN.carryOut(new CorrectRight(right, Quantity.cents(5_000), Ground.REVIEW));
         assertThat(notes(TOWN.carryOut(new ReversePayment(payment)))).containsExactly("families.reverses");
-        refused("NothingToDo", new ReversePayment(payment));
+        rejected("NothingToDo", new ReversePayment(payment));
         assertThat(rightView().left()).isEqualTo(Quantity.cents(5_000));
-        RightStory story = TOWN.officer(0).call(new RightHistory(right, 0));
-        assertThat(story.grants()).extracting(GrantView::ground).containsExactly(Ground.REVIEW, Ground.DECISION);
-        assertThat(story.payments()).extracting(PaymentView::refunded).containsExactly(Quantity.cents(2_000));
+        RightStory history = TOWN.officer(0).call(new RightHistory(right, 0));
+        assertThat(history.grants()).extracting(GrantView::ground).containsExactly(Ground.REVIEW, Ground.DECISION);
+        assertThat(history.payments()).extracting(PaymentView::refunded).containsExactly(Quantity.cents(2_000));
 
         FamiliesDesk.block(TOWN, family.id());
         assertThat(obstacles()).containsExactly("RecentlyUsed");
-        refused("RecentlyUsed", new EraseFamily(family.id()));
+        rejected("RecentlyUsed", new EraseFamily(family.id()));
     }
 
     @Test
@@ -162,8 +162,8 @@ class FamiliesIT {
         assertThat(notes(TOWN.carryOut(addition))).contains("families.parents", "families.addresses");
         Postroom.print(TOWN, family.id());
         assertThat(ask(new LetterOf(right, Parent.SECOND))).isPresent();
-        refused("Overtaken", addition);
-        refused("MemberHasRights", edit("Dijk 2, 9999 AB Kerfstede", List.of(), first));
+        rejected("Overtaken", addition);
+        rejected("MemberHasRights", edit("Dijk 2, 9999 AB Kerfstede", List.of(), first));
 
         TOWN.carryOut(edit("Dijk 2, 9999 AB Kerfstede", sameChild(), first));
         assertThat(ask(new LetterOf(right, Parent.SECOND))).isEmpty();
@@ -184,7 +184,7 @@ class FamiliesIT {
         PrivateKey phone = Residents.activate(TOWN, family, SCHEME);
         Resident other = Residents.household(TOWN);
         String number = other.household().clientNumber();
-        refused("MemberTwice", new MoveMember(family.id(), child.bsn(), number, Optional.empty()));
+        rejected("MemberTwice", new MoveMember(family.id(), child.bsn(), number, Optional.empty()));
         String bsn = FamiliesDesk.randomBsn();
         FamilyForm empty = new FamilyForm(
                 "M" + bsn, "Kade 1, 9999 AC Kerfstede", 100, List.of(new ParentForm("N. Nieuw", "", false)), List.of());
@@ -210,7 +210,7 @@ class FamiliesIT {
         assertThat(ask(new LetterOf(right, Parent.FIRST))).isEmpty();
         Postroom.print(TOWN, target);
         assertThat(ask(new LetterOf(right, Parent.FIRST)).orElseThrow().phone()).isEmpty();
-        refused("RecentlyUsed", new EraseFamily(family.id()));
+        rejected("RecentlyUsed", new EraseFamily(family.id()));
     }
 
     @Test
@@ -224,21 +224,21 @@ class FamiliesIT {
                 130,
                 List.of(new ParentForm("O. Oud", "", false)),
                 List.of(adult));
-        refused("FamilyIbanOutsideSepa", new NewFamily(form, "TR330006100519786457841326", List.of()));
+        rejected("FamilyIbanOutsideSepa", new NewFamily(form, "TR330006100519786457841326", List.of()));
         Hash id = TOWN.carryOut(new NewFamily(form, "", List.of(SCHEME))).id();
-        refused("ClientNumberTaken", new NewFamily(form, "", List.of()));
-        refused("NotEligible", new GrantRight(id, bsn, SCHEME, Optional.empty()));
+        rejected("ClientNumberTaken", new NewFamily(form, "", List.of()));
+        rejected("NotEligible", new GrantRight(id, bsn, SCHEME, Optional.empty()));
         GrantRight grant = new GrantRight(id, bsn, SCHEME, Optional.of(Quantity.cents(1_000)));
         assertThat(notes(TOWN.carryOut(grant))).contains("families.otherAmount");
-        refused("HadRight", grant);
+        rejected("HadRight", grant);
     }
 
     @Test
     void aFamilyIsErasedAfterACancellationPeriodWithAReceiptAndGetsNoSecondRight() {
-        refused("StillRunning", new EraseFamily(family.id()));
+        rejected("StillRunning", new EraseFamily(family.id()));
         List<Hash> sent = requestAndQuestionThatAreDealtWith();
         FamiliesDesk.erase(TOWN, family.id());
-        refused("BeingErased", new LiftBlock(right));
+        rejected("BeingErased", new LiftBlock(right));
         TOWN.carryOut(new CallOffErasure(view().erasure().orElseThrow()));
         assertThat(TOWN.officer(0).call(new ListErasures(Optional.empty())).subList(0, 2))
                 .allMatch(receipt -> receipt.order().status() == OrderStatus.CALLED_OFF);
@@ -252,12 +252,12 @@ class FamiliesIT {
                         .get(0)
                         .missing()
                         .isEmpty());
-        refused("NotFound", new ShowFamily(family.id()));
+        rejected("NotFound", new ShowFamily(family.id()));
         await().atMost(Duration.ofMinutes(2))
                 .until(() -> sent.stream()
                         .allMatch(id ->
                                 TOWN.officer(0).call(new ShowChange(id, 1)).visibility() == Visibility.ERASED));
-        refused("TooLateToCallOff", new CallOffErasure(number));
+        rejected("TooLateToCallOff", new CallOffErasure(number));
         assertThat(TOWN.officer(0).call(new FindFamilies(child.bsn()))).isEmpty();
         assertThat(TOWN.officer(0).call(new ShowChange(family.id(), 1)).visibility())
                 .isEqualTo(Visibility.ERASED);
@@ -283,7 +283,7 @@ class FamiliesIT {
                 .contains("KeepUntil");
     }
 
-    /** Each stands in the way of erasure while it is open. */
+    /** Each blocks erasure while it is open. */
     private List<Hash> requestAndQuestionThatAreDealtWith() {
         Scheme bills = SchemeDesk.create(TOWN, SchemeDesk.bills("Gezinnen school"));
         TOWN.carryOut(new GrantRight(family.id(), child.bsn(), bills, Optional.empty()));
@@ -293,7 +293,7 @@ class FamiliesIT {
         FamiliesDesk.block(TOWN, family.id());
         assertThat(obstacles()).contains("StillOwed", "StillOpen");
         Caseworker.decline(TOWN, "Moved away", claim);
-        refused("StillOpen", new EraseFamily(family.id()));
+        rejected("StillOpen", new EraseFamily(family.id()));
         Hash question = TOWN.officer(0)
                 .call(new RequestsOf(family.id()))
                 .questions()

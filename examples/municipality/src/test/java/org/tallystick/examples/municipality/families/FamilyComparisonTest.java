@@ -129,12 +129,12 @@ class FamilyComparisonTest {
     @Test
     void aClientNumberCountsOnlyWithTwoOfNameAddressAndChild() {
         know(ZOE);
-        for (String stranger : List.of(
+        for (String thirdParty : List.of(
                 TWIN.replace("Ö. Bakker", "V. Vreemd"),
                 TWIN.replace("Dijk 1", "Kade 9"),
                 ZOE.replace("Ö. Bakker", "V. Vreemd").replace("Dijk 1", "Kade 9"))) {
-            assertThat(findings(compare(stranger))).containsExactly(Finding.NUMBER_OF_ANOTHER);
-            assertThat(compare(stranger).result()).isEmpty();
+            assertThat(findings(compare(thirdParty))).containsExactly(Finding.NUMBER_OF_ANOTHER);
+            assertThat(compare(thirdParty).result()).isEmpty();
         }
         assertThat(compare(TWIN).grants).hasSize(1);
         assertThat(findings(compare(TWIN))).containsExactly(Finding.MISSING_CHILD);

@@ -58,7 +58,7 @@ class FamilyEditsTest {
     void aNewFamilyGetsItsRightsWithTheApprovalAndNoneAboveTheIncome() {
         Scheme swimming = people.scheme(SchemeDesk.uses("Zwemmen"), 10_000);
         PreparedFamily poor = town.officer(new NewFamily(people.form("Aal"), "", List.of(scheme, swimming, scheme)));
-        town.refuses("NotFound", new ShowFamily(poor.id()));
+        town.rejects("NotFound", new ShowFamily(poor.id()));
         town.approve(poor.order());
         FamilyForm form = people.form("Bos");
         Family rich = people.family(with(form, 121, form.members().get(0)), scheme);
@@ -68,7 +68,7 @@ class FamilyEditsTest {
     }
 
     @Test
-    void aNewFamilyIsRefusedWithTheNameOfWhatIsWrong() {
+    void aNewFamilyIsRejectedWithTheNameOfWhatIsWrong() {
         Family known = people.family("Aal");
         FamilyForm form = people.form("Bos");
         MemberForm knownChild = new MemberForm(
@@ -76,26 +76,26 @@ class FamilyEditsTest {
         Scheme small = people.scheme(SchemeDesk.budget("Klein"), 30_000);
         MemberForm sibling = people.form("Zus").members().get(0);
 
-        assertThat(town.refuses("ClientNumberTaken", new NewFamily(people.form("aal"), "", List.of())))
+        assertThat(town.rejects("ClientNumberTaken", new NewFamily(people.form("aal"), "", List.of())))
                 .containsEntry("name", "P. Aal");
-        assertThat(town.refuses("BsnTaken", new NewFamily(with(form, 100, knownChild), "", List.of())))
+        assertThat(town.rejects("BsnTaken", new NewFamily(with(form, 100, knownChild), "", List.of())))
                 .containsEntry("clientNumber", known.household().clientNumber());
-        town.refuses("FamilyIbanMistyped", new NewFamily(form, "NL92ABNA0417164300", List.of()));
-        town.refuses("FamilyIbanOutsideSepa", new NewFamily(form, "TR330006100519786457841326", List.of()));
-        town.refuses(
+        town.rejects("FamilyIbanMistyped", new NewFamily(form, "NL92ABNA0417164300", List.of()));
+        town.rejects("FamilyIbanOutsideSepa", new NewFamily(form, "TR330006100519786457841326", List.of()));
+        town.rejects(
                 "BudgetTooSmall", new NewFamily(with(form, 100, form.members().get(0), sibling), "", List.of(small)));
     }
 
     @Test
     void anEditRestsOnTheVersionThatTheOfficerSaw() {
         Family family = people.family("Aal", scheme);
-        town.refuses("NothingToDo", people.edit(family, HarnessPeople.ADDRESS, new ParentForm("P. Aal", "", false)));
+        town.rejects("NothingToDo", people.edit(family, HarnessPeople.ADDRESS, new ParentForm("P. Aal", "", false)));
         EditFamily edit = relocation(family);
         Draft slower = town.officer(people.edit(family, HarnessPeople.ADDRESS, new ParentForm("Q. Aal", "", false)));
 
         town.carryOut(edit);
 
-        town.refuses("Overtaken", edit);
+        town.rejects("Overtaken", edit);
         assertThat(town.tryToApprove(slower)).containsExactly("Overtaken");
         assertThat(people.household(family.id()).name()).isEqualTo("P. Aal");
     }
@@ -143,13 +143,13 @@ class FamilyEditsTest {
         Scheme bills = people.scheme(SchemeDesk.offer("School", Offer.Form.ON_REQUEST, Quantity.cents(30_000)), 30_000);
         Family from = people.family("Aal", bills);
         people.family("Bos");
-        town.refuses("NoOtherFamily", move(from, "Aal"));
-        town.refuses("NoOtherFamily", move(from, "Unknown"));
+        town.rejects("NoOtherFamily", move(from, "Aal"));
+        town.rejects("NoOtherFamily", move(from, "Unknown"));
 
         ClaimTerms trip = new ClaimTerms(Secrets.random(), Expense.TRIP, town.today(), 700);
         town.carryOut(new EnterCosts(from.right(bills), trip, Blob.of(Bytes.EMPTY)));
 
-        town.refuses("MoneyUnderWay", move(from, "Bos"));
+        town.rejects("MoneyUnderWay", move(from, "Bos"));
     }
 
     @Test
@@ -161,7 +161,7 @@ class FamilyEditsTest {
                 new FindFamilies(""),
                 relocation(family),
                 new BlockRights(family.household().rights()))) {
-            HarnessTown.assertRefused("NotAllowed", () -> town.call(town.account("stranger"), operation));
+            HarnessTown.assertRejected("NotAllowed", () -> town.call(town.account("stranger"), operation));
         }
     }
 }

@@ -36,7 +36,7 @@ class FamilyFormsTest {
         return new FamilyForm("7", ADDRESS, 100, List.of(parent), List.of(members));
     }
 
-    private void refused(String reason, FamilyForm form) {
+    private void rejected(String reason, FamilyForm form) {
         assertThatThrownBy(() -> forms.read(form, Optional.empty())).hasMessage(reason);
     }
 
@@ -48,15 +48,15 @@ class FamilyFormsTest {
     @Test
     void eachWrongFieldHasItsReason() {
         MemberForm child = member("999990019", BORN, Optional.empty());
-        refused("BadClientNumber", new FamilyForm("", ADDRESS, 100, List.of(PARENT), List.of()));
-        refused("IncompleteAddress", new FamilyForm("7", "Dijk 1", 100, List.of(PARENT), List.of()));
-        refused("BadIncome", new FamilyForm("7", ADDRESS, -1, List.of(PARENT), List.of()));
-        refused("BadName", new FamilyForm("7", ADDRESS, 100, List.of(), List.of()));
-        refused("BadBsn", family(PARENT, member("999990018", BORN, Optional.empty())));
-        refused("BadBirthDate", family(PARENT, member("999990019", BORN.plusYears(20), Optional.empty())));
-        refused("MemberTwice", family(PARENT, child, member("999990020", BORN, Optional.empty())));
-        refused("BadAdult", family(PARENT, member("999990019", BORN, Optional.of(Parent.FIRST))));
-        refused("BadAdult", family(PARENT, member("999990019", BORN.minusYears(40), Optional.of(Parent.SECOND))));
+        rejected("BadClientNumber", new FamilyForm("", ADDRESS, 100, List.of(PARENT), List.of()));
+        rejected("IncompleteAddress", new FamilyForm("7", "Dijk 1", 100, List.of(PARENT), List.of()));
+        rejected("BadIncome", new FamilyForm("7", ADDRESS, -1, List.of(PARENT), List.of()));
+        rejected("BadName", new FamilyForm("7", ADDRESS, 100, List.of(), List.of()));
+        rejected("BadBsn", family(PARENT, member("999990018", BORN, Optional.empty())));
+        rejected("BadBirthDate", family(PARENT, member("999990019", BORN.plusYears(20), Optional.empty())));
+        rejected("MemberTwice", family(PARENT, child, member("999990020", BORN, Optional.empty())));
+        rejected("BadAdult", family(PARENT, member("999990019", BORN, Optional.of(Parent.FIRST))));
+        rejected("BadAdult", family(PARENT, member("999990019", BORN.minusYears(40), Optional.of(Parent.SECOND))));
     }
 
     @Test

@@ -150,7 +150,7 @@ class FamilyListTest {
     }
 
     @Test
-    void aFileThatIsNoListIsRefusedWhole() {
+    void aFileThatIsNoListIsRejectedEntirely() {
         assertThatThrownBy(() -> read("")).hasMessage("ListEMPTY");
         assertThatThrownBy(() -> read(HEAD + "1;\"cut off")).hasMessage("ListOPEN_QUOTE");
         assertThatThrownBy(() -> read(ZOE)).hasMessage("MissingColumn");

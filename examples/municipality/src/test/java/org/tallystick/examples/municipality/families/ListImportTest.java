@@ -75,7 +75,7 @@ class ListImportTest {
         assertThat(List.of(preview.newFamilies(), preview.changedFamilies(), preview.alreadyIssued()))
                 .containsExactly(0, 1, 1);
         assertThat(preview.totals()).containsExactly(new SchemeTotal(scheme, 1, 30_000, 970_000));
-        town.refuses("NothingToDo", new ImportList(list(SampleLists.ZOE, scheme)));
+        town.rejects("NothingToDo", new ImportList(list(SampleLists.ZOE, scheme)));
     }
 
     @Test
@@ -92,10 +92,10 @@ class ListImportTest {
     }
 
     @Test
-    void aListAboveTheBudgetIsRefusedWhole() {
+    void aListAboveTheBudgetIsRejectedEntirely() {
         Scheme small = people.scheme(SchemeDesk.budget("Klein"), 59_999);
 
-        assertThat(town.refuses("BudgetTooSmall", new ImportList(list(TWINS.replace(";1\r", ";2\r"), scheme, small))))
+        assertThat(town.rejects("BudgetTooSmall", new ImportList(list(TWINS.replace(";1\r", ";2\r"), scheme, small))))
                 .containsEntry("title", "Klein");
     }
 
@@ -140,7 +140,7 @@ class ListImportTest {
         people.family("K10000", scheme);
 
         assertThat(findings(wrong)).containsExactly(Finding.NUMBER_OF_ANOTHER);
-        town.refuses("NothingToDo", new ImportList(wrong));
+        town.rejects("NothingToDo", new ImportList(wrong));
         town.carryOut(new ImportList(input("client-number-corrected.csv")));
 
         assertThat(family("K77777").value().members()).extracting(Member::name).containsExactly("Vera Vreemd");

@@ -59,10 +59,10 @@ class ListUndoTest {
         Draft noList =
                 town.officer(new NewFamily(people.form("Aal"), "", List.of())).order();
 
-        town.refuses("ListStillOpen", new UndoList(waiting.draftOrder()));
-        town.refuses("NotFound", new UndoList(noList.draftOrder()));
+        town.rejects("ListStillOpen", new UndoList(waiting.draftOrder()));
+        town.rejects("NotFound", new UndoList(noList.draftOrder()));
         town.reject(waiting);
-        town.refuses("NothingToDo", new UndoList(waiting.draftOrder()));
+        town.rejects("NothingToDo", new UndoList(waiting.draftOrder()));
     }
 
     @Test

@@ -25,7 +25,7 @@ class PersonalDetailsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "Dijk 1", "Dijk 1, Kerfstede", "Dijk, 9999 AB Kerfstede", "Dijk 1, 9999 AB"})
-    void anIncompleteAddressIsRefused(String typed) {
+    void anIncompleteAddressIsRejected(String typed) {
         assertThat(PersonalDetails.address(typed)).isEmpty();
     }
 

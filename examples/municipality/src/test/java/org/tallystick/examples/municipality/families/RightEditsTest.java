@@ -44,26 +44,26 @@ class RightEditsTest {
         FamilyForm form = people.form("Bos");
         Family rich = people.family(new FamilyForm("Bos", form.address(), 130, form.parents(), form.members()));
 
-        town.refuses("NotEligible", grant(rich, Optional.empty()));
-        town.refuses("NothingToDo", grant(rich, Optional.of(0L)));
-        town.refuses("AboveSchemeMaximum", grant(rich, Optional.of(50_001L)));
-        town.refuses("BudgetTooSmall", grant(rich, Optional.of(20_001L)));
+        town.rejects("NotEligible", grant(rich, Optional.empty()));
+        town.rejects("NothingToDo", grant(rich, Optional.of(0L)));
+        town.rejects("AboveSchemeMaximum", grant(rich, Optional.of(50_001L)));
+        town.rejects("BudgetTooSmall", grant(rich, Optional.of(20_001L)));
         Draft order = town.carryOut(grant(rich, Optional.of(20_000L)));
 
         assertThat(town.notes(order))
                 .containsExactly(
                         Note.of("families.grants", "count", 1, "title", "Kindpakket", "cents", 20_000L),
                         Note.warning("families.otherAmount", "count", 1, "name", "Sam Bos"));
-        town.refuses("HadRight", grant(rich, Optional.of(100L)));
+        town.rejects("HadRight", grant(rich, Optional.of(100L)));
     }
 
     @Test
     void aCorrectionStaysBetweenWhatIsSpentAndTheBudget() {
         people.pay(people.key(family, scheme), people.shop("De Tol", scheme), 2_000);
 
-        town.refuses("NothingToDo", correction(30_000));
-        town.refuses("BelowSpent", correction(1_999));
-        town.refuses("AboveSchemeMaximum", new CorrectRight(right, Quantity.uses(1), Ground.REVIEW));
+        town.rejects("NothingToDo", correction(30_000));
+        town.rejects("BelowSpent", correction(1_999));
+        town.rejects("AboveSchemeMaximum", new CorrectRight(right, Quantity.uses(1), Ground.REVIEW));
         town.carryOut(correction(2_000));
 
         assertThat(people.left(right)).isZero();
@@ -100,6 +100,6 @@ class RightEditsTest {
                 .containsEntry("payee", "De Tol")
                 .containsEntry("cents", 1_500L);
         assertThat(people.left(right)).isEqualTo(30_000);
-        town.refuses("NothingToDo", new ReversePayment(payment));
+        town.rejects("NothingToDo", new ReversePayment(payment));
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.tallystick.examples.municipality.figures.FiguresPart.WeekFigures;
+import org.tallystick.examples.municipality.figures.StatisticsPart.WeekFigures;
 import org.tallystick.examples.municipality.figures.Forecast.Expected;
 
 class SchemeWeeksTest {

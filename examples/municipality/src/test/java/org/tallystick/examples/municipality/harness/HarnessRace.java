@@ -34,7 +34,7 @@ public final class HarnessRace {
         return turn;
     }
 
-    /** The answer to a request. The rival has acted when this returns. */
+    /** Returns the response to a request. The competing action has run when this returns. */
     public <T> T run(Supplier<T> request, Runnable other) {
         rival = Optional.of(other);
         steps = 0;

@@ -32,7 +32,7 @@ import org.tallystick.gateway.WebApplication.Document;
 import org.tallystick.model.AccountId;
 import org.tallystick.node.NodeApplication.Setup;
 
-/** Collects what an application defines, and serves it on the test's thread. A revert reaches the caller as a refusal. */
+/** Collects what an application defines, and serves it on the test's thread. A revert reaches the caller as a rejection. */
 public final class HarnessService implements Application.Definition {
     private final HarnessKit kit;
     private final HarnessValues values;
@@ -98,7 +98,7 @@ public final class HarnessService implements Application.Definition {
         }
     }
 
-    /** An order as it stands now. */
+    /** Returns the current state of an order. */
     public Content content(Draft order) {
         return kit.orders().find(order.draftOrder()).orElseThrow();
     }
@@ -182,7 +182,7 @@ public final class HarnessService implements Application.Definition {
         return publications.get(folder).apply(path);
     }
 
-    /** What the node's health would say. */
+    /** Returns the node's health warnings. */
     public List<String> health() {
         return warningSources.stream().flatMap(source -> source.get().stream()).toList();
     }

@@ -85,7 +85,7 @@ public final class TownHarnessLedger implements HarnessTables.Origin {
                 .orElseThrow(() -> new IllegalArgumentException("no contract has " + type));
     }
 
-    /** Forgets all events so far, as a node lacks them that begins with a snapshot. */
+    /** Discards all events so far, as on a node bootstrapped from a snapshot. */
     public void skipEvents() {
         skippedBlocks += events.size();
         events.clear();
@@ -177,7 +177,7 @@ public final class TownHarnessLedger implements HarnessTables.Origin {
     private <R> R logged(AccountId sender, Attempt<R> transaction) {
         race.step();
         Instant time = harness.now();
-        R answer = unchecked(transaction);
+        R response = unchecked(transaction);
         Receipt receipt = harness.receipt();
         for (ContractEvent event : receipt.events()) {
             Bytes key = Bytes.wrap(
@@ -191,7 +191,7 @@ public final class TownHarnessLedger implements HarnessTables.Origin {
                     Optional.of(sender));
             events.add(new LoggedEvent(event.contract().name(), event.name(), row));
         }
-        return answer;
+        return response;
     }
 
     @Override

@@ -64,7 +64,7 @@ class BillingTaskTest {
     }
 
     @Test
-    void afterARevertItPausesAndThenGoesOn() {
+    void afterARevertItPausesAndThenContinues() {
         HarnessDeal deal = HarnessDeal.signed(region, HarnessDeal.terms(region));
         WorkEntry work = deal.hours(2, 10);
         deal.accepted(work);

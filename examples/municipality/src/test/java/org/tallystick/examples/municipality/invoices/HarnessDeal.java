@@ -127,7 +127,7 @@ public record HarnessDeal(HarnessRegion region, HarnessOrganisation client, Harn
         side.clerk().call(new NotePayment(party, invoice, 0, Amount.of(cents), region.today(), Secrets.random(), true));
     }
 
-    /** A statement as it stands now. */
+    /** Returns the current state of a work statement. */
     public WorkRow work(WorkEntry entry) {
         return region.query(new WorkOf(entry.id())).orElseThrow();
     }

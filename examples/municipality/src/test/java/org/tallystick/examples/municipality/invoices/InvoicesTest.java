@@ -93,7 +93,7 @@ class InvoicesTest {
                 .carryOut(new ChangeParticulars(movedTo(TermsDesk.particulars("Gemeente rivierstad"), "Dijk 2")));
         deal.client().carryOut(new ChangeParticulars(movedTo(TermsDesk.particulars("Gemeente waterdam"), "Dam 3")));
         OfferedTerms amended =
-                TermsBuilder.after(deal.offer()).words("Anders", "").price(0, 1).build();
+                TermsBuilder.after(deal.offer()).titleAndDescription("Anders", "").price(0, 1).build();
         HarnessTerms.agree(amended, deal.client(), deal.supplier());
         region.advanceTo(LocalDate.of(2030, 1, 1));
         deal.client().setAway(true);
@@ -124,16 +124,16 @@ class InvoicesTest {
         HarnessDeal deal = HarnessDeal.signed(region, HarnessDeal.terms(region));
         InvoiceId id = deal.billed(deal.hours(2, 10));
         HarnessOrganisation third = HarnessTerms.member(region, "zandvliet");
-        HarnessSupplier stranger =
+        HarnessSupplier thirdParty =
                 HarnessSupplier.registered(region, deal.client(), "Kok").admitted();
 
         for (Operation<?> operation : List.<Operation<?>>of(
                 new ShowInvoice(id), new DownloadInvoice(id, Profile.PEPPOL), new ProveInvoice(id, 0))) {
-            third.refuses("NoInvoice", third.budgetHolder(0), operation);
-            deal.client().refuses("NoInvoice", stranger.key(), operation);
-            deal.client().refuses("NotAllowed", region.account("passer-by"), operation);
+            third.rejects("NoInvoice", third.budgetHolder(0), operation);
+            deal.client().rejects("NoInvoice", thirdParty.key(), operation);
+            deal.client().rejects("NotAllowed", region.account("passer-by"), operation);
         }
-        assertThat(stranger.call(new ListInvoices(Optional.empty(), Optional.of(deal.id()), false))
+        assertThat(thirdParty.call(new ListInvoices(Optional.empty(), Optional.of(deal.id()), false))
                         .invoices())
                 .isEmpty();
     }

@@ -47,7 +47,7 @@ class NotaryDailyQuotaTest {
     }
 
     @Test
-    void theNextDayBeginsAgainButAClockThatIsSetBackDoesNot() {
+    void theNextDayStartsAgainButAClockThatIsSetBackDoesNot() {
         takeAllFromManyNetworks(MONDAY);
 
         assertThat(takeAll(MONDAY.minusDays(1), "north", "first")).isZero();

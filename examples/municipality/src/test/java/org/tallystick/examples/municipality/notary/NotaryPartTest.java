@@ -2,7 +2,7 @@ package org.tallystick.examples.municipality.notary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.tallystick.examples.municipality.HarnessTown.assertRefused;
+import static org.tallystick.examples.municipality.HarnessTown.assertRejected;
 
 import java.io.IOException;
 import java.net.URI;
@@ -83,9 +83,9 @@ class NotaryPartTest {
         Signed<Ownership> posing = new Signed<>(own.ledger(), own.contract(), own.statement(), owner, own.signatures());
         long height = harness.nextHeight();
 
-        assertRefused("NoEarlierVersion", () -> visit(new RecordSignedRoot(own)));
-        assertRefused("WrongSignature", () -> visit(new RecordSignedRoot(posing)));
-        assertRefused("RecordedOtherwise", () -> visit(signed(owner, root(1), Optional.of(root(1)))));
+        assertRejected("NoEarlierVersion", () -> visit(new RecordSignedRoot(own)));
+        assertRejected("WrongSignature", () -> visit(new RecordSignedRoot(posing)));
+        assertRejected("RecordedOtherwise", () -> visit(signed(owner, root(1), Optional.of(root(1)))));
 
         assertThat(harness.nextHeight()).isEqualTo(height);
         assertThat(visit(signed(owner, root(2), Optional.of(root(1)))).version())
@@ -98,7 +98,7 @@ class NotaryPartTest {
         assertThat(service.health()).isEmpty();
         visit(new RecordRoot(root(2)));
 
-        assertRefused("NotaryFullToday", () -> visit(new RecordRoot(root(3))));
+        assertRejected("NotaryFullToday", () -> visit(new RecordRoot(root(3))));
         assertThat(service.health()).singleElement().asString().contains("limit for today");
 
         harness.advance(Duration.ofDays(1));
@@ -112,7 +112,7 @@ class NotaryPartTest {
         HarnessService large = new HarnessService(kit, Map.of(NotaryPart.AUTHORITIES.key(), ""));
         NotaryPart.install(town, large, rootsADay);
 
-        assertRefused(
+        assertRejected(
                 "NotaryFullToday",
                 () -> LongStream.rangeClosed(0, rootsADay)
                         .forEach(next -> large.call(thirdParty, new RecordRoot(root(next + 1)))));
@@ -126,7 +126,7 @@ class NotaryPartTest {
         visit(new RecordRoot(root(1)));
 
         assertThat(visit(new ProveRoot(root(1), Optional.empty())).size()).isPositive();
-        assertRefused("NotNotarized", () -> visit(new ProveRoot(root(1), Optional.of(owner))));
+        assertRejected("NotNotarized", () -> visit(new ProveRoot(root(1), Optional.of(owner))));
     }
 
     @Test

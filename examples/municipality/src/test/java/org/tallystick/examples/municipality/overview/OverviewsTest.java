@@ -74,6 +74,6 @@ class OverviewsTest {
         HarnessOrganisation client = region.organisation("waterdam");
         client.dismiss(client.manager(), Organisation.MANAGER);
 
-        client.refuses("NotAllowed", client.manager(), new ShowOverview(Optional.empty()));
+        client.rejects("NotAllowed", client.manager(), new ShowOverview(Optional.empty()));
     }
 }

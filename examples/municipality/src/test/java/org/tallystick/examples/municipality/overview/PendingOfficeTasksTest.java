@@ -49,7 +49,7 @@ class PendingOfficeTasksTest {
 
     @Test
     void termsWaitForOneBudgetHolderAndThenForTheOther() {
-        OfferedTerms offer = HarnessDeal.terms(region).words("Tweede", "").build();
+        OfferedTerms offer = HarnessDeal.terms(region).titleAndDescription("Tweede", "").build();
         client.carryOut(new ProposeAgreement(offer));
         assertThat(tasks(supplier, supplier.budgetHolder(0)))
                 .containsExactly(WaitingChore.about(ChoreKind.SIGN_TERMS, Optional.of(offer.agreement()), "Tweede", 0));
@@ -136,7 +136,7 @@ class PendingOfficeTasksTest {
     }
 
     @Test
-    void anEntryThatTheFinancialSystemRefusedWaits() {
+    void anEntryThatTheFinancialSystemRejectedWaits() {
         deal.billed(deal.hours(2, 10));
 
         client.clerk().call(new NoteDelivery(client.organisation().party(), 1, true));

@@ -83,15 +83,15 @@ class PaperIT {
 
     @Test
     void noMoreGoesOnPaperThanIsFreeAndNothingWorksBeforeApproval() {
-        assertRefused(() -> PaperDesk.coupons(town, right, 2, Quantity.cents(30_000)), "NotThatMuchFree");
-        assertRefused(() -> PaperDesk.coupons(town, right, 20, Quantity.cents(Long.MAX_VALUE)), "NotThatMuchFree");
-        assertRefused(() -> PaperDesk.coupons(town, right, 1, Quantity.uses(3)), "BadPaperAmount");
+        assertRejected(() -> PaperDesk.coupons(town, right, 2, Quantity.cents(30_000)), "NotThatMuchFree");
+        assertRejected(() -> PaperDesk.coupons(town, right, 20, Quantity.cents(Long.MAX_VALUE)), "NotThatMuchFree");
+        assertRejected(() -> PaperDesk.coupons(town, right, 1, Quantity.uses(3)), "BadPaperAmount");
         List<PrintedCode> codes = PaperDesk.couponCodes(1);
         IssueCoupons whole = PaperDesk.couponsOf(town, right, codes, Quantity.cents(30_000));
         Draft unsigned =
                 officer.call(PaperDesk.couponsOf(town, right, PaperDesk.couponCodes(1), Quantity.cents(30_000)));
         Hash first = officer.prepare(whole);
-        assertRefused(() -> PaperDesk.coupons(town, right, 1, Quantity.cents(100)), "PaperAwaited");
+        assertRejected(() -> PaperDesk.coupons(town, right, 1, Quantity.cents(100)), "PaperAwaited");
         assertThatThrownBy(() -> officer.approve(first)).isInstanceOf(OperationRejectedException.class);
         assertReverts(() -> spend(codes.get(0), 100), "NoRight");
 
@@ -107,7 +107,7 @@ class PaperIT {
         PrintedCode coupon =
                 PaperDesk.coupons(town, right, 1, Quantity.cents(20_000)).get(0);
         AccountId key = accountOf(coupon.key(""));
-        assertRefused(() -> officer.call(new ReverseCoupon(key)), "NothingToReverse");
+        assertRejected(() -> officer.call(new ReverseCoupon(key)), "NothingToReverse");
         spend(coupon, 15_000);
         assertThatThrownBy(() -> spend(coupon, 100)).isInstanceOf(RevertedException.class);
 
@@ -127,7 +127,7 @@ class PaperIT {
 
         town.carryOut(new ReverseCoupon(key));
         assertThat(free()).isEqualTo(30_000);
-        assertRefused(() -> officer.call(new ReverseCoupon(key)), "NothingToReverse");
+        assertRejected(() -> officer.call(new ReverseCoupon(key)), "NothingToReverse");
     }
 
     @Test
@@ -136,19 +136,19 @@ class PaperIT {
         CardShare share = PaperDesk.share(town, code, right, Quantity.cents(5_000), Quantity.cents(5_000));
         Hash order = officer.prepare(new IssuePinCard(List.of(share)));
         PrintPinLetter print = new PrintPinLetter(order);
-        assertRefused(() -> town.officer(1).call(print), "NoWorkingCard");
+        assertRejected(() -> town.officer(1).call(print), "NoWorkingCard");
         town.officer(1).approve(order);
-        assertRefused(() -> pay(new PinCard(code, order, "0000"), 100), "PinNotSent");
+        assertRejected(() -> pay(new PinCard(code, order, "0000"), 100), "PinNotSent");
 
         ApplicationClient secondBrowser = town.client(town.key("the second browser of the first officer"));
         DemoIdentityProvider.signIn(secondBrowser, DemoTown.OFFICERS.get(0));
-        assertRefused(() -> secondBrowser.call(print), "SawTheCode");
+        assertRejected(() -> secondBrowser.call(print), "SawTheCode");
         assertThat(officer.call(new ListPinLetters()))
                 .anyMatch(due -> due.order().equals(order) && !due.mayPrint());
 
         PinLetter letter = town.officer(2).call(print);
         assertThat(letter.address()).isEqualTo(resident.household().address());
-        assertRefused(() -> town.officer(2).call(print), "PinAlreadySent");
+        assertRejected(() -> town.officer(2).call(print), "PinAlreadySent");
         assertThat(officer.call(new ListPinLetters()))
                 .noneMatch(due -> due.order().equals(order));
         pay(new PinCard(code, order, letter.pin()), 100);
@@ -161,18 +161,18 @@ class PaperIT {
                 PaperDesk.exactPass(town, card.key(scheme), accountOf(shop), Trade.TOYS, Quantity.cents(100));
         assertReverts(() -> book(Pay.of(bare)), "PinNeeded");
         pay(card, 600);
-        assertRefused(() -> pay(card, 401), "CardHasLess");
+        assertRejected(() -> pay(card, 401), "CardHasLess");
         town.carryOut(new TopUpCard(accountOf(card.key(scheme)), Quantity.cents(20_000)));
-        assertRefused(() -> pay(card, 901), "CardHasLess");
+        assertRejected(() -> pay(card, 901), "CardHasLess");
         pay(card, 401);
 
         PinCard next = PaperDesk.card(town, right, Quantity.cents(28_999), Quantity.cents(1_500));
-        assertRefused(() -> pay(card, 100), "CardUnusable");
+        assertRejected(() -> pay(card, 100), "CardUnusable");
         pay(next, 100);
     }
 
     @Test
-    void guessesAtOnceAndOnAllKeysOfACardShareThreeTries() {
+    void guessesInParallelAndOnAllKeysOfACardShareThreeTries() {
         PrintedCode code = PrintedCode.random(PaperOperations.CARD_KIND);
         PinCard card = PaperDesk.card(
                 town,
@@ -184,7 +184,7 @@ class PaperIT {
         Signed<Pass> own = PaperDesk.exactPass(town, shop, accountOf(shop), Trade.TOYS, Quantity.cents(100));
         Signed<Pass> forged = new Signed<>(
                 own.ledger(), own.contract(), own.statement(), accountOf(card.key(scheme)), own.signatures());
-        assertRefused(() -> town.client(shop).call(new CheckPin(forged, guessed.pin())), "WrongSignature");
+        assertRejected(() -> town.client(shop).call(new CheckPin(forged, guessed.pin())), "WrongSignature");
 
         ExecutorService tills = Executors.newFixedThreadPool(12);
         try {
@@ -207,7 +207,7 @@ class PaperIT {
         } finally {
             tills.shutdownNow();
         }
-        assertRefused(() -> pay(card, 100), "PinLocked");
+        assertRejected(() -> pay(card, 100), "PinLocked");
         assertThat(town.query(new TriesOf(new PinId(DemoTown.TOWN, card.order()))))
                 .contains(new WrongTries(3, 3));
 
@@ -239,7 +239,7 @@ class PaperIT {
         return AccountCodec.idOf(key.publicKey());
     }
 
-    private static void assertRefused(ThrowingCallable call, String reason) {
+    private static void assertRejected(ThrowingCallable call, String reason) {
         assertThatThrownBy(call).isInstanceOf(OperationRejectedException.class).hasMessage(reason);
     }
 

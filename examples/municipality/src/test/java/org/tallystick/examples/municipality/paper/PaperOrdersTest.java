@@ -68,13 +68,13 @@ class PaperOrdersTest {
 
     @Test
     void anAmountMustBeFreeAndFitTheScheme() {
-        town.refuses("NothingToDo", coupons(0, Quantity.cents(100)));
-        town.refuses("NotThatMuchFree", coupons(2, Quantity.cents(15_001)));
-        town.refuses("NotThatMuchFree", coupons(20, Quantity.cents(Long.MAX_VALUE)));
-        town.refuses("BadPaperAmount", coupons(1, Quantity.uses(3)));
-        town.refuses("BadPaperAmount", coupons(1, Quantity.cents(1)));
+        town.rejects("NothingToDo", coupons(0, Quantity.cents(100)));
+        town.rejects("NotThatMuchFree", coupons(2, Quantity.cents(15_001)));
+        town.rejects("NotThatMuchFree", coupons(20, Quantity.cents(Long.MAX_VALUE)));
+        town.rejects("BadPaperAmount", coupons(1, Quantity.uses(3)));
+        town.rejects("BadPaperAmount", coupons(1, Quantity.cents(1)));
         town.officer(new BlockRights(List.of(right)));
-        town.refuses("NotForPaper", coupons(1, Quantity.cents(100)));
+        town.rejects("NotForPaper", coupons(1, Quantity.cents(100)));
     }
 
     @Test
@@ -90,17 +90,17 @@ class PaperOrdersTest {
 
         for (Signed<Possession> bad :
                 List.of(good, brief, forged, used, key(right, Medium.CARD), key(otherRight, Medium.COUPON))) {
-            town.refuses("BadPaperKey", new IssueCoupons(List.of(good, bad), Quantity.cents(100)));
+            town.rejects("BadPaperKey", new IssueCoupons(List.of(good, bad), Quantity.cents(100)));
         }
-        town.refuses("BadPaperKey", new IssuePinCard(List.of(share(right, 100), share(right, 100))));
-        town.refuses("BadPaperKey", new IssuePinCard(List.of(share(right, 100), share(otherRight, 100))));
+        town.rejects("BadPaperKey", new IssuePinCard(List.of(share(right, 100), share(right, 100))));
+        town.rejects("BadPaperKey", new IssuePinCard(List.of(share(right, 100), share(otherRight, 100))));
     }
 
     @Test
     void whatWaitsForApprovalCountsAsTakenUntilItIsRejected() {
         Draft waiting = town.officer(coupons(2, Quantity.cents(10_000)));
 
-        town.refuses("PaperAwaited", coupons(1, Quantity.cents(10_001)));
+        town.rejects("PaperAwaited", coupons(1, Quantity.cents(10_001)));
         town.reject(waiting);
 
         town.carryOut(coupons(1, Quantity.cents(30_000)));
@@ -127,14 +127,14 @@ class PaperOrdersTest {
         card(30_000);
 
         assertThat(standings()).containsExactly(PaperStanding.AWAITS_PIN, PaperStanding.BLOCKED);
-        town.refuses("NoWorkingCard", new TopUpCard(earlier, Quantity.cents(100)));
+        town.rejects("NoWorkingCard", new TopUpCard(earlier, Quantity.cents(100)));
     }
 
     @Test
     void noSecondCardIsPreparedWhileOneWaitsSinceBothWouldWork() {
         Draft waiting = town.officer(new IssuePinCard(List.of(share(right, 1_000))));
 
-        town.refuses("CardAwaited", new IssuePinCard(List.of(share(right, 1_000))));
+        town.rejects("CardAwaited", new IssuePinCard(List.of(share(right, 1_000))));
         town.officer(new IssuePinCard(List.of(share(people.family("Bos", scheme).right(scheme), 1_000))));
         town.reject(waiting);
         card(1_000);
@@ -143,8 +143,8 @@ class PaperOrdersTest {
     @Test
     void onlyACardIsToppedUpAndOnlyFromWhatIsFree() {
         AccountId card = card(10_000);
-        town.refuses("NoWorkingCard", new TopUpCard(people.coupon(right, 5_000), Quantity.cents(100)));
-        town.refuses("NotThatMuchFree", new TopUpCard(card, Quantity.cents(15_001)));
+        town.rejects("NoWorkingCard", new TopUpCard(people.coupon(right, 5_000), Quantity.cents(100)));
+        town.rejects("NotThatMuchFree", new TopUpCard(card, Quantity.cents(15_001)));
 
         town.carryOut(new TopUpCard(card, Quantity.cents(15_000)));
 
@@ -170,9 +170,9 @@ class PaperOrdersTest {
         AccountId shop = people.shop("De Tol", scheme);
         BlockPaper block = new BlockPaper(List.of(people.coupon(right, 1_000)));
 
-        HarnessTown.assertRefused("NotFound", () -> town.call(neighbour, block));
-        HarnessTown.assertRefused("NotAllowed", () -> town.call(shop, block));
-        town.refuses("NotFound", new BlockPaper(List.of(phone)));
+        HarnessTown.assertRejected("NotFound", () -> town.call(neighbour, block));
+        HarnessTown.assertRejected("NotAllowed", () -> town.call(shop, block));
+        town.rejects("NotFound", new BlockPaper(List.of(phone)));
         town.call(phone, block);
 
         assertThat(standings()).containsExactly(PaperStanding.BLOCKED);
@@ -183,7 +183,7 @@ class PaperOrdersTest {
     void aCouponIsReversedForWhatTheShopHasNotRefunded() {
         AccountId shop = people.shop("De Tol", scheme);
         AccountId coupon = people.coupon(right, 2_000);
-        town.refuses("NothingToReverse", new ReverseCoupon(coupon));
+        town.rejects("NothingToReverse", new ReverseCoupon(coupon));
         town.send(shop, new Refund(people.redeem(coupon, shop, 1_500), Quantity.cents(400)));
 
         Draft order = town.carryOut(new ReverseCoupon(coupon));
@@ -191,6 +191,6 @@ class PaperOrdersTest {
         assertThat(town.notes(order))
                 .contains(Note.of("paper.reverses.MONEY", "units", 1_100L, "shop", "De Tol", "day", "2027-03-01"));
         assertThat(people.left(right)).isEqualTo(30_000);
-        town.refuses("NothingToReverse", new ReverseCoupon(coupon));
+        town.rejects("NothingToReverse", new ReverseCoupon(coupon));
     }
 }

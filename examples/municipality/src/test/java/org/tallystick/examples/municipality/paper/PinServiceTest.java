@@ -55,8 +55,8 @@ class PinServiceTest {
                 shop, new Pay(pass, Optional.of(check), Trade.TOYS.product(), Quantity.cents(cents), Optional.empty()));
     }
 
-    private Map<String, Object> refused(String reason, String pin, long cents) {
-        return HarnessTown.assertRefused(reason, () -> pay(pin, cents));
+    private Map<String, Object> rejected(String reason, String pin, long cents) {
+        return HarnessTown.assertRejected(reason, () -> pay(pin, cents));
     }
 
     @Test
@@ -64,14 +64,14 @@ class PinServiceTest {
         assertThat(town.officer(new ListPinLetters()))
                 .extracting(DuePinLetter::mayPrint)
                 .containsExactly(false);
-        town.refuses("SawTheCode", letter);
-        refused("PinNotSent", "0000", 100);
+        town.rejects("SawTheCode", letter);
+        rejected("PinNotSent", "0000", 100);
 
         PinLetter printed = town.colleague(letter);
 
         assertThat(printed).isEqualTo(new PinLetter("P. Aal", family.household().address(), "Sam Aal", printed.pin()));
         assertThat(town.colleague(new ListPinLetters())).isEmpty();
-        HarnessTown.assertRefused("PinAlreadySent", () -> town.colleague(letter));
+        HarnessTown.assertRejected("PinAlreadySent", () -> town.colleague(letter));
     }
 
     @Test
@@ -79,23 +79,23 @@ class PinServiceTest {
         town.officer(new BlockPaper(List.of(card)));
 
         assertThat(town.colleague(new ListPinLetters())).isEmpty();
-        HarnessTown.assertRefused("NoWorkingCard", () -> town.colleague(letter));
+        HarnessTown.assertRejected("NoWorkingCard", () -> town.colleague(letter));
     }
 
     @Test
     void threeWrongPinsInARowLockTheCardAndAMalformedOneDoesNotCount() {
         String pin = town.colleague(letter).pin();
-        refused("WrongPin", otherThan(pin), 100);
+        rejected("WrongPin", otherThan(pin), 100);
         pay(pin, 100);
 
-        refused("BadPin", "12345", 100);
-        assertThat(refused("WrongPin", otherThan(pin), 100))
+        rejected("BadPin", "12345", 100);
+        assertThat(rejected("WrongPin", otherThan(pin), 100))
                 .extractingByKey("triesLeft")
                 .hasToString("2");
-        refused("WrongPin", otherThan(pin), 100);
-        refused("PinLocked", otherThan(pin), 100);
+        rejected("WrongPin", otherThan(pin), 100);
+        rejected("PinLocked", otherThan(pin), 100);
 
-        refused("PinLocked", pin, 100);
+        rejected("PinLocked", pin, 100);
     }
 
     @Test
@@ -103,10 +103,10 @@ class PinServiceTest {
         String pin = town.colleague(letter).pin();
         pay(pin, 1_000);
 
-        refused("WrongPin", otherThan(pin), 501);
-        assertThat(refused("CardHasLess", pin, 501)).extractingByKey("units").hasToString("500");
+        rejected("WrongPin", otherThan(pin), 501);
+        assertThat(rejected("CardHasLess", pin, 501)).extractingByKey("units").hasToString("500");
         town.advance(Duration.ofDays(1));
-        assertThat(refused("CardHasLess", pin, 1_001)).extractingByKey("units").hasToString("1000");
+        assertThat(rejected("CardHasLess", pin, 1_001)).extractingByKey("units").hasToString("1000");
         pay(pin, 1_000);
     }
 
@@ -118,10 +118,10 @@ class PinServiceTest {
         Signed<Pass> elsewhere = people.pass(card, town.account("another shop"), Quantity.cents(100));
         Signed<Pass> old = people.pass(card, shop, Quantity.cents(100));
 
-        HarnessTown.assertRefused("WrongSignature", () -> town.call(shop, new CheckPin(forged, wrong)));
-        HarnessTown.assertRefused("BadCardPass", () -> town.call(shop, new CheckPin(elsewhere, wrong)));
+        HarnessTown.assertRejected("WrongSignature", () -> town.call(shop, new CheckPin(forged, wrong)));
+        HarnessTown.assertRejected("BadCardPass", () -> town.call(shop, new CheckPin(elsewhere, wrong)));
         town.advance(Duration.ofHours(1));
-        HarnessTown.assertRefused("BadCardPass", () -> town.call(shop, new CheckPin(old, wrong)));
+        HarnessTown.assertRejected("BadCardPass", () -> town.call(shop, new CheckPin(old, wrong)));
 
         assertThat(town.query(new TriesOf(new PinId(HarnessKit.TOWN, letter.order()))))
                 .contains(new WrongTries(0, 0));

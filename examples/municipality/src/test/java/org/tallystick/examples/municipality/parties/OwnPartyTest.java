@@ -41,7 +41,7 @@ class OwnPartyTest {
 
     @Test
     void twoBudgetHoldersPublishParticularsInOneSpelling() {
-        delft.refuses("NotAllowed", delft.manager(), typed(OIN, VAT, IBAN));
+        delft.rejects("NotAllowed", delft.manager(), typed(OIN, VAT, IBAN));
         Draft order = delft.call(delft.budgetHolder(0), typed(OIN, "nl 0012.34.567.b01", "nl91 abna 0417 1643 00"));
         assertThat(view().particulars()).isEmpty();
         assertThat(view().waiting()).hasSize(1);
@@ -51,14 +51,14 @@ class OwnPartyTest {
 
     @Test
     void eachWrongNumberHasItsReason() {
-        delft.refuses("WrongOin", delft.budgetHolder(0), typed(OIN.substring(1), VAT, IBAN));
-        delft.refuses("WrongOin", delft.budgetHolder(0), typed(OIN + "0", VAT, IBAN));
-        delft.refuses("WrongVatNumber", delft.budgetHolder(0), typed(OIN, "NL1234", IBAN));
-        delft.refuses("WrongIban", delft.budgetHolder(0), typed(OIN, VAT, "NL91ABNA0417164301"));
+        delft.rejects("WrongOin", delft.budgetHolder(0), typed(OIN.substring(1), VAT, IBAN));
+        delft.rejects("WrongOin", delft.budgetHolder(0), typed(OIN + "0", VAT, IBAN));
+        delft.rejects("WrongVatNumber", delft.budgetHolder(0), typed(OIN, "NL1234", IBAN));
+        delft.rejects("WrongIban", delft.budgetHolder(0), typed(OIN, VAT, "NL91ABNA0417164301"));
         delft.carryOut(typed(OIN, VAT, IBAN));
-        delft.refuses("VatNumberStays", delft.budgetHolder(0), typed(OIN, "", IBAN));
+        delft.rejects("VatNumberStays", delft.budgetHolder(0), typed(OIN, "", IBAN));
         HarnessOrganisation gouda = region.organisation("gouda");
-        gouda.refuses("NumberOfOther", gouda.budgetHolder(0), typed(OIN, VAT, IBAN));
+        gouda.rejects("NumberOfOther", gouda.budgetHolder(0), typed(OIN, VAT, IBAN));
     }
 
     @Test
@@ -79,7 +79,7 @@ class OwnPartyTest {
         delft.carryOut(new ChangeYearBudget(2027, Amount.of(500)));
         assertThat(view().budgets())
                 .containsExactly(new ListedBudget(2027, new YearBudget(Amount.of(500), Amount.ZERO, Amount.ZERO)));
-        delft.refuses("WrongBudgetYear", delft.budgetHolder(0), new ChangeYearBudget(2025, Amount.of(500)));
+        delft.rejects("WrongBudgetYear", delft.budgetHolder(0), new ChangeYearBudget(2025, Amount.of(500)));
     }
 
     @Test

@@ -17,19 +17,19 @@ class BankTaskTest {
     }
 
     @Test
-    void theRefusalOfASecondCopyAsksForNoBooking() {
-        assertThat(task(BankTask.FILE_REJECTED, "AM04").asksFor()).contains(Settlement.REJECTED);
-        assertThat(task(BankTask.FILE_REJECTED, "DU01").asksFor()).isEmpty();
-        assertThat(task(BankTask.REJECTED, "AM05").asksFor()).isEmpty();
-        assertThat(task(BankTask.REJECTED, "RF01").asksFor()).isEmpty();
-        assertThat(task("RETURNED", "AC04").asksFor()).contains(Settlement.RETURNED);
-        assertThat(task("RETURNED_TWICE", "AC04").asksFor()).isEmpty();
+    void theRejectionOfASecondCopyAsksForNoBooking() {
+        assertThat(task(BankTask.FILE_REJECTED, "AM04").requestedSettlement()).contains(Settlement.REJECTED);
+        assertThat(task(BankTask.FILE_REJECTED, "DU01").requestedSettlement()).isEmpty();
+        assertThat(task(BankTask.REJECTED, "AM05").requestedSettlement()).isEmpty();
+        assertThat(task(BankTask.REJECTED, "RF01").requestedSettlement()).isEmpty();
+        assertThat(task("RETURNED", "AC04").requestedSettlement()).contains(Settlement.RETURNED);
+        assertThat(task("RETURNED_TWICE", "AC04").requestedSettlement()).isEmpty();
     }
 
     @Test
     void oneOfficerClosesOnlyWhatConcernsNoMoney() {
         assertThat(Stream.of(Conclusion.values())
-                        .filter(matter -> !task(matter.name(), "").needsTwo()))
+                        .filter(matter -> !task(matter.name(), "").needsFourEyes()))
                 .containsExactly(Conclusion.OTHER_ACCOUNT, Conclusion.PAGES_MISSING);
     }
 }

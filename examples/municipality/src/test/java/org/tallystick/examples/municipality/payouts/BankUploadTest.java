@@ -25,7 +25,7 @@ class BankUploadTest {
     }
 
     @Test
-    void statementsInAnyOrderBeginAndEndOnceUnlessOneIsMissing() throws UnreadableFileException {
+    void statementsInAnyOrderStartAndEndOnceUnlessOneIsMissing() throws UnreadableFileException {
         byte[] first = statementAfter(10, 0);
         byte[] second = statementAfter(20, 1);
         byte[] third = statementAfter(30, 6);

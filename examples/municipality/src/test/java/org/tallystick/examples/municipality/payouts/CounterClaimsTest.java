@@ -32,9 +32,9 @@ class CounterClaimsTest {
 
     @Test
     void aBankEntryRepaysOnceAndNoMoreThanIsClaimed() {
-        town.refuses("MoreThanClaimed", repayment(9_001, "R1"));
-        town.refuses("MoreThanClaimed", repayment(0, "R1"));
-        town.refuses(
+        town.rejects("MoreThanClaimed", repayment(9_001, "R1"));
+        town.rejects("MoreThanClaimed", repayment(0, "R1"));
+        town.rejects(
                 "OutOfRange",
                 new BookRepayment(street.payee(), 100, town.today().plusDays(1), "R1"));
 
@@ -56,6 +56,6 @@ class CounterClaimsTest {
         assertThat(street.owed()).isEmpty();
         assertThat(new HarnessPeople(town).left(street.family().right(street.scheme())))
                 .isEqualTo(30_000);
-        town.refuses("NothingToDo", new WriteOffClaims(street.payee(), "Again"));
+        town.rejects("NothingToDo", new WriteOffClaims(street.payee(), "Again"));
     }
 }

@@ -44,12 +44,12 @@ import org.tallystick.model.Hash;
 class FamilyPayoutsIT {
     private final FakeBank bank = new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS);
 
-    private static void refused(String reason, Runnable action) {
+    private static void rejected(String reason, Runnable action) {
         assertThatThrownBy(action::run).hasMessage(reason);
     }
 
     @Test
-    void aFamilysAccountIsChangedByTwoAndItsStatementsAreErasedWithIt(@TempDir Path directory) throws IOException {
+    void aFamilysAccountIsChangedWithFourEyesAndItsStatementsAreErasedWithIt(@TempDir Path directory) throws IOException {
         try (DemoTown town = DemoTown.start(directory)) {
             payAndErase(town, new Treasury(town));
         }
@@ -61,7 +61,7 @@ class FamilyPayoutsIT {
         Phone phone = Phone.activate(town, family.letter());
         Caseworker.enterBill(town, family.right(costs), Expense.values()[0], 12_498);
         String name = "Ł. Głowacki-Sørensen";
-        refused(
+        rejected(
                 "Iban.OUTSIDE_SEPA",
                 () -> town.carryOut(new ChangeFamilyAccount(family.id(), name, "TR610000100000000000000001")));
         String iban = Shopkeepers.iban("5550000001");
@@ -100,8 +100,8 @@ class FamilyPayoutsIT {
         FamiliesDesk.erase(town, family.id());
         town.advance(Duration.ofHours(73));
         await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
-            refused("BankFileErased", () -> town.officer(0).call(new DownloadBankFile(again.upload())));
-            refused("BankFileErased", () -> town.officer(0).call(new DownloadBankFile(upload)));
+            rejected("BankFileErased", () -> town.officer(0).call(new DownloadBankFile(again.upload())));
+            rejected("BankFileErased", () -> town.officer(0).call(new DownloadBankFile(upload)));
             assertThat(treasury.period(period).payouts().get(0).creditor().name())
                     .isEmpty();
         });

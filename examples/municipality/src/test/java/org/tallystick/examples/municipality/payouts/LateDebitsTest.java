@@ -69,7 +69,7 @@ class LateDebitsTest {
         assertThat(upload(debit.replace("<AcctSvcrRef>", "<AcctSvcrRef>2")).tasks())
                 .hasSize(1);
 
-        town.refuses("PayeeInDoubt", next);
+        town.rejects("PayeeInDoubt", next);
     }
 
     @Test
@@ -78,6 +78,6 @@ class LateDebitsTest {
 
         assertThat(upload(debit.replace(">40.00<", ">40.15<")).tasks()).hasSize(1);
 
-        town.refuses("PayeeInDoubt", next);
+        town.rejects("PayeeInDoubt", next);
     }
 }

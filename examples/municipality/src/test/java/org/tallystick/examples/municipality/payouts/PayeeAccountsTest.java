@@ -42,9 +42,9 @@ class PayeeAccountsTest {
     void anAccountMustBeReachableAndNewAndOneOfAShopIsAWarning() {
         people.shop("De Tol");
 
-        town.refuses("Iban.MISTYPED", change("NL92ABNA0417164300"));
-        town.refuses("Iban.OUTSIDE_SEPA", change("TR610000100000000000000001"));
-        town.refuses("NothingToDo", change("nl91 abna 0417 1643 00"));
+        town.rejects("Iban.MISTYPED", change("NL92ABNA0417164300"));
+        town.rejects("Iban.OUTSIDE_SEPA", change("TR610000100000000000000001"));
+        town.rejects("NothingToDo", change("nl91 abna 0417 1643 00"));
         assertThat(town.warnings(town.officer(change(OTHER_IBAN)))).containsExactly("payouts.familyAccount");
         assertThat(town.warnings(town.officer(change(HarnessStreet.SHOP.iban())))).contains("payouts.SHARED");
     }

@@ -46,7 +46,7 @@ class PayoutsIT {
     private final Treasury treasury = new Treasury(TOWN);
     private final FakeBank bank = new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS);
 
-    private static void refused(String reason, Runnable action) {
+    private static void rejected(String reason, Runnable action) {
         assertThatThrownBy(action::run).hasMessage(reason);
     }
 
@@ -60,7 +60,7 @@ class PayoutsIT {
         Seller shop = STREET.open("Eenmaal Betaald");
         PaymentId sale = STREET.sell(shop, 5_000);
         long period = STREET.close(shop);
-        refused("NothingDue", () -> STREET.close(shop));
+        rejected("NothingDue", () -> STREET.close(shop));
         byte[] file = treasury.download(period);
         assertThat(treasury.download(period)).isEqualTo(file);
         assertThat(bank.submit(file)).isEmpty();
@@ -77,7 +77,7 @@ class PayoutsIT {
         UploadReport again = treasury.upload(FakeBank.zip(statement, statement));
         assertThat(List.of(again.debited(), again.known(), again.tasks().size()))
                 .containsExactly(0, 2, 0);
-        refused("BankHasIt", () -> treasury.download(period));
+        rejected("BankHasIt", () -> treasury.download(period));
         TOWN.catchUp();
         assertThat(TOWN.auditor().call(new ShowPeriod(period)).downloads())
                 .extracting(download -> download.staff().name())
@@ -90,11 +90,11 @@ class PayoutsIT {
         assertThat(shop.till().client().call(new OwnPayouts()).payouts())
                 .extracting(own -> own.payout().cents() + " " + own.payout().settlement())
                 .containsExactly("1000 DEBITED", "5000 DEBITED");
-        refused("NotAllowed", () -> shop.till().client().call(new ShowPeriod(period)));
+        rejected("NotAllowed", () -> shop.till().client().call(new ShowPeriod(period)));
     }
 
     @Test
-    void anAccountThatIsChangedAndChangedBackIsRefusedOrPlain() {
+    void anAccountThatIsChangedAndChangedBackIsRejectedOrPlain() {
         Seller shop = STREET.open("Heen en Weer");
         AccountId account = shop.payee().account();
         String thief = STREET.open("De Heler").iban();
@@ -127,7 +127,7 @@ class PayoutsIT {
         assertThat(treasury.tasks().overdue()).extracting(PeriodRow::period).doesNotContain(period);
         Shopkeepers.suspend(TOWN, account);
         assertThat(STREET.owed(shop).orElseThrow().hold()).contains(Hold.SUSPENDED);
-        refused("NothingDue", () -> STREET.close(shop));
+        rejected("NothingDue", () -> STREET.close(shop));
     }
 
     @Test
@@ -143,7 +143,7 @@ class PayoutsIT {
         byte[] statement = bank.statement(Style.USUAL);
         assertThat(treasury.upload(statement).tasks()).isEqualTo(early.tasks());
         assertThat(STREET.owed(shop).orElseThrow().hold()).contains(Hold.RETURNED);
-        refused("NothingDue", () -> STREET.close(shop));
+        rejected("NothingDue", () -> STREET.close(shop));
 
         bank.reopen(shop.iban());
         PreparePeriod usual = STREET.period(shop);
@@ -167,14 +167,14 @@ class PayoutsIT {
         assertThat(HighStreet.warnings(
                         TOWN.officer(2), rejection.order().orElseThrow().draftOrder()))
                 .contains("payouts.provesNothing", "payouts.wasDownloaded");
-        refused("BankHasIt", () -> treasury.download(first));
+        rejected("BankHasIt", () -> treasury.download(first));
         long second = STREET.close(shop);
 
         bank.submit(old);
         TaskRow late = STREET.task(treasury.upload(bank.statement(new Style(2, Layout.BATCH_ONLY))));
         assertThat(late.task().matter()).isEqualTo("DEBITED_THOUGH_CANCELLED");
-        refused("PayeeInDoubt", () -> treasury.download(second));
-        refused("PaidAgain", () -> treasury.settle(Optional.of(late.id()), Settlement.DEBITED, shop.in(first)));
+        rejected("PayeeInDoubt", () -> treasury.download(second));
+        rejected("PaidAgain", () -> treasury.settle(Optional.of(late.id()), Settlement.DEBITED, shop.in(first)));
         treasury.settle(Optional.empty(), Settlement.REJECTED, shop.in(second));
         assertThat(STREET.owed(shop).orElseThrow().hold()).contains(Hold.IN_DOUBT);
         treasury.settle(Optional.of(late.id()), Settlement.DEBITED, shop.in(first));
@@ -182,7 +182,7 @@ class PayoutsIT {
 
         STREET.sell(shop, 500);
         STREET.sell(other, 700);
-        bank.refuse(other.iban());
+        bank.reject(other.iban());
         pay(shop, other);
         bank.reopen(other.iban());
         pay(other);
@@ -202,8 +202,8 @@ class PayoutsIT {
         assertThat(task.task().matter()).isEqualTo("OTHER_CREDITOR");
         assertThat(STREET.settlement(shop.in(period))).isEqualTo(Settlement.ORDERED);
         assertThat(treasury.upload(FakeBank.zip(diverted)).tasks()).containsExactly(task.id());
-        refused("NeedsTwo", () -> TOWN.officer(0).call(new DismissBankTask(task.id())));
-        refused(
+        rejected("NeedsTwo", () -> TOWN.officer(0).call(new DismissBankTask(task.id())));
+        rejected(
                 "BankFileNeeded",
                 () -> TOWN.officer(0).call(new EraseBankFile(task.task().upload())));
         TOWN.catchUp();
@@ -211,7 +211,7 @@ class PayoutsIT {
 
         treasury.settle(Optional.of(task.id()), Settlement.DEBITED, shop.in(period));
         assertThat(treasury.upload(diverted).tasks()).isEmpty();
-        refused("TaskClosed", () -> treasury.close(task.id()));
+        rejected("TaskClosed", () -> treasury.close(task.id()));
         String honest = HighStreet.text(diverted).replace("NL91ABNA0417164300", shop.iban());
         assertThat(treasury.upload(HighStreet.bytes(honest)).known()).isEqualTo(1);
         TaskRow doubled =

@@ -41,10 +41,10 @@ class PeriodOrdersTest {
 
     @Test
     void aPeriodPaysOnlyWhatIsOwedAndWanted() {
-        town.refuses("NothingDue", PreparePeriod.of());
+        town.rejects("NothingDue", PreparePeriod.of());
         street.refund(street.sell(5_000), 2_000);
-        town.refuses("NothingDue", PreparePeriod.of(new Scheme("bench/other")));
-        town.refuses("NothingDue", new PreparePeriod(List.of(), List.of(street.payee()), List.of()));
+        town.rejects("NothingDue", PreparePeriod.of(new Scheme("bench/other")));
+        town.rejects("NothingDue", new PreparePeriod(List.of(), List.of(street.payee()), List.of()));
 
         PreparedPeriod prepared = town.officer(PreparePeriod.of());
         assertThat(town.officer(new ListOwed()).waiting())
@@ -58,7 +58,7 @@ class PeriodOrdersTest {
                 .extracting(PeriodRow::period, PeriodRow::cents, PeriodRow::open)
                 .containsExactly(tuple(1L, 3_000L, 1L));
         assertThat(town.officer(new ListPeriods(Optional.of(Long.MIN_VALUE)))).isEmpty();
-        town.refuses("NotFound", new ShowPeriod(2));
+        town.rejects("NotFound", new ShowPeriod(2));
     }
 
     @Test
@@ -68,7 +68,7 @@ class PeriodOrdersTest {
         town.officer(new SuspendShop(street.shop()));
 
         assertThat(hold()).contains(Hold.SUSPENDED);
-        town.refuses("NothingDue", new PreparePeriod(List.of(), List.of(), List.of(street.payee())));
+        town.rejects("NothingDue", new PreparePeriod(List.of(), List.of(), List.of(street.payee())));
     }
 
     @Test
@@ -79,7 +79,7 @@ class PeriodOrdersTest {
         street.settle(payout, Settlement.RETURNED);
 
         assertThat(hold()).contains(Hold.RETURNED);
-        town.refuses("NothingDue", PreparePeriod.of());
+        town.rejects("NothingDue", PreparePeriod.of());
         Draft retry = town.officer(new PreparePeriod(List.of(), List.of(), List.of(street.payee())))
                 .order();
         assertThat(town.warnings(retry)).containsExactly("payouts.again");

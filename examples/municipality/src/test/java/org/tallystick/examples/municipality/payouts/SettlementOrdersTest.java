@@ -121,7 +121,7 @@ class SettlementOrdersTest {
     }
 
     @Test
-    void neitherARefusedSecondCopyNorARejectionAfterTheDebitMakesAnOrder() {
+    void neitherARejectedSecondCopyNorARejectionAfterTheDebitMakesAnOrder() {
         bank.submit(file);
         assertThat(street.upload(bank.submit(file).orElseThrow()).order()).isEmpty();
         street.upload(bank.statement(Style.USUAL));
@@ -136,15 +136,15 @@ class SettlementOrdersTest {
 
     @Test
     void byHandOnlyAPossibleNextSettlementIsPrepared() {
-        town.refuses("NothingToDo", byHand(Optional.empty(), Settlement.DEBITED));
-        town.refuses("NothingToDo", new SettleByHand(Optional.empty(), List.of(), Optional.empty(), "Nothing"));
-        town.refuses("NotFound", byHand(Optional.empty(), Settlement.DEBITED, new PayoutId(9, street.payee())));
-        town.refuses("CannotSettle", byHand(Optional.empty(), Settlement.ORDERED, payout));
-        town.refuses("CannotSettle", byHand(Optional.empty(), Settlement.RETURNED, payout));
+        town.rejects("NothingToDo", byHand(Optional.empty(), Settlement.DEBITED));
+        town.rejects("NothingToDo", new SettleByHand(Optional.empty(), List.of(), Optional.empty(), "Nothing"));
+        town.rejects("NotFound", byHand(Optional.empty(), Settlement.DEBITED, new PayoutId(9, street.payee())));
+        town.rejects("CannotSettle", byHand(Optional.empty(), Settlement.ORDERED, payout));
+        town.rejects("CannotSettle", byHand(Optional.empty(), Settlement.RETURNED, payout));
 
         assertThat(town.warnings(street.settle(payout, Settlement.DEBITED))).containsExactly("payouts.noFile");
 
-        town.refuses("CannotSettle", byHand(Optional.empty(), Settlement.REJECTED, payout));
+        town.rejects("CannotSettle", byHand(Optional.empty(), Settlement.REJECTED, payout));
     }
 
     @Test
@@ -155,20 +155,20 @@ class SettlementOrdersTest {
         Optional<Hash> task =
                 street.upload(bank.statement(Style.USUAL)).tasks().stream().findFirst();
 
-        town.refuses("PaidAgain", byHand(task, Settlement.DEBITED, payout));
+        town.rejects("PaidAgain", byHand(task, Settlement.DEBITED, payout));
         street.settle(second, Settlement.REJECTED);
         assertThat(street.owed().flatMap(Owed::hold)).contains(Hold.IN_DOUBT);
         town.carryOut(byHand(task, Settlement.DEBITED, payout));
 
         assertThat(street.owed()).isEmpty();
-        town.refuses("TaskClosed", byHand(task, Settlement.RETURNED, payout));
+        town.rejects("TaskClosed", byHand(task, Settlement.RETURNED, payout));
     }
 
     @Test
     void aFileStaysWhileATaskRestsOnIt() {
         byte[] foreign = new FakeBank(IBAN, 0).statement(Style.USUAL);
         UploadReport report = street.upload(foreign);
-        town.refuses("BankFileNeeded", new EraseBankFile(report.upload()));
+        town.rejects("BankFileNeeded", new EraseBankFile(report.upload()));
         assertThat(Treasury.bytesOf(town.officer(new DownloadBankFile(report.upload()))))
                 .isEqualTo(foreign);
 
@@ -177,7 +177,7 @@ class SettlementOrdersTest {
         town.advance(Duration.ofDays(4));
         town.enforceErasure();
 
-        town.refuses("BankFileErased", new DownloadBankFile(report.upload()));
+        town.rejects("BankFileErased", new DownloadBankFile(report.upload()));
         assertThat(town.auditor(new ListBankUploads()))
                 .extracting(UploadRow::id)
                 .containsExactly(report.upload());

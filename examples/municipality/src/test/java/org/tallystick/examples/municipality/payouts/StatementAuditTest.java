@@ -115,7 +115,7 @@ class StatementAuditTest {
     void aTransferThatTheBankNeverMadeIsMissed() {
         town.officer(new UploadBankFile(blob(FakeBank.statementFor(file))));
         FakeBank bank = new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS);
-        bank.refuse(payout().creditor().iban());
+        bank.reject(payout().creditor().iban());
         bank.submit(file);
         assertThat(town.auditor(new CheckStatement(blob(bank.statement(Style.USUAL))))
                         .discrepancies())
@@ -200,9 +200,9 @@ class StatementAuditTest {
     @Test
     void onlyThePayeeReportsADebitedPayoutAndTheAuditorGetsOneFinding() {
         ReportNotReceived report = new ReportNotReceived(payout().id());
-        HarnessTown.assertRefused("NothingToDo", () -> town.call(robbed, report));
+        HarnessTown.assertRejected("NothingToDo", () -> town.call(robbed, report));
         town.officer(new UploadBankFile(blob(FakeBank.statementFor(file))));
-        HarnessTown.assertRefused("NotFound", () -> town.call(other, report));
+        HarnessTown.assertRejected("NotFound", () -> town.call(other, report));
         town.call(robbed, report);
         town.call(robbed, report);
 

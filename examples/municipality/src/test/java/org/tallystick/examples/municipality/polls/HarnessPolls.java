@@ -120,8 +120,8 @@ final class HarnessPolls {
         return service.call(officer, operation);
     }
 
-    void refuses(String reason, Operation<?> operation) {
-        HarnessTown.assertRefused(reason, () -> officer(operation));
+    void rejects(String reason, Operation<?> operation) {
+        HarnessTown.assertRejected(reason, () -> officer(operation));
     }
 
     void approve(Draft order) {

@@ -49,20 +49,20 @@ class PollDraftsTest {
 
         desk.officer(new DropPollDraft(poll));
         assertThat(listed()).isEmpty();
-        desk.refuses("NotFound", new ShowPoll(poll));
+        desk.rejects("NotFound", new ShowPoll(poll));
     }
 
     @Test
-    void whatTheContractWouldRefuseIsRefusedAtOnce() {
-        desk.refuses("PollOPTIONS", new SavePollDraft(Optional.empty(), HarnessPolls.outline("A", 20, "Yes", "Yes ")));
-        desk.refuses("PollTEXT", new SavePollDraft(Optional.empty(), HarnessPolls.outline("\t", 20, "Yes")));
-        desk.refuses("PollTURNOUT", new SavePollDraft(Optional.empty(), HarnessPolls.outline("A", 0, "Yes")));
+    void whatTheContractWouldRejectIsRejectedImmediately() {
+        desk.rejects("PollOPTIONS", new SavePollDraft(Optional.empty(), HarnessPolls.outline("A", 20, "Yes", "Yes ")));
+        desk.rejects("PollTEXT", new SavePollDraft(Optional.empty(), HarnessPolls.outline("\t", 20, "Yes")));
+        desk.rejects("PollTURNOUT", new SavePollDraft(Optional.empty(), HarnessPolls.outline("A", 0, "Yes")));
     }
 
     @Test
     void anOfficerCannotChooseAnIdOrReachAnotherFile() {
-        desk.refuses("NotFound", new SavePollDraft(Optional.of("abcdefghijkmno"), HarnessPolls.outline("A", 20, "Yes")));
-        desk.refuses("NotFound", new FollowPoll("../service"));
+        desk.rejects("NotFound", new SavePollDraft(Optional.of("abcdefghijkmno"), HarnessPolls.outline("A", 20, "Yes")));
+        desk.rejects("NotFound", new FollowPoll("../service"));
     }
 
     @Test
@@ -77,7 +77,7 @@ class PollDraftsTest {
                 new AskToReprintLetter(poll, 1),
                 new PrintPollLetters(poll, 1),
                 new ReprintPollLetter(poll, 1))) {
-            HarnessTown.assertRefused("NotAllowed", () -> desk.service.call(unknownCaller, operation));
+            HarnessTown.assertRejected("NotAllowed", () -> desk.service.call(unknownCaller, operation));
         }
     }
 
@@ -101,10 +101,10 @@ class PollDraftsTest {
                 new ProposePoll(poll));
         Draft order = desk.officer(new ProposePoll(poll));
         assertThat(desk.officer(new ShowPoll(poll)).order()).contains(order.draftOrder());
-        changes.forEach(change -> desk.refuses("PollWaits", change));
+        changes.forEach(change -> desk.rejects("PollWaits", change));
 
         desk.approve(order);
-        changes.forEach(change -> desk.refuses("PollIsFixed", change));
+        changes.forEach(change -> desk.rejects("PollIsFixed", change));
     }
 
     @Test

@@ -70,9 +70,9 @@ class PollOrdersTest {
     @Test
     void aPollNeedsEnoughVoters() {
         String poll = desk.draft(20);
-        desk.refuses("NoVoters", new ProposePoll(poll));
+        desk.rejects("NoVoters", new ProposePoll(poll));
         desk.officer(new ChooseVoters(poll, PollDesk.residents(19), List.of(PollDesk.DISTRICT)));
-        desk.refuses("PollTURNOUT", new ProposePoll(poll));
+        desk.rejects("PollTURNOUT", new ProposePoll(poll));
     }
 
     @Test
@@ -122,7 +122,7 @@ class PollOrdersTest {
     }
 
     @Test
-    void aPollIsWithdrawnOnlyBeforeVotingBegins() {
+    void aPollIsWithdrawnOnlyBeforeVotingStarts() {
         String early = desk.open(3);
         String late = desk.open(3);
         Draft order = desk.officer(new WithdrawPoll(early));
@@ -131,6 +131,6 @@ class PollOrdersTest {
         assertThat(desk.head(early).phase()).isEqualTo(Phase.WITHDRAWN);
 
         desk.ledger.harness().advanceTo(HarnessPolls.OPENS);
-        desk.refuses("PollIsFixed", new WithdrawPoll(late));
+        desk.rejects("PollIsFixed", new WithdrawPoll(late));
     }
 }

@@ -48,8 +48,8 @@ class PollPostTest {
         String poll = desk.open(3);
         Draft waiting = desk.officer(new AskToPrintParts(poll, 1, 1));
         desk.service.reject(desk.colleague, desk.officer(new AskToReprintLetter(poll, 1)));
-        desk.refuses("PrintNotApproved", new PrintPollLetters(poll, 1));
-        desk.refuses("PrintNotApproved", new ReprintPollLetter(poll, 1));
+        desk.rejects("PrintNotApproved", new PrintPollLetters(poll, 1));
+        desk.rejects("PrintNotApproved", new ReprintPollLetter(poll, 1));
         assertThat(desk.service.notes(waiting))
                 .containsExactly(Note.of("polls.printsParts", "name", "Lindelaan", "first", 1, "last", 3));
     }
@@ -60,14 +60,14 @@ class PollPostTest {
         String other = desk.open(3);
         permit(new AskToReprintLetter(poll, 1));
         assertThat(desk.officer(new ShowPollLetters(poll)).permittedLetters()).containsExactly(1);
-        desk.refuses("PrintNotApproved", new PrintPollLetters(poll, 1));
-        desk.refuses("PrintNotApproved", new ReprintPollLetter(poll, 2));
-        desk.refuses("PrintNotApproved", new ReprintPollLetter(other, 1));
-        HarnessTown.assertRefused(
+        desk.rejects("PrintNotApproved", new PrintPollLetters(poll, 1));
+        desk.rejects("PrintNotApproved", new ReprintPollLetter(poll, 2));
+        desk.rejects("PrintNotApproved", new ReprintPollLetter(other, 1));
+        HarnessTown.assertRejected(
                 "PrintNotApproved", () -> desk.service.call(desk.colleague, new ReprintPollLetter(poll, 1)));
 
         desk.officer(new ReprintPollLetter(poll, 1));
-        desk.refuses("PrintNotApproved", new ReprintPollLetter(poll, 1));
+        desk.rejects("PrintNotApproved", new ReprintPollLetter(poll, 1));
         assertThat(desk.officer(new ShowPollLetters(poll)).permittedLetters()).isEmpty();
     }
 
@@ -77,14 +77,14 @@ class PollPostTest {
         permit(new AskToPrintParts(poll, 1, 1));
         desk.service.approve(desk.officer, desk.service.call(desk.colleague, new AskToPrintParts(poll, 1, 1)));
         desk.service.call(desk.colleague, new PrintPollLetters(poll, 1));
-        desk.refuses("PrintNotApproved", new PrintPollLetters(poll, 1));
+        desk.rejects("PrintNotApproved", new PrintPollLetters(poll, 1));
 
         Draft again = desk.officer(new AskToPrintParts(poll, 1, 1));
         assertThat(desk.service.notes(again)).contains(Note.warning("polls.printedBefore"));
         desk.approve(again);
         assertThat(desk.officer(new ShowPollLetters(poll)).parts()).allMatch(LetterPart::isPermitted);
         desk.ledger.harness().advance(PollPost.PERMIT_LIFETIME.plusSeconds(1));
-        desk.refuses("PrintNotApproved", new PrintPollLetters(poll, 1));
+        desk.rejects("PrintNotApproved", new PrintPollLetters(poll, 1));
     }
 
     @Test
@@ -94,9 +94,9 @@ class PollPostTest {
         desk.service.approve(desk.officer, desk.service.call(desk.colleague, new AskToReprintLetter(poll, 501)));
         List<PollLetter> letters = new ArrayList<>(desk.officer(new PrintPollLetters(poll, 1)));
         letters.addAll(desk.officer(new PrintPollLetters(poll, 2)));
-        desk.refuses("NotFound", new PrintPollLetters(poll, 3));
-        desk.refuses("NotFound", new AskToPrintParts(poll, 2, Integer.MAX_VALUE));
-        desk.refuses("NotFound", new AskToPrintParts(poll, 2, 1));
+        desk.rejects("NotFound", new PrintPollLetters(poll, 3));
+        desk.rejects("NotFound", new AskToPrintParts(poll, 2, Integer.MAX_VALUE));
+        desk.rejects("NotFound", new AskToPrintParts(poll, 2, 1));
 
         assertThat(Registrar.of(poll, letters.stream().map(PollLetter::code).toList())
                         .list())
@@ -125,29 +125,29 @@ class PollPostTest {
             desk.service.approve(desk.officer, desk.service.call(desk.colleague, new AskToPrintParts(poll, 1, 1)));
             desk.service.call(desk.colleague, new PrintPollLetters(poll, 1));
         }
-        desk.refuses("PartPrintedTooOften", new AskToPrintParts(poll, 1, 1));
-        desk.refuses("PartPrintedTooOften", new PrintPollLetters(poll, 1));
+        desk.rejects("PartPrintedTooOften", new AskToPrintParts(poll, 1, 1));
+        desk.rejects("PartPrintedTooOften", new PrintPollLetters(poll, 1));
         permit(new AskToReprintLetter(poll, 11));
         for (int reprint = 0; reprint < 20; reprint++) {
             int number = 1 + reprint / 2;
             desk.service.approve(desk.officer, desk.service.call(desk.colleague, new AskToReprintLetter(poll, number)));
             desk.service.call(desk.colleague, new ReprintPollLetter(poll, number));
         }
-        desk.refuses("LetterPrintedTooOften", new AskToReprintLetter(poll, 1));
-        desk.refuses("LetterPrintedTooOften", new ReprintPollLetter(poll, 1));
-        desk.refuses("NoReprintsLeft", new ReprintPollLetter(poll, 11));
-        desk.refuses("NotFound", new ReprintPollLetter(poll, 0));
-        desk.refuses("NotFound", new ReprintPollLetter(poll, 12));
+        desk.rejects("LetterPrintedTooOften", new AskToReprintLetter(poll, 1));
+        desk.rejects("LetterPrintedTooOften", new ReprintPollLetter(poll, 1));
+        desk.rejects("NoReprintsLeft", new ReprintPollLetter(poll, 11));
+        desk.rejects("NotFound", new ReprintPollLetter(poll, 0));
+        desk.rejects("NotFound", new ReprintPollLetter(poll, 12));
         assertThat(IntStream.of(20_000, 100_000).map(PollPost::maxReprints)).containsExactly(400, 1_000);
     }
 
     @Test
     void noCodeIsShownBeforeTheElectionIsFixedOrAfterItsEnd() {
-        desk.refuses("NotFound", new PrintPollLetters(desk.draftFor(3), 1));
-        desk.refuses("PollNotOpen", new PrintPollLetters(desk.proposed(3), 1));
+        desk.rejects("NotFound", new PrintPollLetters(desk.draftFor(3), 1));
+        desk.rejects("PollNotOpen", new PrintPollLetters(desk.proposed(3), 1));
         String poll = desk.open(3);
         desk.ledger.harness().advanceTo(HarnessPolls.CLOSES);
-        desk.refuses("PollNotOpen", new ReprintPollLetter(poll, 1));
+        desk.rejects("PollNotOpen", new ReprintPollLetter(poll, 1));
     }
 
     /** As when a poll was proposed again while the volume with its first seed was not mounted. */
@@ -158,7 +158,7 @@ class PollPostTest {
         Files.delete(folder.resolve(poll + ".seed"));
         desk.seeds.generate(poll);
 
-        desk.refuses("NoPollCodes", new PrintPollLetters(poll, 1));
+        desk.rejects("NoPollCodes", new PrintPollLetters(poll, 1));
         assertThat(desk.officer(new ShowPollLetters(poll)).parts().get(0).prints())
                 .isEmpty();
     }
@@ -168,7 +168,7 @@ class PollPostTest {
         String poll = desk.open(3);
         permit(new AskToPrintParts(poll, 1, 1));
         desk.seeds.destroy(poll, () -> {});
-        desk.refuses("NoPollCodes", new PrintPollLetters(poll, 1));
+        desk.rejects("NoPollCodes", new PrintPollLetters(poll, 1));
         assertThat(desk.officer(new ShowPollLetters(poll)).parts().get(0).prints())
                 .isEmpty();
     }

@@ -32,7 +32,7 @@ class PollWatchTest {
         assertThat(desk.follow(poll).trustees())
                 .extracting(TrusteeProgress::hasConsented)
                 .containsExactly(false, true, false);
-        desk.refuses("NotFound", new ProveVotersErased(poll));
+        desk.rejects("NotFound", new ProveVotersErased(poll));
     }
 
     @Test

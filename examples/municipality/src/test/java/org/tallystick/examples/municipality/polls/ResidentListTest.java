@@ -64,8 +64,8 @@ class ResidentListTest {
         ResidentList list = ResidentList.read(HarnessPolls.csv(LIST));
         assertThat(list.votersOf(Set.of("West")))
                 .containsExactly(new ListedVoter(1, "C. Bos", "Dijk 4, 9999 AC Kerfstede"));
-        HarnessTown.assertRefused("NoVoters", () -> list.votersOf(Set.of()));
-        HarnessTown.assertRefused("NoVoters", () -> list.votersOf(Set.of("West", "Noord")));
+        HarnessTown.assertRejected("NoVoters", () -> list.votersOf(Set.of()));
+        HarnessTown.assertRejected("NoVoters", () -> list.votersOf(Set.of("West", "Noord")));
     }
 
     /** If each line were compared with all others, this would take minutes, while the uploads of all staff wait. */
@@ -91,12 +91,12 @@ class ResidentListTest {
                 .collect(Collectors.joining());
         ResidentList list = packed(("Naam;Adres;Wijk\nB;1;W\n" + lines).getBytes(StandardCharsets.UTF_8), 0);
         assertThat(list.votersOf(Set.of("O"))).hasSize(Poll.MAX_CREDENTIALS);
-        HarnessTown.assertRefused("TooManyVoters", () -> list.votersOf(Set.of("O", "W")));
+        HarnessTown.assertRejected("TooManyVoters", () -> list.votersOf(Set.of("O", "W")));
     }
 
     @Test
     void aPackedListIsWholeAndBounded() {
-        HarnessTown.assertRefused("ListDAMAGED", () -> packed(LIST.getBytes(StandardCharsets.UTF_8), 12));
-        HarnessTown.assertRefused("ListTOO_LARGE", () -> packed(new byte[33 << 20], 0));
+        HarnessTown.assertRejected("ListDAMAGED", () -> packed(LIST.getBytes(StandardCharsets.UTF_8), 12));
+        HarnessTown.assertRejected("ListTOO_LARGE", () -> packed(new byte[33 << 20], 0));
     }
 }

@@ -23,7 +23,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.HarnessPeople;
 import org.tallystick.examples.municipality.HarnessPeople.Family;
 import org.tallystick.examples.municipality.HarnessTown;
-import org.tallystick.examples.municipality.RefusingClerk;
+import org.tallystick.examples.municipality.RejectingClerk;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.demo.Caseworker;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
@@ -106,31 +106,31 @@ class ClaimOrdersTest {
     @Test
     void aDeclinedRequestFreesItsMoneyAndItsPhoto() {
         ClaimView declined = ask(trip(30_000));
-        town.refuses("ClaimAboveLeft", entry(trip(100)));
+        town.rejects("ClaimAboveLeft", entry(trip(100)));
 
         town.officer(new DeclineClaim(declined.id(), "Unreadable"));
 
         assertThat(inbox()).isEmpty();
         assertThat(ask(trip(30_000)).advice()).isEqualTo(Advice.MEETS_RULES);
-        town.refuses("Overtaken", approval("After all", declined));
+        town.rejects("Overtaken", approval("After all", declined));
     }
 
     @Test
     void noBillIsTakenThatCouldNotBePaid() {
-        town.refuses("BadAmount", entry(trip(-1)));
+        town.rejects("BadAmount", entry(trip(-1)));
         town.officer(new PauseScheme(scheme));
-        town.refuses("NoClaimsNow", entry(trip(100)));
+        town.rejects("NoClaimsNow", entry(trip(100)));
         town.officer(new BlockRights(List.of(right)));
-        town.refuses("ClaimOfBlocked", entry(trip(100)));
+        town.rejects("ClaimOfBlocked", entry(trip(100)));
 
         Scheme atTill = people.scheme("Kindpakket");
-        town.refuses("NoClaims", new EnterCosts(people.family("Bos", atTill).right(atTill), trip(100), Blob.of(PHOTO)));
+        town.rejects("NoClaims", new EnterCosts(people.family("Bos", atTill).right(atTill), trip(100), Blob.of(PHOTO)));
     }
 
     @Test
     void theFamilyReadsTheReasonOfTheOrderThatPaid() {
         ClaimView claim = ask(trip(700));
-        town.refuses("OutOfRange", approval("Twice", claim, claim));
+        town.rejects("OutOfRange", approval("Twice", claim, claim));
         Draft earlier = town.officer(approval("First words", claim));
         Draft later = town.officer(approval("Second words", claim));
         assertThat(ofFamily().get(0).ruling()).isEmpty();
@@ -148,7 +148,7 @@ class ClaimOrdersTest {
         EnterCosts entry = entry(trip(2_500));
         Draft order = town.officer(entry);
 
-        town.refuses("AlreadyEntered", entry);
+        town.rejects("AlreadyEntered", entry);
         assertThat(ofFamily()).isEmpty();
         assertThat(inbox()).extracting(ClaimView::order).containsExactly(Optional.of(order.draftOrder()));
         assertThat(town.auditorsNotes(order)).containsExactly(Note.warning("EnteredBill", "cents", Amount.of(2_500)));
@@ -177,7 +177,7 @@ class ClaimOrdersTest {
         town.advance(Duration.ofDays(15));
         ClaimOrders orders = new ClaimOrders(town.town(), new Claims(town.town()));
 
-        assertThat(RefusingClerk.attemptsOf(orders::closeSettled)).isEqualTo(2);
+        assertThat(RejectingClerk.attemptsOf(orders::closeSettled)).isEqualTo(2);
     }
 
     @Test

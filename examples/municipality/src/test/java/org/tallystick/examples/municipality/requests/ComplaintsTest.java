@@ -60,9 +60,9 @@ class ComplaintsTest {
             Draft first = town.officer(new CloseComplaint(complaint, true, "We are sorry"));
             CloseComplaint second = new CloseComplaint(complaint, false, "It was not so");
 
-            Throwable refusal = race.run(() -> catchThrowable(() -> town.officer(second)), () -> town.approve(first));
+            Throwable rejection = race.run(() -> catchThrowable(() -> town.officer(second)), () -> town.approve(first));
 
-            assertThat(Stream.ofNullable(refusal).map(Throwable::getMessage)).isSubsetOf("Overtaken", "NoDraft");
+            assertThat(Stream.ofNullable(rejection).map(Throwable::getMessage)).isSubsetOf("Overtaken", "NoDraft");
             assertThat(town.officer(new ShowInbox()).questions()).isEmpty();
         });
     }

@@ -65,7 +65,7 @@ class RequestsIT {
         direct = SchemeDesk.create(town, SchemeDesk.offer("Direct", Form.ON_REQUEST, Quantity.cents(30_000)));
     }
 
-    private static void refused(String reason, Runnable action) {
+    private static void rejected(String reason, Runnable action) {
         assertThatThrownBy(action::run).hasMessage(reason);
     }
 
@@ -78,7 +78,7 @@ class RequestsIT {
     }
 
     @Test
-    void aRequestThatIsRefusedLeavesNothingForAnotherToUse() {
+    void aRequestThatIsRejectedLeavesNothingForAnotherToUse() {
         ClaimTerms terms = terms(12_498);
         ClaimCosts honest = phone.claimOf(family.right(direct), terms, Bytes.EMPTY);
         Signed<Instruction> signed = honest.claim();
@@ -88,17 +88,17 @@ class RequestsIT {
                 signed.statement(),
                 signed.signer(),
                 phone.instruct(family.right(direct), new Decline()).signatures());
-        refused("WrongSignature", () -> phone.client().call(new ClaimCosts(terms, honest.photo(), forged)));
-        refused("BadPhoto", () -> phone.client().call(phone.claimOf(right, terms, Bytes.fromHex("ffd8ff"))));
-        refused("BadPhoto", () -> phone.client().call(phone.claimOf(right, terms, Bytes.EMPTY)));
+        rejected("WrongSignature", () -> phone.client().call(new ClaimCosts(terms, honest.photo(), forged)));
+        rejected("BadPhoto", () -> phone.client().call(phone.claimOf(right, terms, Bytes.fromHex("ffd8ff"))));
+        rejected("BadPhoto", () -> phone.client().call(phone.claimOf(right, terms, Bytes.EMPTY)));
         ClaimCosts withBill = phone.claimOf(right, terms, Caseworker.newPhoto());
-        refused(
+        rejected(
                 "OtherRequest",
                 () -> phone.client().call(new ClaimCosts(terms, Blob.of(Caseworker.newPhoto()), withBill.claim())));
-        refused(
+        rejected(
                 "OtherRequest",
                 () -> phone.client().call(new ClaimCosts(terms(12_498), withBill.photo(), withBill.claim())));
-        refused("ClaimAboveLeft", () -> phone.claim(right, Expense.TRIP, 30_001));
+        rejected("ClaimAboveLeft", () -> phone.claim(right, Expense.TRIP, 30_001));
         assertThat(own().claims()).isEmpty();
 
         ClaimView claim = phone.client().call(withBill);
@@ -128,7 +128,7 @@ class RequestsIT {
         assertThat(town.officer(1).approve(overtaken).failed()).isEqualTo(1);
 
         Caseworker.approve(town, "Covered", first.id());
-        refused("Overtaken", () -> Caseworker.decline(town, "No", first.id()));
+        rejected("Overtaken", () -> Caseworker.decline(town, "No", first.id()));
         assertThat(own().claims())
                 .extracting(claim ->
                         claim.booking().orElseThrow() + " " + claim.ruling().orElseThrow())
@@ -159,6 +159,6 @@ class RequestsIT {
                 () -> town.auditor().call(new ListComplaints(0)).complaints().stream()
                         .anyMatch(found ->
                                 found.id().equals(complaint) && found.isUpheld().equals(Optional.of(true))));
-        refused("NotFound", () -> phone.complain(new PaymentId(new AccountId(Secrets.random()), 1), "Not mine"));
+        rejected("NotFound", () -> phone.complain(new PaymentId(new AccountId(Secrets.random()), 1), "Not mine"));
     }
 }

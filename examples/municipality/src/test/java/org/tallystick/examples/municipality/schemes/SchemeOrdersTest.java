@@ -73,12 +73,12 @@ class SchemeOrdersTest {
         Draft first =
                 town.officer(wish(SchemeDesk.budget("Eenmalig"), false, true)).order();
         CreateScheme lookAlike = wish(SchemeDesk.bills("éénmalig"), false, true);
-        town.refuses("NameTaken", lookAlike);
+        town.rejects("NameTaken", lookAlike);
 
         town.reject(first);
         town.approve(town.officer(lookAlike).order());
 
-        town.refuses("NameTaken", lookAlike);
+        town.rejects("NameTaken", lookAlike);
     }
 
     @Test
@@ -103,10 +103,10 @@ class SchemeOrdersTest {
     }
 
     @Test
-    void onlyAPausedSchemeIsResumedOrClosedAndOnlyByTwo() {
+    void onlyAPausedSchemeIsResumedOrClosedAndOnlyWithFourEyes() {
         Scheme scheme = people.scheme("Pauze");
-        town.refuses("NotPaused", new ResumeScheme(scheme));
-        town.refuses("NotPaused", new CloseScheme(scheme));
+        town.rejects("NotPaused", new ResumeScheme(scheme));
+        town.rejects("NotPaused", new CloseScheme(scheme));
 
         town.officer(new PauseScheme(scheme));
         Draft resumption = town.officer(new ResumeScheme(scheme));
@@ -116,8 +116,8 @@ class SchemeOrdersTest {
 
         town.officer(new PauseScheme(scheme));
         assertThat(town.warnings(town.carryOut(new CloseScheme(scheme)))).containsExactly("schemes.closes");
-        town.refuses("NotPaused", new ResumeScheme(scheme));
-        town.refuses(
+        town.rejects("NotPaused", new ResumeScheme(scheme));
+        town.rejects(
                 "SchemeEnded", new ExtendScheme(scheme, 2_000_000, town.today().plusYears(2)));
     }
 
@@ -159,6 +159,6 @@ class SchemeOrdersTest {
                 .singleElement()
                 .matches(listed -> listed.plan().isEmpty());
         assertThat(town.officer(new ListSchemes()).get(0).plan()).isPresent();
-        HarnessTown.assertRefused("NotAllowed", () -> town.call(unknownCaller, new PauseScheme(scheme)));
+        HarnessTown.assertRejected("NotAllowed", () -> town.call(unknownCaller, new PauseScheme(scheme)));
     }
 }

@@ -34,7 +34,7 @@ class SchemeTermsTest {
     }
 
     @Test
-    void whatCannotWorkIsRefused() {
+    void whatCannotWorkIsRejected() {
         Offer pass = SchemeDesk.uses("Pas");
         assertThatThrownBy(() -> terms(pass, TODAY.minusDays(1), 100_000, 450)).hasMessage("BadPeriod");
         assertThatThrownBy(() -> terms(pass, LocalDate.MAX, 100_000, 450)).hasMessage("BadPeriod");

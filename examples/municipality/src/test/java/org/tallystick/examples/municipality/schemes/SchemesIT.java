@@ -33,7 +33,7 @@ class SchemesIT {
     @Test
     void oneOfficerPausesAndOnlyTwoResumeOrClose() {
         Scheme scheme = SchemeDesk.create(town, SchemeDesk.budget("Pauze"));
-        assertRefused(() -> town.officer(0).call(new CloseScheme(scheme)), "NotPaused");
+        assertRejected(() -> town.officer(0).call(new CloseScheme(scheme)), "NotPaused");
 
         town.officer(2).call(new PauseScheme(scheme));
         Hash order = town.officer(2).prepare(new ResumeScheme(scheme));
@@ -45,7 +45,7 @@ class SchemesIT {
         town.officer(0).call(new PauseScheme(scheme));
         town.carryOut(new CloseScheme(scheme));
         assertThat(listed(scheme).hasEnded()).isTrue();
-        assertRefused(() -> town.officer(0).call(new ResumeScheme(scheme)), "NotPaused");
+        assertRejected(() -> town.officer(0).call(new ResumeScheme(scheme)), "NotPaused");
     }
 
     @Test
@@ -73,10 +73,10 @@ class SchemesIT {
                 .orElseThrow();
     }
 
-    private static void assertRefused(Runnable operation, String reason) {
+    private static void assertRejected(Runnable operation, String reason) {
         assertThatThrownBy(operation::run)
                 .isInstanceOfSatisfying(
                         OperationRejectedException.class,
-                        refusal -> assertThat(refusal.getMessage()).isEqualTo(reason));
+                        rejection -> assertThat(rejection.getMessage()).isEqualTo(reason));
     }
 }

@@ -37,7 +37,7 @@ class ShopFormTest {
         "Tol, 01, 1234 AB, 12345678, NL91ABNA0417164300, BadHouseNumber",
         "..., 1, 1234 AB, 12345678, NL91ABNA0417164300, BadText"
     })
-    void refuses(String name, String house, String postcode, String number, String iban, String reason) {
+    void rejects(String name, String house, String postcode, String number, String iban, String reason) {
         assertThatThrownBy(() -> ShopForm.first(typed(name, house, postcode, number, iban)))
                 .hasMessage(reason);
     }

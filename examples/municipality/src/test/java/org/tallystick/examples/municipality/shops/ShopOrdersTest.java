@@ -110,23 +110,23 @@ class ShopOrdersTest {
             town.callFrom("hostile", town.account("false " + number), wish);
         }
 
-        HarnessTown.assertRefused("RegistrationsFull", () -> town.callFrom("hostile", town.account("one more"), wish));
+        HarnessTown.assertRejected("RegistrationsFull", () -> town.callFrom("hostile", town.account("one more"), wish));
         people.registered("Eerlijk");
     }
 
     @Test
-    void ordersThatCouldDoNothingAreRefused() {
+    void ordersThatCouldDoNothingAreRejected() {
         AccountId unknown = town.account("unknown");
 
-        town.refuses("NoRegistration", admission(unknown, scheme));
-        town.refuses("NoRegistration", new AdmitShop(shop, List.of(scheme), Optional.of(shop)));
-        town.refuses("NoRegistration", new EraseRegistration(shop));
-        town.refuses("NothingToDo", admission(shop));
-        town.refuses("NothingToDo", new DismissShop(unknown, scheme));
-        town.refuses("NothingToDo", new ReinstateShop(shop));
-        town.refuses("NothingToDo", new ChangeShop(shop, DETAILS));
+        town.rejects("NoRegistration", admission(unknown, scheme));
+        town.rejects("NoRegistration", new AdmitShop(shop, List.of(scheme), Optional.of(shop)));
+        town.rejects("NoRegistration", new EraseRegistration(shop));
+        town.rejects("NothingToDo", admission(shop));
+        town.rejects("NothingToDo", new DismissShop(unknown, scheme));
+        town.rejects("NothingToDo", new ReinstateShop(shop));
+        town.rejects("NothingToDo", new ChangeShop(shop, DETAILS));
         town.advance(Duration.ofDays(400));
-        town.refuses("SchemeEnded", admission(shop, scheme));
+        town.rejects("SchemeEnded", admission(shop, scheme));
     }
 
     @Test
@@ -225,7 +225,7 @@ class ShopOrdersTest {
 
         assertThat(town.query(new AdmissionOf(toys, shop)).admitted()).isFalse();
         assertThat(town.query(new AdmissionOf(scheme, shop)).products()).containsExactly(Trade.SPORT.product());
-        town.refuses("OtherTrade", admission(shop, toys));
+        town.rejects("OtherTrade", admission(shop, toys));
     }
 
     @Test
@@ -248,7 +248,7 @@ class ShopOrdersTest {
         assertThat(viewOf(shop).awaited())
                 .extracting(next -> next.account().iban())
                 .containsExactly(OTHER_IBAN);
-        town.refuses("ShopChangeWaits", another);
+        town.rejects("ShopChangeWaits", another);
         town.reject(change);
 
         assertThat(viewOf(shop).awaited()).isEmpty();
@@ -276,7 +276,7 @@ class ShopOrdersTest {
         assertThat(town.query(new OrganisationOf(shop))).isEmpty();
         assertThat(town.query(new AdmissionOf(scheme, shop)).admitted()).isFalse();
         assertThat(places(scheme)).containsExactly("De Tol");
-        town.refuses("NoRegistration", admission(shop, scheme));
+        town.rejects("NoRegistration", admission(shop, scheme));
     }
 
     @Test
@@ -339,7 +339,7 @@ class ShopOrdersTest {
 
         town.call(unknownCaller, registrationWith(used));
 
-        HarnessTown.assertRefused("AlreadyRegistered", () -> town.call(unknownCaller, registrationWith(used)));
+        HarnessTown.assertRejected("AlreadyRegistered", () -> town.call(unknownCaller, registrationWith(used)));
     }
 
     @Test

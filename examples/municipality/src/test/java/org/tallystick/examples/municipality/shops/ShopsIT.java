@@ -85,7 +85,7 @@ class ShopsIT {
                 real.trade());
         PrivateKey key = newKey();
         AccountId second = Shopkeepers.register(town, key, twin);
-        assertRefused(() -> Shopkeepers.register(town, key, real), "AlreadyRegistered");
+        assertRejected(() -> Shopkeepers.register(town, key, real), "AlreadyRegistered");
 
         Hash order = officer.prepare(new AdmitShop(second, List.of(scheme), Optional.empty()));
         assertThatThrownBy(() -> officer.approve(order)).isInstanceOf(OperationRejectedException.class);
@@ -139,12 +139,12 @@ class ShopsIT {
     @Test
     void unknownClientsFillOnlyTheQueueAndAnInvitationBypassesIt() {
         ShopDetails details = Shopkeepers.details("Vreemde", Trade.TOYS);
-        assertRefused(
+        assertRejected(
                 () -> Shopkeepers.register(town, newKey(), details.withIban("TR610000100000000000000001")),
                 "ShopIbanOutsideSepa");
         List<AccountId> unknownClients = new ArrayList<>();
         try {
-            assertRefused(
+            assertRejected(
                     () -> IntStream.rangeClosed(0, ShopOperations.MAX_WAITING)
                             .forEach(count -> unknownClients.add(Shopkeepers.register(town, newKey(), details))),
                     "RegistrationsFull");
@@ -153,7 +153,7 @@ class ShopsIT {
             ApplicationClient guest = town.client(newKey());
             guest.call(invited);
             unknownClients.add(guest.account());
-            assertRefused(() -> town.client(newKey()).call(invited), "WrongInvitation");
+            assertRejected(() -> town.client(newKey()).call(invited), "WrongInvitation");
         } finally {
             officer.call(new TurnDownShops(unknownClients));
         }
@@ -171,7 +171,7 @@ class ShopsIT {
         town.officer(2).call(new SuspendShop(shop));
         Shopkeepers.leave(town, key, scheme);
         Shopkeepers.join(town, key, scheme);
-        assertRefused(() -> town.client(key).call(new ReinstateShop(shop)), "NotAllowed");
+        assertRejected(() -> town.client(key).call(new ReinstateShop(shop)), "NotAllowed");
         Hash order = officer.prepare(new ReinstateShop(shop));
         assertThat(viewOf(key).standing()).isEqualTo(ShopStanding.SUSPENDED);
         assertThat(places(scheme)).doesNotContain("Speelhoek Ot");
@@ -184,12 +184,12 @@ class ShopsIT {
     }
 
     @Test
-    void anIbanChangesOnlyByTwoAndShopAndAuditorSeeItGoAndComeBack() {
+    void anIbanChangesOnlyWithFourEyesAndShopAndAuditorSeeItGoAndComeBack() {
         ShopDetails details = Shopkeepers.details("Kleding Kees", Trade.CLOTHES);
         PrivateKey key = Shopkeepers.admitted(town, details, scheme);
         AccountId shop = accountOf(key);
         String thief = Shopkeepers.iban("6660000001");
-        assertRefused(() -> town.client(key).call(new ChangeShop(shop, details.withIban(thief))), "NotAllowed");
+        assertRejected(() -> town.client(key).call(new ChangeShop(shop, details.withIban(thief))), "NotAllowed");
 
         Hash away = officer.prepare(new ChangeShop(shop, details.withIban(thief)));
         assertThat(viewOf(key).business().account().iban()).isEqualTo(details.iban());
@@ -213,11 +213,11 @@ class ShopsIT {
                         .staff()
                         .name())
                 .containsOnly("Omar Haddad");
-        assertRefused(() -> town.client(key).call(new ShopHistory(officer.account())), "NotAllowed");
+        assertRejected(() -> town.client(key).call(new ShopHistory(officer.account())), "NotAllowed");
     }
 
     @Test
-    void aShopThatHasLostItsCodeGoesOnUnderANewOneAndTheOldOneSendsNothing() {
+    void aShopThatHasLostItsCodeContinuesUnderANewOneAndTheOldOneSendsNothing() {
         ShopDetails details = Shopkeepers.details("Muziekschool Fuga", Trade.CULTURE);
         PrivateKey lost = Shopkeepers.admitted(town, details, scheme);
         PrivateKey next = newKey();
@@ -232,7 +232,7 @@ class ShopsIT {
         assertThat(places(scheme)).containsOnlyOnce("Muziekschool Fuga");
         assertThat(town.query(new MembersContract.OrganisationOf(accountOf(lost))))
                 .isEmpty();
-        assertRefused(() -> town.client(lost).call(new ShopHistory(accountOf(lost))), "NotAllowed");
+        assertRejected(() -> town.client(lost).call(new ShopHistory(accountOf(lost))), "NotAllowed");
     }
 
     private ShopView viewOf(PrivateKey shop) {
@@ -270,7 +270,7 @@ class ShopsIT {
         return AccountCodec.idOf(key.publicKey());
     }
 
-    private static void assertRefused(ThrowingCallable call, String reason) {
+    private static void assertRejected(ThrowingCallable call, String reason) {
         assertThatThrownBy(call).isInstanceOf(OperationRejectedException.class).hasMessage(reason);
     }
 }

@@ -69,7 +69,7 @@ class LineCollectorTest {
         WorkBatch batch = work.draft("Anna;Adviser;;8").batches().get(0);
         Edit<Timesheets> unshared = Edit.create(batch.lines().id(), batch.lines());
         List<Hash> works = forced(batch.entries().get(0), Optional.of(unshared));
-        town.refuses("LinesMissing", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, works));
+        town.rejects("LinesMissing", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, works));
         assertThat(groundAfterARound(works)).isEqualTo(DisputeGround.LINES_MISSING);
     }
 
@@ -83,7 +83,7 @@ class LineCollectorTest {
                 .file(sent.revise(work.draft("Bram;Adviser;;8").batches().get(0).lines())
                         .sharedWith("town"));
         assertThat(work.shown(town, works.get(0)).fault()).contains(LineFault.CHANGED);
-        town.refuses("LinesDiffer", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, works));
+        town.rejects("LinesDiffer", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, works));
         assertThat(groundAfterARound(works)).isEqualTo(DisputeGround.LINES_DIFFER);
     }
 

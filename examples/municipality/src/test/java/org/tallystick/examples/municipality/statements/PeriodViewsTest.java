@@ -58,9 +58,9 @@ class PeriodViewsTest {
         HarnessOrganisation city = HarnessTerms.member(work.region, "city");
         assertThat(city.call(city.manager(), new ListWork(Optional.empty())).sums())
                 .isEmpty();
-        city.refuses("NoAgreement", city.manager(), new ShowWorkPeriod(work.agreement, FEBRUARY));
-        city.refuses("NotFound", city.manager(), new ProveStatement(id));
-        town.refuses("NotAllowed", work.region.account("stranger"), new ShowWorkPeriod(work.agreement, FEBRUARY));
+        city.rejects("NoAgreement", city.manager(), new ShowWorkPeriod(work.agreement, FEBRUARY));
+        city.rejects("NotFound", city.manager(), new ProveStatement(id));
+        town.rejects("NotAllowed", work.region.account("stranger"), new ShowWorkPeriod(work.agreement, FEBRUARY));
     }
 
     @Test

@@ -43,7 +43,7 @@ class WaitingWorkTest {
     @Test
     void aWishForACreditWaitsUntilOneIsPreparedOrAMonthHasPassed() {
         List<Hash> billed = work.billed("Anna;Adviser;;10", "Bram;Clerk;;10");
-        village.refuses("NotAllowed", village.manager(), new AskForCredit(billed.get(0), "Please"));
+        village.rejects("NotAllowed", village.manager(), new AskForCredit(billed.get(0), "Please"));
         billed.forEach(id -> town.call(town.manager(), new AskForCredit(id, "Two hours were a course.")));
         assertThat(work.tasks(village, village.teamLead())).containsExactly(task(WorkDuty.CREDIT, 2, 130_000));
         assertThat(work.shown(village, billed.get(0)).wish()).contains("Two hours were a course.");

@@ -12,7 +12,7 @@ class WorkBasisTest {
             terms -> terms.periods(Cycle.QUARTER, true).term(LocalDate.of(2027, 11, 15), LocalDate.of(2028, 4, 10)));
 
     @Test
-    void thePeriodsAreThoseThatHaveBegunWithinTheAgreement() {
+    void thePeriodsAreThoseThatHaveStartedWithinTheAgreement() {
         assertThat(basis.periods(LocalDate.of(2027, 11, 14))).isEmpty();
         assertThat(basis.periods(LocalDate.of(2029, 1, 1)))
                 .containsExactly(YearMonth.of(2028, 4), YearMonth.of(2028, 1), YearMonth.of(2027, 10));

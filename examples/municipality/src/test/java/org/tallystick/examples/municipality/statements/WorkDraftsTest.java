@@ -59,13 +59,13 @@ class WorkDraftsTest {
     }
 
     @Test
-    void aPeriodMustHaveBegunAndLieWithinTheAgreement() {
+    void aPeriodMustHaveStartedAndLieWithinTheAgreement() {
         List<TypedLine> rows = HarnessWork.rows("Anna;Adviser;;8");
-        village.refuses("NoSuchPeriod", lead, new DraftTyped(work.agreement, YearMonth.of(2026, 12), rows));
-        village.refuses("NoSuchPeriod", lead, new DraftTyped(work.agreement, YearMonth.of(2027, 4), rows));
-        village.refuses("AfterEnd", lead, new DraftTyped(work.agreement, YearMonth.of(2027, 5), rows));
+        village.rejects("NoSuchPeriod", lead, new DraftTyped(work.agreement, YearMonth.of(2026, 12), rows));
+        village.rejects("NoSuchPeriod", lead, new DraftTyped(work.agreement, YearMonth.of(2027, 4), rows));
+        village.rejects("AfterEnd", lead, new DraftTyped(work.agreement, YearMonth.of(2027, 5), rows));
         work.region.advanceTo(LocalDate.of(2028, 2, 1));
-        village.refuses(
+        village.rejects(
                 "AfterCutOff",
                 lead,
                 work.signed(lead, work.draft("Anna;Adviser;;8").batches().get(0)));
@@ -86,9 +86,9 @@ class WorkDraftsTest {
         Hash billed = work.accept(work.approve(work.prepare(village.call(lead, report))))
                 .get(0);
         work.region.settle();
-        village.refuses("StatedTwice", lead, report);
-        village.refuses("WrongItems", lead, new DraftMilestone(work.agreement, FEBRUARY, 1, ""));
-        village.refuses("BadQuantity", lead, new DraftCredit(billed, List.of("12,5"), "Late"));
+        village.rejects("StatedTwice", lead, report);
+        village.rejects("WrongItems", lead, new DraftMilestone(work.agreement, FEBRUARY, 1, ""));
+        village.rejects("BadQuantity", lead, new DraftCredit(billed, List.of("12,5"), "Late"));
         assertThat(village.call(lead, new DraftCredit(billed, List.of("25"), "Late"))
                         .works()
                         .get(0)
@@ -100,18 +100,18 @@ class WorkDraftsTest {
     void bothSidesSignACreditOfAtMostWhatWasBilled() {
         Hash open = work.approved("Bram;Clerk;;8").get(0);
         Hash billed = work.billed("Anna;Adviser;;8", "Anna;Van;;100").get(0);
-        village.refuses("NotBilled", lead, new DraftCredit(open, List.of("1"), "Ill"));
-        village.refuses("BadText", lead, new DraftCredit(billed, List.of("1", ""), " "));
-        village.refuses("WrongItems", lead, new DraftCredit(billed, List.of("", ""), "Ill"));
-        work.client.refuses("NotTheSupplier", work.client.manager(), new DraftCredit(billed, List.of("1", ""), "Ill"));
+        village.rejects("NotBilled", lead, new DraftCredit(open, List.of("1"), "Ill"));
+        village.rejects("BadText", lead, new DraftCredit(billed, List.of("1", ""), " "));
+        village.rejects("WrongItems", lead, new DraftCredit(billed, List.of("", ""), "Ill"));
+        work.client.rejects("NotTheSupplier", work.client.manager(), new DraftCredit(billed, List.of("1", ""), "Ill"));
 
         List<Hash> credit = work.prepare(village.call(lead, new DraftCredit(billed, List.of("1:30", ""), "Ill")));
-        village.refuses("StatedTwice", lead, new DraftCredit(billed, List.of("1", ""), "Ill"));
+        village.rejects("StatedTwice", lead, new DraftCredit(billed, List.of("1", ""), "Ill"));
         work.approve(credit);
         assertThat(work.shown(work.client, credit.get(0)).sheet().orElseThrow().remark())
                 .isEqualTo("Ill");
         assertThat(work.states(work.accept(credit))).containsExactly(WorkState.BILLED);
         assertThat(work.row(billed).uncredited()).isEqualTo(Amount.of(54_300));
-        village.refuses("AboveBilled", lead, new DraftCredit(billed, List.of("6,51", ""), "Ill"));
+        village.rejects("AboveBilled", lead, new DraftCredit(billed, List.of("6,51", ""), "Ill"));
     }
 }

@@ -63,8 +63,8 @@ class WorkRelayTest {
         WorkBatch first = work.draft("Anna;Adviser;;8").batches().get(0);
         WorkBatch second = work.draft("ANNA;Clerk;;9").batches().get(0);
         village.call(village.teamLead(), work.signed(village.teamLead(), first));
-        village.refuses("StatedTwice", village.teamLead(), work.signed(village.teamLead(), first));
-        village.refuses("StatedTwice", village.teamLead(), work.signed(village.teamLead(), second));
+        village.rejects("StatedTwice", village.teamLead(), work.signed(village.teamLead(), first));
+        village.rejects("StatedTwice", village.teamLead(), work.signed(village.teamLead(), second));
     }
 
     @Test
@@ -76,13 +76,13 @@ class WorkRelayTest {
                 work.basis().entry(FEBRUARY, sheet, more, honest.lines().id(), Optional.empty());
         WorkEntry misplaced = work.basis().entry(FEBRUARY, sheet, sheet.items(), Secrets.random(), Optional.empty());
         for (WorkEntry entry : List.of(inflated, misplaced)) {
-            village.refuses(
+            village.rejects(
                     "LinesDiffer",
                     village.teamLead(),
                     work.signed(village.teamLead(), new WorkBatch(honest.lines(), List.of(entry))));
         }
-        village.refuses("WrongSignature", village.manager(), work.signed(village.teamLead(), honest));
-        town.refuses("NotTheSupplier", town.teamLead(), work.signed(town.teamLead(), honest));
+        village.rejects("WrongSignature", village.manager(), work.signed(village.teamLead(), honest));
+        town.rejects("NotTheSupplier", town.teamLead(), work.signed(town.teamLead(), honest));
     }
 
     @Test
@@ -91,29 +91,29 @@ class WorkRelayTest {
         List<Hash> works = village.call(
                 manager,
                 work.signed(manager, work.draft("Anna;Adviser;;8").batches().get(0)));
-        village.refuses("PreparerApproves", manager, work.verdict(manager, WorkDecision.APPROVE, works));
+        village.rejects("PreparerApproves", manager, work.verdict(manager, WorkDecision.APPROVE, works));
     }
 
     @Test
     void anApproverNeedsTheMandateAndTheFunction() {
         List<Hash> works = work.prepare("Anna;Adviser;;70");
-        village.refuses(
+        village.rejects(
                 "BeyondMandate", village.manager(), work.verdict(village.manager(), WorkDecision.APPROVE, works));
         AccountId leaver = village.budgetHolder(2);
         village.dismiss(leaver, Organisation.BUDGET_HOLDER);
-        village.refuses("NotInFunction", leaver, work.verdict(leaver, WorkDecision.APPROVE, works));
+        village.rejects("NotInFunction", leaver, work.verdict(leaver, WorkDecision.APPROVE, works));
 
         village.call(village.budgetHolder(0), work.verdict(village.budgetHolder(0), WorkDecision.APPROVE, works));
-        town.refuses("BeyondMandate", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, works));
-        town.refuses("NotInFunction", town.teamLead(), work.verdict(town.teamLead(), WorkDecision.ACCEPT, works));
-        village.refuses("NotAllowed", village.manager(), work.verdict(village.manager(), WorkDecision.ACCEPT, works));
+        town.rejects("BeyondMandate", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, works));
+        town.rejects("NotInFunction", town.teamLead(), work.verdict(town.teamLead(), WorkDecision.ACCEPT, works));
+        village.rejects("NotAllowed", village.manager(), work.verdict(village.manager(), WorkDecision.ACCEPT, works));
     }
 
     @Test
     void whatFittedWhenItWasPreparedCanExceedTheMaximumWhenItIsApproved() {
         List<Hash> late = work.prepare("Anna;Adviser;;60");
         work.approved("Bram;Adviser;;60", "Cees;Adviser;;60");
-        village.refuses("AboveAgreed", village.manager(), work.verdict(village.manager(), WorkDecision.APPROVE, late));
+        village.rejects("AboveAgreed", village.manager(), work.verdict(village.manager(), WorkDecision.APPROVE, late));
     }
 
     @Test
@@ -122,8 +122,8 @@ class WorkRelayTest {
         List<Hash> open = work.approved("Bram;Adviser;;8");
         HarnessTerms.agree(TermsBuilder.after(work.offer).price(0, 9_000).build(), town, village);
 
-        village.refuses("TermsAmended", village.teamLead(), work.signed(village.teamLead(), drafted));
-        town.refuses("TermsAmended", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, open));
+        village.rejects("TermsAmended", village.teamLead(), work.signed(village.teamLead(), drafted));
+        town.rejects("TermsAmended", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, open));
         Hash again = work.prepare("Bram;Adviser;;8").get(0);
         assertThat(work.row(again).amount()).isEqualTo(Amount.of(72_000));
         assertThat(work.states(open)).containsExactly(WorkState.CORRECTED);
@@ -133,7 +133,7 @@ class WorkRelayTest {
     void theClientCannotAcceptLinesThatItsNodeCannotReadButCanDisputeThem() {
         List<Hash> works = work.approved("Anna;Adviser;;8");
         village.setAway(true);
-        town.refuses("LinesUnreachable", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, works));
+        town.rejects("LinesUnreachable", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, works));
         town.call(town.manager(), work.dispute(works, DisputeGround.LINES_MISSING, "We cannot open them."));
         assertThat(work.states(works)).containsExactly(WorkState.DISPUTED);
     }
@@ -141,9 +141,9 @@ class WorkRelayTest {
     @Test
     void aDisputeHasWordsBesideTheLedgerAndEndsInACorrection() {
         List<Hash> works = work.approved("Anna;Adviser;;8");
-        town.refuses("DisputeNeedsWords", town.manager(), work.dispute(works, DisputeGround.OTHER, ""));
+        town.rejects("DisputeNeedsWords", town.manager(), work.dispute(works, DisputeGround.OTHER, ""));
         DecideStatements honest = work.dispute(works, DisputeGround.QUANTITY, "Anna was ill for two hours.");
-        town.refuses(
+        town.rejects(
                 "WrongVerdict",
                 town.manager(),
                 new DecideStatements(honest.signed(), Optional.of(new WorkNote(Hash.ZERO, "Other words"))));
@@ -160,38 +160,38 @@ class WorkRelayTest {
         List<Hash> works = work.approved("Anna;Adviser;;8");
         village.call(village.teamLead(), work.verdict(village.teamLead(), WorkDecision.WITHDRAW, works));
         assertThat(work.period(village, village.manager()).left()).isEqualTo(1_000_000);
-        town.refuses("WrongWorkState", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, works));
+        town.rejects("WrongWorkState", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, works));
         assertThat(work.prepare("Anna;Adviser;;8")).hasSize(1);
     }
 
     @Test
     void anOutsideSupplierUsesTheSameOperationsAtItsHost() {
-        HarnessSupplier outsider =
+        HarnessSupplier outsideSupplier =
                 HarnessSupplier.registered(work.region, town, "Bureau Klein").admitted();
         OfferedTerms offer = HarnessTerms.agree(
-                HarnessWork.priced(HarnessTerms.between(town.organisation().party(), outsider.party()))
+                HarnessWork.priced(HarnessTerms.between(town.organisation().party(), outsideSupplier.party()))
                         .build(),
                 town);
-        HarnessTerms.signAsSupplier(work.region, town, outsider.key(), offer);
+        HarnessTerms.signAsSupplier(work.region, town, outsideSupplier.key(), offer);
         WorkDraft draft =
-                outsider.call(new DraftTyped(offer.agreement(), FEBRUARY, HarnessWork.rows("Kees Klein;Clerk;;10")));
+                outsideSupplier.call(new DraftTyped(offer.agreement(), FEBRUARY, HarnessWork.rows("Kees Klein;Clerk;;10")));
         List<Hash> works =
-                outsider.call(work.signed(outsider.key(), draft.batches().get(0)));
+                outsideSupplier.call(work.signed(outsideSupplier.key(), draft.batches().get(0)));
         work.region.settle();
         assertThat(work.states(works)).containsExactly(WorkState.ACKNOWLEDGED);
 
         town.call(town.manager(), work.dispute(works, DisputeGround.RATE, "We agreed on an adviser."));
-        ShownWork shown = outsider.call(new ShowWorkPeriod(offer.agreement(), FEBRUARY))
+        ShownWork shown = outsideSupplier.call(new ShowWorkPeriod(offer.agreement(), FEBRUARY))
                 .works()
                 .get(0);
         assertThat(shown.note()).contains("We agreed on an adviser.");
         assertThat(shown.names()).isEmpty();
 
         List<Hash> ofVillage = work.approved("Anna;Adviser;;8");
-        assertThat(outsider.call(new ListWork(Optional.empty())).sums())
+        assertThat(outsideSupplier.call(new ListWork(Optional.empty())).sums())
                 .extracting(PeriodSum::agreement)
                 .containsOnly(offer.agreement());
-        town.refuses("NoAgreement", outsider.key(), new ShowWorkPeriod(work.agreement, FEBRUARY));
-        town.refuses("NotFound", outsider.key(), work.verdict(outsider.key(), WorkDecision.WITHDRAW, ofVillage));
+        town.rejects("NoAgreement", outsideSupplier.key(), new ShowWorkPeriod(work.agreement, FEBRUARY));
+        town.rejects("NotFound", outsideSupplier.key(), work.verdict(outsideSupplier.key(), WorkDecision.WITHDRAW, ofVillage));
     }
 }

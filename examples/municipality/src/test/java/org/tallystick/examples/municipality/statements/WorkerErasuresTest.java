@@ -35,7 +35,7 @@ class WorkerErasuresTest {
     @Test
     void twoBudgetHoldersEraseOneWorkerAtTheirOwnNode() {
         List<Hash> works = work.billed("Anna;Adviser;;8", "Bram;Clerk;;8");
-        village.refuses("NotAllowed", village.manager(), new EraseWorker(works.get(0)));
+        village.rejects("NotAllowed", village.manager(), new EraseWorker(works.get(0)));
         Draft order = village.call(village.budgetHolder(0), new EraseWorker(works.get(0)));
         assertThat(village.notes(order))
                 .containsExactly(Note.warning("ErasesWorker", "worker", "Anna", "count", 1L), Note.of("WorkRemains"));
@@ -53,7 +53,7 @@ class WorkerErasuresTest {
     void aSecondErasureDoesNotBringBackTheFirstWorker() {
         List<Hash> works = work.billed("Anna;Adviser;;8", "Bram;Clerk;;8", "Cees;Clerk;;8");
         Draft first = town.call(town.budgetHolder(0), new EraseWorker(works.get(0)));
-        town.refuses("ErasureWaits", town.budgetHolder(0), new EraseWorker(works.get(1)));
+        town.rejects("ErasureWaits", town.budgetHolder(0), new EraseWorker(works.get(1)));
         town.approve(first);
         town.carryOut(new EraseWorker(works.get(1)));
         assertThat(workersKeptBy(town)).containsExactly("Cees");
@@ -73,7 +73,7 @@ class WorkerErasuresTest {
         town.runTasks();
         town.call(town.manager(), work.dispute(disputed, DisputeGround.QUANTITY, "Anna was ill."));
         List<Hash> correction = work.approved("Anna;Adviser;;6");
-        town.refuses("LinesStillNeeded", town.budgetHolder(0), new EraseWorker(disputed.get(0)));
+        town.rejects("LinesStillNeeded", town.budgetHolder(0), new EraseWorker(disputed.get(0)));
 
         work.accept(correction);
         work.region.settle();

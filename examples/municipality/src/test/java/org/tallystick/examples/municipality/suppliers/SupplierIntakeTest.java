@@ -19,7 +19,7 @@ import org.tallystick.examples.municipality.suppliers.SupplierOperations.TurnDow
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Its turn, and whom it refuses. {@link SuppliersTest} has the waiting list and changes. */
+/** Tests concurrency limiting and rejections. {@link SuppliersTest} covers the waiting list and changes. */
 class SupplierIntakeTest {
     private static final AccountId FIRST = new AccountId(Hash.ZERO);
     private static final AccountId SECOND = new AccountId(Secrets.random());

@@ -108,7 +108,7 @@ class SupplierSightTest {
         return new String(xml, StandardCharsets.UTF_8);
     }
 
-    private static void assertAllRefused(HarnessSupplier caller, Operation<?>... operations) {
+    private static void assertAllRejected(HarnessSupplier caller, Operation<?>... operations) {
         for (Operation<?> operation : operations) {
             assertThatThrownBy(
                             () -> caller.call(operation),
@@ -137,7 +137,7 @@ class SupplierSightTest {
         Overview overview = rival.call(new ShowOverview(Optional.empty()));
         assertThat(overview.agreements()).isEmpty();
         assertThat(overview.budget()).isEmpty();
-        assertAllRefused(
+        assertAllRejected(
                 rival,
                 new ListParties(),
                 new ShowAgreement(agreement, Optional.empty()),
@@ -160,7 +160,7 @@ class SupplierSightTest {
     void aSupplierNeitherAcceptsItsOwnWorkNorSeesItsClientsBudget() {
         List<Hash> open = state(gardener, "Anna");
 
-        assertAllRefused(gardener, verdict(gardener.key(), WorkDecision.ACCEPT, open));
+        assertAllRejected(gardener, verdict(gardener.key(), WorkDecision.ACCEPT, open));
         assertThat(gardener.call(new ShowWorkPeriod(agreement, PERIOD)).budgetLeft())
                 .isEmpty();
         assertThat(gardener.call(new ShowOverview(Optional.empty())).budget()).isEmpty();
@@ -176,9 +176,9 @@ class SupplierSightTest {
         town.call(town.manager(), new SuspendOutsider(gardener.party()));
         long height = region.harness().nextHeight();
 
-        town.refuses("SupplierSuspended", gardener.key(), signed(gardener.key(), batch));
-        town.refuses("SupplierSuspended", gardener.key(), verdict(gardener.key(), WorkDecision.WITHDRAW, works));
-        town.refuses("SupplierSuspended", gardener.key(), HarnessTerms.word(region, gardener.key(), decline));
+        town.rejects("SupplierSuspended", gardener.key(), signed(gardener.key(), batch));
+        town.rejects("SupplierSuspended", gardener.key(), verdict(gardener.key(), WorkDecision.WITHDRAW, works));
+        town.rejects("SupplierSuspended", gardener.key(), HarnessTerms.word(region, gardener.key(), decline));
         assertThat(region.harness().nextHeight())
                 .as("the thief of its code costs the host no transaction")
                 .isEqualTo(height);
@@ -186,7 +186,7 @@ class SupplierSightTest {
     }
 
     @Test
-    void withANewCodeAndAccountTheNumbersGoOnAndAnOldInvoiceStaysTheSame() {
+    void withANewCodeAndAccountTheNumbersContinueAndAnOldInvoiceStaysTheSame() {
         bill(gardener, "Anna");
         String first = xmlOf(1);
         Particulars old = SupplierDesk.particulars(NAME);
@@ -200,7 +200,7 @@ class SupplierSightTest {
 
         assertThat(xmlOf(1)).isEqualTo(first).contains(old.iban());
         assertThat(xmlOf(2)).contains(iban);
-        town.refuses("NotAllowed", gardener.key(), INVOICES);
+        town.rejects("NotAllowed", gardener.key(), INVOICES);
     }
 
     @Test
@@ -210,15 +210,15 @@ class SupplierSightTest {
                     .admitted();
             Enrol enrol = new Enrol(town.id(), rival.key(), rival.key().hash());
 
-            assertThat(race.run(() -> agreementsUnlessRefused(rival), () -> region.decide(enrol)))
+            assertThat(race.run(() -> agreementsUnlessRejected(rival), () -> region.decide(enrol)))
                     .isEmpty();
         });
     }
 
-    private static List<?> agreementsUnlessRefused(HarnessSupplier caller) {
+    private static List<?> agreementsUnlessRejected(HarnessSupplier caller) {
         try {
             return caller.call(new ListAgreements());
-        } catch (OperationRejectedException refused) {
+        } catch (OperationRejectedException rejected) {
             return List.of();
         }
     }

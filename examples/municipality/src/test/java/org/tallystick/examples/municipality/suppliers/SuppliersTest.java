@@ -64,7 +64,7 @@ class SuppliersTest {
 
     @Test
     void aRegistrationCountsOnlyAfterTwoBudgetHoldersAndStaysOffTheLedger() {
-        town.refuses("NotAllowed", town.manager(), gardener.admission(Optional.empty()));
+        town.rejects("NotAllowed", town.manager(), gardener.admission(Optional.empty()));
         Draft order = town.call(town.budgetHolder(0), gardener.admission(Optional.empty()));
         assertThat(gardener.view().standing()).isEqualTo(SupplierStanding.WAITING);
         assertThat(isServed(gardener.key())).isFalse();
@@ -90,24 +90,24 @@ class SuppliersTest {
         assertThat(village.call(gardener.key(), new MySupplier())).isEmpty();
         assertThat(new OutsideSuppliers(village.organisation()).particulars(gardener.party(), 1))
                 .isEmpty();
-        village.refuses("NotFound", village.manager(), new ShowSupplier(gardener.party()));
-        village.refuses("MissingRole", village.manager(), new SuspendOutsider(gardener.party()));
-        town.refuses("NotAllowed", gardener.key(), new ListSuppliers());
-        town.refuses("NotAllowed", gardener.key(), new ShowSupplier(gardener.party()));
+        village.rejects("NotFound", village.manager(), new ShowSupplier(gardener.party()));
+        village.rejects("MissingRole", village.manager(), new SuspendOutsider(gardener.party()));
+        town.rejects("NotAllowed", gardener.key(), new ListSuppliers());
+        town.rejects("NotAllowed", gardener.key(), new ShowSupplier(gardener.party()));
         assertThat(town.call(region.account("stranger"), new MySupplier())).isEmpty();
     }
 
     @Test
-    void wrongParticularsStaffAndRepetitionsAreRefusedByName() {
+    void wrongParticularsStaffAndRepetitionsAreRejectedByName() {
         AccountId key = region.account("stranger");
 
-        town.refuses("WrongIban", key, new RegisterSupplier(withIban("NL91ABNA0417164301")));
-        town.refuses("WrongKvk", key, new RegisterSupplier(with("1234567", "", OTHER_IBAN)));
-        town.refuses("WrongVatNumber", key, new RegisterSupplier(with("12345678", "NL1B01", OTHER_IBAN)));
-        town.refuses("StaffIsNoSupplier", town.budgetHolder(0), new RegisterSupplier(FIRST));
-        town.refuses("SupplierKnown", gardener.key(), new RegisterSupplier(FIRST));
+        town.rejects("WrongIban", key, new RegisterSupplier(withIban("NL91ABNA0417164301")));
+        town.rejects("WrongKvk", key, new RegisterSupplier(with("1234567", "", OTHER_IBAN)));
+        town.rejects("WrongVatNumber", key, new RegisterSupplier(with("12345678", "NL1B01", OTHER_IBAN)));
+        town.rejects("StaffIsNoSupplier", town.budgetHolder(0), new RegisterSupplier(FIRST));
+        town.rejects("SupplierKnown", gardener.key(), new RegisterSupplier(FIRST));
         gardener.admitted();
-        town.refuses("SupplierKnown", gardener.key(), new RegisterSupplier(FIRST));
+        town.rejects("SupplierKnown", gardener.key(), new RegisterSupplier(FIRST));
     }
 
     @Test
@@ -119,7 +119,7 @@ class SuppliersTest {
                 .toList();
         AccountId late = region.account("late");
 
-        town.refuses("SuppliersFull", late, new RegisterSupplier(FIRST));
+        town.rejects("SuppliersFull", late, new RegisterSupplier(FIRST));
         gardener.call(new ChangeSupplier(withIban(OTHER_IBAN)));
         town.call(town.budgetHolder(0), new TurnDownSuppliers(flood));
 
@@ -131,15 +131,15 @@ class SuppliersTest {
 
     @Test
     void oneAddressLeavesSlotsToOthersAndGetsItsOwnBack() {
-        IntFunction<Party> stranger =
+        IntFunction<Party> thirdParty =
                 number -> town.callFrom("hostile", region.account("false " + number), new RegisterSupplier(FIRST));
-        List<Party> flood = IntStream.range(0, 10).mapToObj(stranger).toList();
+        List<Party> flood = IntStream.range(0, 10).mapToObj(thirdParty).toList();
 
-        HarnessTown.assertRefused("SuppliersFull", () -> stranger.apply(10));
+        HarnessTown.assertRejected("SuppliersFull", () -> thirdParty.apply(10));
         town.call(region.account("honest"), new RegisterSupplier(FIRST));
 
         town.call(town.budgetHolder(0), new TurnDownSuppliers(flood));
-        assertThat(stranger.apply(10)).isNotIn(flood);
+        assertThat(thirdParty.apply(10)).isNotIn(flood);
     }
 
     @Test
@@ -152,17 +152,17 @@ class SuppliersTest {
         gardener.call(new RegisterSupplier(withIban(OTHER_IBAN)));
 
         assertThat(town.tryToApprove(order)).containsExactly("NoDraft");
-        town.refuses("NoDraft", town.budgetHolder(0), seen);
+        town.rejects("NoDraft", town.budgetHolder(0), seen);
     }
 
     @Test
     void aChangeNeedsAnOrderWarnsOfAnotherAccountAndLeavesOldVersions() {
         gardener.admitted();
-        town.refuses("NothingToDo", gardener.key(), new ChangeSupplier(FIRST));
-        town.refuses(
+        town.rejects("NothingToDo", gardener.key(), new ChangeSupplier(FIRST));
+        town.rejects(
                 "SupplierVatNumberStays", gardener.key(), new ChangeSupplier(with(FIRST.number(), "", FIRST.iban())));
         gardener.call(new ChangeSupplier(withIban("nl91 abna 0417 1643 00")));
-        town.refuses("SupplierChangeWaits", gardener.key(), new ChangeSupplier(withIban(OTHER_IBAN)));
+        town.rejects("SupplierChangeWaits", gardener.key(), new ChangeSupplier(withIban(OTHER_IBAN)));
         assertThat(gardener.view().particulars()).isEqualTo(FIRST);
 
         Draft order = town.call(town.budgetHolder(0), gardener.admission(Optional.empty()));
@@ -176,13 +176,13 @@ class SuppliersTest {
     @Test
     void oneKeySuspendsAndOnlyAnOrderReinstates() {
         gardener.admitted();
-        town.refuses("NothingToDo", town.budgetHolder(0), new ReinstateOutsider(gardener.party()));
-        town.refuses("NotAllowed", town.teamLead(), new SuspendOutsider(gardener.party()));
+        town.rejects("NothingToDo", town.budgetHolder(0), new ReinstateOutsider(gardener.party()));
+        town.rejects("NotAllowed", town.teamLead(), new SuspendOutsider(gardener.party()));
 
         gardener.call(new StopMyCode());
         assertThat(gardener.view().standing()).isEqualTo(SupplierStanding.SUSPENDED);
-        town.refuses("SupplierSuspended", gardener.key(), new ChangeSupplier(withIban(OTHER_IBAN)));
-        town.refuses("NothingToDo", town.manager(), new SuspendOutsider(gardener.party()));
+        town.rejects("SupplierSuspended", gardener.key(), new ChangeSupplier(withIban(OTHER_IBAN)));
+        town.rejects("NothingToDo", town.manager(), new SuspendOutsider(gardener.party()));
 
         Draft order = town.carryOut(new ReinstateOutsider(gardener.party()));
         assertThat(warningsOf(order)).containsExactly("suppliers.reinstates");

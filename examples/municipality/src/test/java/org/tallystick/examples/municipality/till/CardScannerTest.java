@@ -44,10 +44,10 @@ class CardScannerTest {
     void theMostTellingReasonIsGivenAndAUsedCouponStillNamesItsScheme() {
         people.redeem(coupon, street.shop(), 500);
 
-        HarnessTown.assertRefused("NotACodeForPaying", this::scan);
-        HarnessTown.assertRefused("CardUnusable", () -> scan(town.account("unknown"), coupon));
+        HarnessTown.assertRejected("NotACodeForPaying", this::scan);
+        HarnessTown.assertRejected("CardUnusable", () -> scan(town.account("unknown"), coupon));
         assertThat(town.call(street.shop(), new SchemeOfCoupon(coupon)).title()).isEqualTo("Kindpakket");
-        HarnessTown.assertRefused("NotACodeForPaying", () -> town.call(street.shop(), new SchemeOfCoupon(street.key())));
+        HarnessTown.assertRejected("NotACodeForPaying", () -> town.call(street.shop(), new SchemeOfCoupon(street.key())));
     }
 
     @Test

@@ -65,7 +65,7 @@ class CheckoutsTest {
         checkout.ask(question(80));
         assertThat(phone).isCompletedWithValueMatching(view -> view.stage() == Stage.ASKED);
 
-        CompletableFuture<TillView> till = checkout.awaitAnswer(polls);
+        CompletableFuture<TillView> till = checkout.awaitResponse(polls);
         checkout.agree(pass(Mode.EXACT, SHOP, Quantity.cents(50), 7), NOW);
         assertThat(till).isCompletedWithValueMatching(view -> view.pass().isPresent());
     }
@@ -125,8 +125,8 @@ class CheckoutsTest {
     void onlyTheTillThatAskedGetsTheAnswer() {
         agree();
 
-        assertThat(checkouts.askedBy(OTHER, shown.digits())).isEmpty();
-        assertThat(checkouts.askedBy(SHOP, shown.digits())).contains(checkout);
+        assertThat(checkouts.requestedBy(OTHER, shown.digits())).isEmpty();
+        assertThat(checkouts.requestedBy(SHOP, shown.digits())).contains(checkout);
         assertThatThrownBy(() -> checkouts.ofPhone(OTHER, shown.code(), NOW)).hasMessage("NotShowing");
     }
 

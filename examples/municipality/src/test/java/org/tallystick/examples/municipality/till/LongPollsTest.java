@@ -11,15 +11,15 @@ class LongPollsTest {
     @Test
     void aPollEndsByItself() {
         try (LongPolls polls = new LongPolls(Duration.ofMillis(1))) {
-            assertThat(polls.begin()).succeedsWithin(Duration.ofMinutes(1));
+            assertThat(polls.start()).succeedsWithin(Duration.ofMinutes(1));
         }
     }
 
     @Test
     void closingDoesNotWaitForAnOpenPoll() {
         LongPolls polls = new LongPolls(Duration.ofHours(1));
-        assertThat(polls.begin()).isNotDone();
+        assertThat(polls.start()).isNotDone();
         polls.close();
-        assertThatThrownBy(polls::begin).isInstanceOf(RejectedExecutionException.class);
+        assertThatThrownBy(polls::start).isInstanceOf(RejectedExecutionException.class);
     }
 }

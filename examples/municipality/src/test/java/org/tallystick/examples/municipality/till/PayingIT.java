@@ -108,7 +108,7 @@ class PayingIT {
                 .units();
     }
 
-    private static void refused(String reason, ThrowingCallable attempt) {
+    private static void rejected(String reason, ThrowingCallable attempt) {
         assertThatThrownBy(attempt)
                 .isInstanceOf(OperationRejectedException.class)
                 .hasMessage(reason);
@@ -119,7 +119,7 @@ class PayingIT {
     }
 
     @Test
-    void aShopGetsNoMoreThanTheHolderSignedAndOnlyOnce() {
+    void aShopGetsNoMoreThanTheBeneficiarySignedAndOnlyOnce() {
         Customer customer = customer(budget);
         Signed<Pass> pass = shop.consent(customer.phone(), budget, cents(500));
         Product bicycles = Trade.BICYCLES.product();
@@ -127,24 +127,24 @@ class PayingIT {
                 new Entitlement().codec().sign(pass.ledger(), pass.statement(), pass.signer(), town.key("forger"));
 
         for (long amount : List.of(499, 501, 30_001)) {
-            refused(
+            rejected(
                     "OtherAmount",
                     () -> shop.book(new Pay(pass, Optional.empty(), bicycles, cents(amount), Optional.empty())));
         }
-        refused("StatementRejected", () -> shop.book(shop.sale(forged)));
-        refused("StatementRejected", () -> other.book(other.sale(pass)));
-        refused("NotAdmitted", () -> shop.book(other.sale(pass))); // what the money is for
+        rejected("StatementRejected", () -> shop.book(shop.sale(forged)));
+        rejected("StatementRejected", () -> other.book(other.sale(pass)));
+        rejected("NotAdmitted", () -> shop.book(other.sale(pass))); // what the money is for
         assertThat(shop.book(shop.sale(pass)).booking()).isEqualTo(Booking.PAID);
-        refused("AlreadyBooked", () -> shop.book(shop.sale(pass)));
+        rejected("AlreadyBooked", () -> shop.book(shop.sale(pass)));
 
         assertThat(left(customer)).isEqualTo(29_500);
-        refused(
+        rejected(
                 "NotFound",
                 () -> other.client().call(new ShowSale(shop.sale(pass).id())));
     }
 
     @Test
-    void aParentWhoRefusesAndLeavesLeavesTheShopNothing() {
+    void aParentWhoRejectsAndLeavesLeavesTheShopNothing() {
         Customer customer = customer(budget);
         PayingPhone phone = customer.phone();
         PhoneView shown = phone.show();
@@ -157,19 +157,19 @@ class PayingIT {
 
         shop.client().call(new AskHolder(shown.code(), budget, cents(8_000)));
         assertThat(phone.awaitPaymentRequest(shown).shopName()).isEqualTo(nameOf(shop));
-        refused("NotShowing", () -> other.client().call(new AskHolder(shown.digits(), budget, cents(5))));
-        assertThat(other.awaitAnswer(shown.code())).isEmpty();
+        rejected("NotShowing", () -> other.client().call(new AskHolder(shown.digits(), budget, cents(5))));
+        assertThat(other.awaitResponse(shown.code())).isEmpty();
         phone.decline(shown);
 
-        assertThat(shop.awaitAnswer(shown.code())).isEmpty();
-        refused("NotShowing", () -> shop.client().call(new AskHolder(shown.code(), budget, cents(5_000))));
-        refused("NotShowing", () -> shop.client().call(new AskHolder(shown.digits(), budget, cents(5_000))));
+        assertThat(shop.awaitResponse(shown.code())).isEmpty();
+        rejected("NotShowing", () -> shop.client().call(new AskHolder(shown.code(), budget, cents(5_000))));
+        rejected("NotShowing", () -> shop.client().call(new AskHolder(shown.digits(), budget, cents(5_000))));
         assertThat(left(customer)).isEqualTo(30_000);
 
         PhoneView again = phone.show(); // an amount above the balance looks like any other to the shop
         shop.client().call(new AskHolder(again.code(), budget, cents(99_000)));
         phone.agree(again, phone.awaitPaymentRequest(again), cents(12_000));
-        shop.book(shop.sale(shop.awaitAnswer(again.code()).orElseThrow()));
+        shop.book(shop.sale(shop.awaitResponse(again.code()).orElseThrow()));
         assertThat(phone.client()
                         .call(new WatchCheckout(again.code(), Stage.AGREED))
                         .booking())
@@ -196,11 +196,11 @@ class PayingIT {
                         .stage())
                 .isEqualTo(Stage.ABANDONED);
         assertThat(phone.voidPass(kept.statement().number())).isEmpty();
-        refused("StatementRejected", () -> shop.book(shop.sale(kept)));
+        rejected("StatementRejected", () -> shop.book(shop.sale(kept)));
 
         Signed<Pass> offline = phone.offlineCode(cents(2_000));
-        refused("OtherAmount", () -> shop.book(shop.sale(offline, cents(2_001), town.now())));
-        refused(
+        rejected("OtherAmount", () -> shop.book(shop.sale(offline, cents(2_001), town.now())));
+        rejected(
                 "TooLate",
                 () -> shop.book(shop.sale(offline, cents(1_500), town.now().plus(Duration.ofDays(1)))));
         shop.book(shop.sale(offline, cents(1_500), town.now()));
@@ -208,21 +208,21 @@ class PayingIT {
 
         Signed<Pass> voided = phone.offlineCode(cents(2_000));
         phone.voidPass(voided.statement().number());
-        refused("StatementRejected", () -> shop.book(shop.sale(voided, cents(100), town.now())));
+        rejected("StatementRejected", () -> shop.book(shop.sale(voided, cents(100), town.now())));
         assertThat(left(customer)).isEqualTo(28_500);
 
         Instruction claim = new Instruction(
                 new ReportLost(kept.signer()), 5, town.now().plusSeconds(60).truncatedTo(ChronoUnit.MILLIS));
-        refused("NotAllowed", () -> phone.client().call(new VoidPass(phone.sign(claim))));
-        refused("NotAllowed", () -> phone.client().call(new ScanPhone("12345678")));
-        refused("NotAllowed", () -> shop.client().call(new OpenCheckout(List.of(kept.signer()))));
+        rejected("NotAllowed", () -> phone.client().call(new VoidPass(phone.sign(claim))));
+        rejected("NotAllowed", () -> phone.client().call(new ScanPhone("12345678")));
+        rejected("NotAllowed", () -> shop.client().call(new OpenCheckout(List.of(kept.signer()))));
     }
 
     @Test
     void aQuickSecondPaymentIsHeldForAnOfficer() {
         Customer customer = customer(paced);
         PayingPhone phone = customer.phone();
-        refused(
+        rejected(
                 "NotAdmitted",
                 () -> other.client().call(new ScanPhone(phone.show().code())));
         Till.BookedSale first = shop.pay(phone, paced, Quantity.uses(1));
@@ -242,14 +242,14 @@ class PayingIT {
                         payment.held().sale().payment().equals(held.get(0).payment()))
                 .singleElement()
                 .satisfies(payment -> assertThat(payment.previous()).isPresent());
-        refused(
+        rejected(
                 "NotAllowed",
                 () -> shop.client().call(new ReviewPayment(held.get(0).payment(), true)));
         long before = left(customer);
         assertThat(officer.call(new ReviewPayment(held.get(0).payment(), true))).isEqualTo(Booking.PAID);
         assertThat(officer.call(new ReviewPayment(held.get(1).payment(), false)))
                 .isEqualTo(Booking.CANCELLED);
-        refused("NoLongerHeld", () -> officer.call(new ReviewPayment(first.payment(), false)));
+        rejected("NoLongerHeld", () -> officer.call(new ReviewPayment(first.payment(), false)));
         assertThat(left(customer)).isEqualTo(before + 450);
     }
 
@@ -287,7 +287,7 @@ class PayingIT {
                 .isEqualTo(town.query(new BalanceOf(new Payee(budget, client.account())))
                         .owed()
                         .units());
-        refused("BadDays", () -> client.call(new DayTotals(last, first)));
+        rejected("BadDays", () -> client.call(new DayTotals(last, first)));
 
         assertThat(client.call(new WorkingCards()))
                 .singleElement()
@@ -303,18 +303,18 @@ class PayingIT {
         PayingPhone phone = new PayingPhone(town, Residents.activate(town, resident, winter));
         ThrowingCallable sale = () -> till.pay(phone, winter, cents(2));
 
-        refused("NotEnoughLeft", () -> till.pay(phone, winter, cents(30_001)));
-        refused("TooSmall", () -> till.pay(phone, winter, cents(1)));
-        refused(
+        rejected("NotEnoughLeft", () -> till.pay(phone, winter, cents(30_001)));
+        rejected("TooSmall", () -> till.pay(phone, winter, cents(1)));
+        rejected(
                 "NoRight",
                 () -> till.client().call(new ScanCards(List.of(till.client().account()))));
         FamiliesDesk.block(town, resident.id());
-        refused("Blocked", sale);
+        rejected("Blocked", sale);
         assertThat(till.client().call(new WorkingCards()).get(0).cards()).isEmpty();
         town.officer(0).call(new PauseScheme(winter));
-        refused("WrongState", sale);
+        rejected("WrongState", sale);
         Shopkeepers.suspend(town, till.client().account());
-        refused("Suspended", sale);
+        rejected("Suspended", sale);
     }
 
     @Test

@@ -53,6 +53,6 @@ class PaymentReviewTest {
         assertThat(town.officer(new ReviewPayment(cancelled, false))).isEqualTo(Booking.CANCELLED);
 
         assertThat(people.left(family.right(scheme))).isEqualTo(29_700);
-        town.refuses("NoLongerHeld", new ReviewPayment(released, false));
+        town.rejects("NoLongerHeld", new ReviewPayment(released, false));
     }
 }

@@ -39,7 +39,7 @@ class ShopMovementsTest {
         street.sell(5_000);
         town.skipEvents();
 
-        HarnessTown.assertRefused("EventsMissing", this::today);
+        HarnessTown.assertRejected("EventsMissing", this::today);
     }
 
     @Test

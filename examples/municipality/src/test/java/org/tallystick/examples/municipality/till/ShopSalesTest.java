@@ -67,10 +67,10 @@ class ShopSalesTest {
         AccountId other = new HarnessPeople(town).shop("Knikkerhuis");
         LocalDate today = town.today();
 
-        HarnessTown.assertRefused("NotFound", () -> town.call(other, new ShowSale(sale)));
+        HarnessTown.assertRejected("NotFound", () -> town.call(other, new ShowSale(sale)));
         assertThat(town.call(other, new DayTotals(today.minusDays(366), today))).isEmpty();
         for (LocalDate first : List.of(today.minusDays(367), today.plusDays(1), LocalDate.MIN)) {
-            HarnessTown.assertRefused("BadDays", () -> town.call(other, new DayTotals(first, today)));
+            HarnessTown.assertRejected("BadDays", () -> town.call(other, new DayTotals(first, today)));
         }
     }
 }

@@ -50,7 +50,7 @@ public final class AnchorScheduler extends ServiceTask {
         if (!isUnpublished && last.isPresent() && !isNextDue(last.get())) {
             return false;
         }
-        // Asked first, so that a node without the role does not fill the ledger with calls that revert.
+        // Checked first, so that a node without the role does not fill the ledger with calls that revert.
         ledger.query(new AccessContract.RequireRole(
                 ledger.account(), Anchors.ANCHORER, AccessContract.EVERYWHERE, Amount.of(1), ledger.now()));
         ledger.call(isUnpublished ? publication(last.get()) : new Anchors.Cut());

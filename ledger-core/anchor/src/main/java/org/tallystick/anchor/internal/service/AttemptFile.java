@@ -31,7 +31,7 @@ final class AttemptFile {
                     .orElse(Bytes.EMPTY);
             try {
                 cached = Optional.of(StampAttempt.read(content));
-            } catch (MalformedException damaged) {
+            } catch (MalformedException corrupt) {
                 quarantine();
             }
         }
@@ -63,7 +63,7 @@ final class AttemptFile {
         cached = Optional.empty();
     }
 
-    /** The file in quarantine, until the operator takes it away. */
+    /** Returns the quarantined file, until the operator removes it. */
     Optional<Path> quarantined() {
         return Optional.of(quarantined).filter(Files::exists);
     }

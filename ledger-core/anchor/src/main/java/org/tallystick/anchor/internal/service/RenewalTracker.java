@@ -25,7 +25,7 @@ final class RenewalTracker {
     private final Duration margin;
     private long renewed;
     private long nextEntry;
-    private WallClockDelay pause = WallClockDelay.NONE;
+    private WallClockDelay backoff = WallClockDelay.NONE;
     private Optional<Instant> ownDeadline = Optional.empty();
     private volatile Optional<Instant> deadline = Optional.empty();
 
@@ -86,7 +86,7 @@ final class RenewalTracker {
     /** A renewal of the entries that have been read, if it is time for one. */
     Optional<StampAttempt> due() throws InterruptedException {
         Instant now = ledger.now();
-        if (!isNear(now) || !pause.hasElapsed(now)) {
+        if (!isNear(now) || !backoff.hasElapsed(now)) {
             return Optional.empty();
         }
         Hash root = ledger.query(new Anchors.PathOf(0, nextEntry)).root();
@@ -96,7 +96,7 @@ final class RenewalTracker {
     /** Starts the backoff after a renewal, whatever its outcome. */
     void backOff() {
         Duration share = margin.dividedBy(TRIES_IN_MARGIN);
-        pause = new WallClockDelay(ledger.now(), share.compareTo(MIN_BACKOFF) > 0 ? share : MIN_BACKOFF);
+        backoff = new WallClockDelay(ledger.now(), share.compareTo(MIN_BACKOFF) > 0 ? share : MIN_BACKOFF);
     }
 
     /** Whether a time stamp with this expiry outlasts the deadline. One under the expiring certificate does not. */

@@ -119,7 +119,7 @@ public final class WitnessTask extends ServiceTask {
             file.write(attempt.withResult(fixed));
             return true;
         }
-        throw new IOException(progress instanceof Progress.Failed failed ? failed.reason() : "it gave no answer");
+        throw new IOException(progress instanceof Progress.Failed failed ? failed.reason() : "it returned no result");
     }
 
     private boolean isPlausible(Progress.Stamped fixed, StampAttempt attempt) {
@@ -204,10 +204,9 @@ public final class WitnessTask extends ServiceTask {
                             + end + ". Before then they need a stamp under a certificate that lasts longer: ask the"
                             + " authority for its next one, or add another authority."));
         }
-        missedExpiry.ifPresent(end -> all.add("The witness " + name + " has renewed too late the stamps whose certificate"
-                + " ended at " + end
-                + ". Unless another authority renewed them in time, they no longer prove their dates."
-                + " A restart ends this warning."));
+        missedExpiry.ifPresent(end -> all.add("The witness " + name + " was too late to renew the stamps whose certificate expired at " + end
+                + ". Unless another authority renewed them in time, they no longer prove their dates. A"
+ + " restart clears this warning."));
         quarantined.ifPresent(
                 path -> all.add("The file " + path + " is corrupt, or has a time stamp for a history or witness that this node no longer has."
  + " Unless a recovery or a change of settings explains that, keep it as evidence. Move it"

@@ -71,7 +71,7 @@ public final class EthereumNode {
         return call(EthereumNode::blockOf, "eth_getBlockByNumber", hex(number), false);
     }
 
-    /** The data of a transaction by its position. Nodes answer this also after they have dropped it from their index. */
+    /** Returns a transaction's calldata by position, which works even after the node has pruned its transaction index. */
     Optional<Bytes> input(long block, int index) throws IOException {
         return call(
                 result -> data(member(result, "input")),
@@ -141,13 +141,13 @@ public final class EthereumNode {
             JsonNode response = JsonText.parse(endpoint.post(request.getBytes(StandardCharsets.UTF_8)));
             JsonNode error = response.members().get("error");
             if (error != null && !error.isNull()) {
-                throw new RpcError(this + " refuses " + method + ": "
+                throw new RpcError(this + " rejected " + method + ": "
                         + SafeText.line(member(error, "message").text(), 200));
             }
             JsonNode result = member(response, "result");
             return result.isNull() ? Optional.empty() : Optional.ofNullable(reader.read(result));
         } catch (MalformedException e) {
-            throw new IOException(this + " gave a malformed answer to " + method + ": " + e.getMessage(), e);
+            throw new IOException(this + " returned a malformed response to " + method + ": " + e.getMessage(), e);
         }
     }
 

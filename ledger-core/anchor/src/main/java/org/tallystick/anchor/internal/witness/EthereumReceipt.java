@@ -39,7 +39,7 @@ public record EthereumReceipt(long chainId, long blockNumber, Hash blockHash, Ha
         } catch (MalformedException e) {
             return new Refuted(e.getMessage());
         }
-        Finding best = new Unchecked("no node of the Ethereum chain " + receipt.chainId + " was given to ask");
+        Finding best = new Unchecked("no node of the Ethereum chain " + receipt.chainId + " is configured");
         for (EthereumNode node : nodes) {
             Finding finding;
             try {
@@ -78,7 +78,7 @@ public record EthereumReceipt(long chainId, long blockNumber, Hash blockHash, Ha
                 .toBytes();
     }
 
-    /** Asks a node of this chain. Finality comes first: after it, the block of that number cannot change any more. */
+    /** Queries a node of this chain. Finality is checked first, because a finalized block cannot change. */
     Finding checkAt(EthereumNode node, Hash digest) throws IOException {
         if (node.block(Tag.FINALIZED).number() < blockNumber) {
             return new Unchecked(node + " has not finalized block " + blockNumber);
@@ -98,6 +98,6 @@ public record EthereumReceipt(long chainId, long blockNumber, Hash blockHash, Ha
     }
 
     private IOException blockPruned(EthereumNode node) {
-        return new IOException(node + " no longer keeps block " + blockNumber + "; ask one with the whole history");
+        return new IOException(node + " has pruned block " + blockNumber + "; use a node with the full history");
     }
 }

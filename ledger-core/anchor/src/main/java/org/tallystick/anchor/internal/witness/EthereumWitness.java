@@ -69,10 +69,10 @@ public final class EthereumWitness implements Witness {
 
     @Override
     public Progress advance(Hash digest, Bytes state) throws IOException {
-        for (EthereumNode asked : nodes) {
-            long served = asked.chainId();
+        for (EthereumNode queried : nodes) {
+            long served = queried.chainId();
             if (served != chainId) {
-                return new Progress.Failed(asked + " serves chain " + served + ", not " + chainId);
+                return new Progress.Failed(queried + " serves chain " + served + ", not " + chainId);
             }
         }
         Optional<EthereumAttempts> stored = read(state);
@@ -125,8 +125,8 @@ public final class EthereumWitness implements Witness {
     }
 
     private Progress confirm(EthereumReceipt receipt, Hash digest, EthereumAttempts attempts) throws IOException {
-        for (EthereumNode asked : nodes) {
-            if (asked.block(Tag.FINALIZED).number() < receipt.blockNumber()) {
+        for (EthereumNode queried : nodes) {
+            if (queried.block(Tag.FINALIZED).number() < receipt.blockNumber()) {
                 return waitFor(attempts.mined());
             }
         }
@@ -146,18 +146,18 @@ public final class EthereumWitness implements Witness {
     /** Sends the newest attempt, which no block has, and replaces it when it has waited too long. */
     private Progress send(Hash digest, EthereumAttempts attempts) throws IOException {
         Attempt newest = attempts.newest();
-        Optional<String> refusal = Optional.empty();
+        Optional<String> rejection = Optional.empty();
         try {
             node.send(newest.transaction());
         } catch (RpcError e) {
-            refusal = node.knows(newest.hash()) ? Optional.empty() : Optional.of(e.getMessage());
+            rejection = node.knows(newest.hash()) ? Optional.empty() : Optional.of(e.getMessage());
         }
         if (isSpent(newest, Tag.LATEST)) {
             return waitFor(attempts); // just mined, or outrun by another transaction; finality will tell
         }
         if (node.balance(newest.sender()).compareTo(newest.fees().maxCost()) < 0) {
             return new Progress.Failed("the account " + EthereumNode.hex(newest.sender()) + " on chain " + chainId
-                    + " needs " + newest.fees().maxCost() + " wei; send it money");
+                    + " needs " + newest.fees().maxCost() + " wei; fund the account");
         }
         if (isOverdue(newest)) {
             return signWithHigherFees(digest, attempts);
@@ -165,7 +165,7 @@ public final class EthereumWitness implements Witness {
         if (attempts.seenInBlock()) {
             return new Progress.Failed("chain " + chainId + " was reorganised; the transaction has been sent again");
         }
-        return refusal.isPresent() ? new Progress.Failed(refusal.get()) : waitFor(attempts);
+        return rejection.isPresent() ? new Progress.Failed(rejection.get()) : waitFor(attempts);
     }
 
     private Progress signWithNewNonce(Hash digest, Optional<EthereumAttempts> earlier) throws IOException {

@@ -30,7 +30,7 @@ public final class HttpEndpoint implements Endpoint {
     public byte[] post(byte[] request) throws IOException {
         BoundedHttp.Response response = http.post(address, contentType, request);
         if (response.status() != HttpURLConnection.HTTP_OK) {
-            throw new IOException(this + " gave no answer: HTTP status " + response.status());
+            throw new IOException(this + " did not respond: HTTP status " + response.status());
         }
         return response.body().toArray();
     }

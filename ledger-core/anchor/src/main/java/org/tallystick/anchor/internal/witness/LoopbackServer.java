@@ -38,16 +38,16 @@ public final class LoopbackServer implements AutoCloseable {
 
     private static void respond(HttpExchange exchange, String contentType, Endpoint endpoint) throws IOException {
         try (exchange) {
-            byte[] answer;
+            byte[] response;
             try {
-                answer = endpoint.post(exchange.getRequestBody().readNBytes(MAX_REQUEST_BYTES));
+                response = endpoint.post(exchange.getRequestBody().readNBytes(MAX_REQUEST_BYTES));
             } catch (IOException e) {
                 exchange.sendResponseHeaders(HttpURLConnection.HTTP_UNAVAILABLE, -1);
                 return;
             }
             exchange.getResponseHeaders().set("Content-Type", contentType);
-            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, answer.length);
-            exchange.getResponseBody().write(answer);
+            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, response.length);
+            exchange.getResponseBody().write(response);
         }
     }
 }

@@ -52,21 +52,21 @@ public final class StampWitness implements Witness {
     @Override
     public Progress advance(Hash digest, Bytes state) throws IOException {
         TimeStampRequest request = requestFor(digest);
-        Instant asked = clock.instant();
+        Instant requestedAt = clock.instant();
         byte[] encodedResponse = authority.post(request.getEncoded());
         Instant respondedAt = clock.instant();
         Bytes token;
         try {
             token = tokenIn(encodedResponse, request);
         } catch (TSPException | IOException | RuntimeException e) {
-            return new Progress.Failed("the authority gave no stamp for the request: "
+            return new Progress.Failed("the authority returned no time stamp for the request: "
                     + SafeText.line(String.valueOf(e.getMessage()), 200));
         }
         WitnessTrust.Finding finding = verifier.check(token, digest);
         if (!(finding instanceof WitnessTrust.Confirmed stamp)) {
             return new Progress.Failed(finding.describe());
         }
-        if (stamp.time().isBefore(asked.minus(MAX_CLOCK_SKEW))
+        if (stamp.time().isBefore(requestedAt.minus(MAX_CLOCK_SKEW))
                 || stamp.time().isAfter(respondedAt.plus(MAX_CLOCK_SKEW))) {
             return new Progress.Failed(
                     "the authority says that it is " + stamp.time() + ", but this node's clock says " + respondedAt);

@@ -29,7 +29,7 @@ class AnchorSchedulerTest {
     }
 
     @Test
-    void theFirstAnchorIsPublishedAtOnce() throws Exception {
+    void theFirstAnchorIsPublishedImmediately() throws Exception {
         settle(schedule);
 
         Anchors.Anchor anchor = ledger.last();
@@ -65,7 +65,7 @@ class AnchorSchedulerTest {
     }
 
     @Test
-    void anAnchorThatIsAskedForComesOnceAlsoOnAnIdleLedger() throws Exception {
+    void anAnchorThatIsRequestedComesOnceAlsoOnAnIdleLedger() throws Exception {
         long first = anchor();
 
         schedule.skipBackoff();

@@ -41,7 +41,7 @@ class CheckpointSignerTest {
     }
 
     @Test
-    void noOtherMessageOfTheKeyBeginsLikeACheckpoint() {
+    void noOtherMessageOfTheKeyStartsLikeACheckpoint() {
         for (SigningDomain domain : SigningDomain.values()) {
             assertThat(new String(domain.message(Hash.ZERO, new byte[0]), 0, 16, StandardCharsets.US_ASCII))
                     .doesNotMatch("tallystick/[0-9a-f]{5}");

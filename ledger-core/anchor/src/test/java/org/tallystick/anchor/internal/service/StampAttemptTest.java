@@ -30,13 +30,13 @@ class StampAttemptTest {
     }
 
     @Test
-    void aChangedOrShortenedFileIsRefused() {
+    void aChangedOrShortenedFileIsRejected() {
         Bytes file = RENEWAL.toBytes();
         for (int i = 0; i < file.size(); i++) {
             byte[] changed = file.toArray();
             changed[i] ^= 1;
-            for (Bytes damaged : List.of(Bytes.wrap(changed), file.slice(0, i))) {
-                assertThatThrownBy(() -> StampAttempt.read(damaged)).isInstanceOf(MalformedException.class);
+            for (Bytes corrupted : List.of(Bytes.wrap(changed), file.slice(0, i))) {
+                assertThatThrownBy(() -> StampAttempt.read(corrupted)).isInstanceOf(MalformedException.class);
             }
         }
     }

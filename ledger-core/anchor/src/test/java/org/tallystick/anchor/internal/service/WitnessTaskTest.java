@@ -177,7 +177,7 @@ class WitnessTaskTest {
     }
 
     @Test
-    void aStampOfAnImpossibleTimeIsRefusedAndAskedForAgainFromTheStart() throws Exception {
+    void aStampOfAnImpossibleTimeIsRejectedAndRequestedAgainFromTheStart() throws Exception {
         Instant now = ledger.now();
         Duration off = WitnessTask.CLOCK_TOLERANCE.plusMinutes(1);
         Progress expired = new Progress.Stamped(now, Optional.of(now.minusSeconds(1)), SIGNED);
@@ -268,7 +268,7 @@ class WitnessTaskTest {
     }
 
     @Test
-    void aDamagedFileStopsNothing() throws Exception {
+    void aCorruptFileStopsNothing() throws Exception {
         Files.writeString(directory.resolve("chain.attempt"), "tallystick/stamp");
 
         assertQuarantines(task());

@@ -133,7 +133,7 @@ class AnvilIT {
     @Test
     void anEmptyAccountIsNamed() throws IOException {
         anvil.call("anvil_setBalance", hex(KEY.address()), "0x0");
-        assertThat(anchor.fails()).contains(hex(KEY.address()), "send it money");
+        assertThat(anchor.fails()).contains(hex(KEY.address()), "fund the account");
 
         anvil.fund(KEY.address());
         anchor.waits();
@@ -142,7 +142,7 @@ class AnvilIT {
     }
 
     @Test
-    void theNodeTakesSignaturesOfEveryShapeAndRefusesSpoiledOnes() throws IOException {
+    void theNodeTakesSignaturesOfEveryShapeAndRejectsTamperedOnes() throws IOException {
         EthereumNode node = anvil.node();
         Bytes first = KEY.transaction(Anvil.CHAIN_ID, 0, FEES, Bytes.utf8("data"));
         byte[] spoiled = first.toArray();

@@ -129,7 +129,7 @@ class AuthorityCertificatesTest {
                 "-----BEGIN CERTIFICATE-----\n!?\n-----END CERTIFICATE-----\n",
                 "-----BEGIN CERTIFICATE-----\nMAA=\n"
             })
-    void refusesATextWithoutSoundCertificates(String text) {
+    void rejectsATextWithoutSoundCertificates(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> AuthorityCertificates.NONE.with(text))
                 .withMessageContaining("certificate");

@@ -38,7 +38,7 @@ class EthereumKeyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"00", "ff", "zz", "abc", "a", "abcdef"})
-    void refusesWhatIsNoKeyWithoutRepeatingIt(String part) throws IOException {
+    void rejectsWhatIsNoKeyWithoutRepeatingIt(String part) throws IOException {
         Path file = Files.writeString(directory.resolve("key"), part.repeat(32));
         OwnerOnlyFile.restrict(file);
 
@@ -50,7 +50,7 @@ class EthereumKeyTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX modes")
-    void refusesAKeyThatIsOpenToEveryUser() throws IOException {
+    void rejectsAKeyThatIsOpenToEveryUser() throws IOException {
         Path file = Files.writeString(directory.resolve("key"), "11".repeat(32));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
 

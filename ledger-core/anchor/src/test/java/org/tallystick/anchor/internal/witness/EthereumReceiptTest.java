@@ -55,7 +55,7 @@ class EthereumReceiptTest {
 
     @Test
     void aNodeThatCannotKnowLeavesItUnchecked() {
-        assertThat(check(receipt)).isEqualTo(new Unchecked("no node of the Ethereum chain 31337 was given to ask"));
+        assertThat(check(receipt)).isEqualTo(new Unchecked("no node of the Ethereum chain 31337 is configured"));
         assertThat(check(receipt, other.node())).isEqualTo(new Unchecked(other.node() + " has not finalized block 1"));
         assertThat(check(receipt, away())).isEqualTo(new Unchecked("away"));
 
@@ -63,7 +63,7 @@ class EthereumReceiptTest {
         assertThat(check(receipt, chain.node()))
                 .isInstanceOfSatisfying(
                         Unchecked.class,
-                        unchecked -> assertThat(unchecked.reason()).contains("no longer keeps"));
+                        unchecked -> assertThat(unchecked.reason()).contains("has pruned"));
     }
 
     @Test

@@ -164,7 +164,7 @@ class EthereumWitnessTest {
         chain.balance = 0;
         anchor.fails();
         passReplacementTimeout();
-        assertThat(anchor.fails()).contains(key.address().toHex(), "send it money");
+        assertThat(anchor.fails()).contains(key.address().toHex(), "fund the account");
 
         assertThat(chain.received).hasSize(1);
         chain.balance = LIMIT;
@@ -188,7 +188,7 @@ class EthereumWitnessTest {
     }
 
     @Test
-    void aRefusalIsReportedInTheNodesWords() throws IOException {
+    void aRejectionIsReportedInTheNodesWords() throws IOException {
         anchor.step();
         chain.pool.put(0L, FakeEthereum.foreign(0));
 
@@ -270,7 +270,7 @@ class EthereumWitnessTest {
     }
 
     @Test
-    void damagedStateLosesNoAnchor() throws IOException {
+    void corruptStateLosesNoAnchor() throws IOException {
         anchor.state = Bytes.utf8("damaged");
 
         anchor.waits();

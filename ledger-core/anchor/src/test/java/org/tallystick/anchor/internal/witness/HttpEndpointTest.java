@@ -60,7 +60,7 @@ class HttpEndpointTest {
 
         assertThatIOException()
                 .isThrownBy(() -> endpoint(AMPLE).post(QUESTION))
-                .withMessage(host + " gave no answer: HTTP status " + status);
+                .withMessage(host + " did not respond: HTTP status " + status);
     }
 
     @Test
@@ -102,7 +102,7 @@ class HttpEndpointTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"file:///etc/passwd", "ws://127.0.0.1/", "127.0.0.1", "https:secret"})
-    void refusesOtherAddressesWithoutRepeatingThem(String address) {
+    void rejectsOtherAddressesWithoutRepeatingThem(String address) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new HttpEndpoint(URI.create(address), "text/plain", 1, AMPLE))
                 .withMessageNotContaining(address);

@@ -24,7 +24,7 @@ class RlpTest {
     }
 
     @Test
-    void refusesANegativeNumber() {
+    void rejectsANegativeNumber() {
         assertThatIllegalArgumentException().isThrownBy(() -> Rlp.number(-1));
     }
 }

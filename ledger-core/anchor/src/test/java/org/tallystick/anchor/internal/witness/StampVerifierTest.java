@@ -97,13 +97,13 @@ class StampVerifierTest {
     }
 
     @Test
-    void noDamagedByteMakesAStampSayAnythingElse() throws IOException {
+    void noCorruptByteMakesAStampSayAnythingElse() throws IOException {
         Bytes whole = signer.stamp(DIGEST, TIME, signer, middle);
         for (int position = 0; position < whole.size(); position += 3) {
-            byte[] damaged = whole.toArray();
-            damaged[position] ^= (byte) (1 << (position % 8));
+            byte[] corrupted = whole.toArray();
+            corrupted[position] ^= (byte) (1 << (position % 8));
 
-            Finding finding = verifier.check(Bytes.wrap(damaged), DIGEST);
+            Finding finding = verifier.check(Bytes.wrap(corrupted), DIGEST);
 
             if (finding instanceof Confirmed) { // some fields of CMS, such as versions, are not signed
                 assertThat(finding).as("byte %d", position).isEqualTo(GOOD);

@@ -72,7 +72,7 @@ class StampWitnessTest {
     }
 
     @Test
-    void anAuthorityThatGoesOnAfterItsCertificateHasEndedIsRefused() throws IOException {
+    void anAuthorityThatContinuesAfterItsCertificateHasEndedIsRejected() throws IOException {
         now = year(2031);
 
         assertThat(ask(request -> respond(request, now))).isInstanceOf(Progress.Failed.class);
@@ -82,7 +82,7 @@ class StampWitnessTest {
     @ValueSource(strings = {"", "3c68746d6c3e", "3000", "30053003020100", "30053003020103"})
     void aResponseWithoutAStampIsAFailure(String hex) throws IOException {
         assertThat(((Progress.Failed) ask(request -> Bytes.fromHex(hex).toArray())).reason())
-                .startsWith("the authority gave no stamp");
+                .startsWith("the authority returned no time stamp");
     }
 
     private byte[] respond(byte[] request, Instant time) throws IOException {

@@ -73,7 +73,7 @@ public final class ArchiveReader implements AutoCloseable {
         require(
                 first.isPresent() && first.get().header().name().equals(ArchiveWriter.HEADER_NAME),
                 PollFault.ARCHIVE,
-                "this is no Belenios archive: it does not begin with the file BELENIOS");
+                "not a Belenios archive: it does not start with the file BELENIOS");
         RecordMessages.checkHeader(first.get().content());
     }
 
@@ -92,7 +92,7 @@ public final class ArchiveReader implements AutoCloseable {
             return Optional.empty();
         }
         Optional<TarHeader> parsed = block.length == TarHeader.BLOCK ? TarHeader.read(block) : Optional.empty();
-        require(parsed.isPresent(), PollFault.ARCHIVE, "byte " + offset + " begins no header of a Belenios archive");
+        require(parsed.isPresent(), PollFault.ARCHIVE, "byte " + offset + " is not the start of a Belenios archive header");
         TarHeader header = parsed.get();
         require(
                 header.size() <= MAX_FILE_BYTES,
@@ -103,7 +103,7 @@ public final class ArchiveReader implements AutoCloseable {
                 content.length == header.size()
                         && Arrays.equals(in.readNBytes(header.padding()), new byte[header.padding()]),
                 PollFault.ARCHIVE,
-                "the file " + header.name() + " is cut off, or is not padded with zeros");
+                "the file " + header.name() + " is truncated, or is not padded with zeros");
         return Optional.of(new Member(header, Bytes.wrap(content)));
     }
 

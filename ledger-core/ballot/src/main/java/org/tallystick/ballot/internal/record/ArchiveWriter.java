@@ -15,9 +15,9 @@ public final class ArchiveWriter {
     private final long seconds;
 
     /** Writes the archive's header, with the time at which the poll began. */
-    public ArchiveWriter(OutputStream out, Instant began) throws IOException {
+    public ArchiveWriter(OutputStream out, Instant startedAt) throws IOException {
         this.out = out;
-        this.seconds = began.getEpochSecond();
+        this.seconds = startedAt.getEpochSecond();
         write(HEADER_NAME, Bytes.utf8("{\"version\":" + RecordJson.VERSION + ",\"timestamp\":\"" + seconds + "\"}"));
     }
 

@@ -70,12 +70,12 @@ final class BallotAudit {
 
     private static String messageFor(PollFault fault) {
         return switch (fault) {
-            case POINT -> "the ballot has a point that is no element of the group";
+            case POINT -> "the ballot has a point that is not a group element";
             case SIGNATURE -> "the ballot is not signed with the code of its credential";
             case CHOICE_PROOF -> "the ballot does not prove that each choice holds 0 or 1";
             case OVERALL_PROOF -> "the ballot does not prove that it selects an allowed number of options";
             case BLANK_PROOF -> "the ballot does not prove that a blank vote selects no option";
-            default -> "the ballot does not have the form that the questions demand";
+            default -> "the ballot's structure does not match the questions";
         };
     }
 

@@ -45,7 +45,7 @@ final class CredentialWeights {
         if (json.equals("[]")) {
             return weights;
         }
-        require(json.startsWith("[\""), PollFault.MALFORMED, "the credentials are no compact list of texts");
+        require(json.startsWith("[\""), PollFault.MALFORMED, "the credentials are not a compact JSON list of strings");
         Matcher item = ITEM.matcher(json);
         long total = 0;
         for (int next = 1; next < json.length(); next = item.end()) {
@@ -71,7 +71,7 @@ final class CredentialWeights {
         for (Bytes credential : credentials) {
             if (Words.publicKey(Group.unmetered(), credential).isEmpty()) {
                 throw new RecordRejected(
-                        PollFault.CREDENTIAL_LIST, credential.toHex() + " is the identity, or no element of the group");
+                        PollFault.CREDENTIAL_LIST, credential.toHex() + " is the identity, or not a group element");
             }
         }
     }

@@ -116,7 +116,7 @@ public final class RecordAudit {
 
     private void requireNotFailed() {
         if (hasFailed) {
-            throw new IllegalStateException("the audit has ended with a fault");
+            throw new IllegalStateException("the audit has already failed");
         }
     }
 

@@ -185,9 +185,9 @@ public final class BallotIntake {
             if (earlier != null && earlier.ballot().equals(cast.ballot())) {
                 return earlier.verdict();
             }
-            Optional<Verdict> refusal = rejectionOf(voter, waiting.organisation(), now);
-            if (refusal.isPresent()) {
-                return CompletableFuture.completedFuture(refusal.get());
+            Optional<Verdict> rejection = rejectionOf(voter, waiting.organisation(), now);
+            if (rejection.isPresent()) {
+                return CompletableFuture.completedFuture(rejection.get());
             }
             inFlight.put(voter, waiting);
         }

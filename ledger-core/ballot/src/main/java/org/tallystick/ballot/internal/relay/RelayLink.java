@@ -97,7 +97,7 @@ public final class RelayLink {
         VerificationResult result =
                 ledger.verify(get(path + "?since=" + ledger.trusted().config().epoch()));
         if (result instanceof VerificationResult.Rejected rejected) {
-            throw failure("has sent a false proof: " + rejected.message());
+            throw failure("returned an invalid proof: " + rejected.message());
         }
         return (Verified) result;
     }
@@ -106,7 +106,7 @@ public final class RelayLink {
         try {
             return proof.answer(contract, query);
         } catch (ContractRevert | LedgerException e) {
-            throw failure("has sent the proof of other rows");
+            throw failure("returned a proof for different rows");
         }
     }
 
@@ -114,7 +114,7 @@ public final class RelayLink {
         BoundedHttp.Response response = http.get(address(path));
         if (response.status() != HttpURLConnection.HTTP_OK) {
             boolean isUnknown = verdictIn(response) == Verdict.UNKNOWN_POLL;
-            throw failure(isUnknown ? "knows no such poll" : "answers with the status " + response.status());
+            throw failure(isUnknown ? "knows no such poll" : "returned HTTP status " + response.status());
         }
         return response.body();
     }

@@ -67,7 +67,7 @@ final class ShareChannel {
             byte[] data = cipher(Cipher.ENCRYPT_MODE, key, alpha).doFinal(signed.getBytes(StandardCharsets.UTF_8));
             return Bytes.wrap(Arrays.concatenate(alpha.encode(), beta.encode(), data));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has AES-GCM", e);
+            throw new IllegalStateException("AES-GCM is not available", e);
         }
     }
 

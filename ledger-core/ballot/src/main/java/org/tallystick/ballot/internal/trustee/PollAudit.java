@@ -82,7 +82,7 @@ final class PollAudit {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            require(Words.publicKey(group, credential).isPresent(), "a credential is no public key");
+            require(Words.publicKey(group, credential).isPresent(), "a credential is not a valid public key");
         }
     }
 
@@ -103,7 +103,7 @@ final class PollAudit {
         for (Bytes ballot : ballots) {
             String name = "ballot " + chain.length();
             BallotBox.Checked checked = box.check(ballot);
-            require(checked.fault().isEmpty(), name + " is false");
+            require(checked.fault().isEmpty(), name + " is invalid");
             int index = Collections.binarySearch(credentials, Election.credential(ballot));
             require(index >= 0, name + " has no listed credential");
             require(!used.get(index), name + " is not the first of its credential");

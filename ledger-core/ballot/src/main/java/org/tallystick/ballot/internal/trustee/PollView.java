@@ -73,7 +73,7 @@ record PollView(TrusteeLedger ledger, Head head, Terms terms, int trustee) {
                 bodies.size() == terms.trustees().size()
                         && IntStream.range(0, bodies.size())
                                 .allMatch(place -> check.accepts(place + 1, bodies.get(place))),
-                "a message of the step " + step + " is false or missing");
+                "a message of the step " + step + " is invalid or missing");
         return bodies;
     }
 }

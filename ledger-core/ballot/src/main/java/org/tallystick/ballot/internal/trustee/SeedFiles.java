@@ -72,7 +72,7 @@ final class SeedFiles {
         try {
             SeedNotes noted = SeedNotes.read(content(notes, SeedNotes.MAX_BYTES));
             return TrusteeSeed.parse(content(seed, TrusteeSeed.LENGTH).toUtf8()).map(found -> new StoredSeed(found, noted));
-        } catch (MalformedException damaged) {
+        } catch (MalformedException corrupt) {
             return Optional.empty();
         }
     }
@@ -82,7 +82,7 @@ final class SeedFiles {
         erase();
         AuditFailure.require(
                 pollsIn(directory).stream().noneMatch(poll::equalsIgnoreCase),
-                "the id differs only in capitals from that of a poll whose seed it has");
+                "the id differs only in case from that of a poll whose seed it stores");
         OwnerOnlyFile.directory(directory);
         write(use);
         TrusteeSeed made = TrusteeSeed.random();

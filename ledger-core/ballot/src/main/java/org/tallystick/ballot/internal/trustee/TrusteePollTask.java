@@ -148,7 +148,7 @@ final class TrusteePollTask extends ServiceTask {
     @Override
     protected String describe(String problem) {
         return "The trustee of poll " + poll + " fails: " + problem + (problem.endsWith(".") ? "" : ".")
-                + " It tries again.";
+                + " It will retry.";
     }
 
     @Override
@@ -159,8 +159,8 @@ final class TrusteePollTask extends ServiceTask {
                     + ", and cannot decrypt. Notify the other trustees, as the result now depends on theirs.");
         }
         if (isUnassigned) {
-            warnings.add("The trustee is passed over in poll " + poll + ": its seat is not, or no longer, this node's."
-                    + " Tell the other trustees, unless your organisation has moved the task.");
+            warnings.add("The trustee is not assigned to poll " + poll + ": its seat is not, or no longer, this node's. Notify the other trustees, unless your"
+ + " organisation has reassigned it.");
         }
         if (exceedsLimits) {
             warnings.add("The ledger's limits are too low for poll " + poll + ", so ballots or the count may fail."

@@ -82,7 +82,7 @@ public final class TrusteeScheduler extends ServiceTask {
 
     @Override
     protected String describe(String problem) {
-        return "The trustee cannot list its polls: " + problem + ". It tries again.";
+        return "The trustee cannot list its polls: " + problem + ". It will retry.";
     }
 
     @Override

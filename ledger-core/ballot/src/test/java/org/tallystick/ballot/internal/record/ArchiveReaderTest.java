@@ -52,7 +52,7 @@ class ArchiveReaderTest {
     }
 
     @Test
-    void aHugeFileIsRefusedOnItsHeaderAlone() throws IOException {
+    void aHugeFileIsRejectedOnItsHeaderAlone() throws IOException {
         byte[] header = new TarHeader(ArchiveWriter.HEADER_NAME, 1L << 32, 0).toBlock();
         try (ArchiveReader reader = new ArchiveReader(Files.write(directory.resolve("huge.bel"), header))) {
             assertThatThrownBy(reader::next).hasFieldOrPropertyWithValue("fault", PollFault.TOO_LARGE);

@@ -122,7 +122,7 @@ class BallotBoxTest {
     }
 
     @Test
-    void theMakerRefusesWhatTheQuestionDoesNotAllow() {
+    void theEncryptorRejectsWhatTheQuestionDoesNotAllow() {
         BallotEncryptor maker = maker(election(1, 2, false));
         for (List<Integer> selected :
                 List.of(List.<Integer>of(), List.of(0, 1, 2), List.of(1, 1), List.of(3), List.of(-1))) {

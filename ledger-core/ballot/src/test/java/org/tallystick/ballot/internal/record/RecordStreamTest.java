@@ -94,12 +94,12 @@ class RecordStreamTest {
                 .hasMessageContaining("do not lead to its last event");
     }
 
-    private <T> PollQueries stubbing(Query<T> changed, T answer) {
+    private <T> PollQueries stubbing(Query<T> changed, T queryResult) {
         return new PollQueries() {
             @Override
             @SuppressWarnings("unchecked") // equal queries have answers of one type
             public <R> R query(Query<R> query) {
-                return query.equals(changed) ? (R) answer : ledger.query(query);
+                return query.equals(changed) ? (R) queryResult : ledger.query(query);
             }
         };
     }

@@ -32,7 +32,7 @@ class TarHeaderTest {
     }
 
     @Test
-    void aHugeFileIsRefusedBeforeItIsRead(@TempDir Path directory) throws IOException {
+    void aHugeFileIsRejectedBeforeItIsRead(@TempDir Path directory) throws IOException {
         Path file = Files.write(directory.resolve("huge.bel"), new TarHeader("BELENIOS", 1L << 32, 0).toBlock());
 
         try (ArchiveReader reader = new ArchiveReader(file)) {

@@ -83,13 +83,13 @@ class BallotIntakeTest {
     }
 
     @Test
-    void aRecordedBallotIsToldFromAnotherOfItsCodeAlsoAfterTheEnd() throws ContractRevert {
+    void aRecordedBallotIsDistinguishedFromAnotherOfItsCodeAlsoAfterTheEnd() throws ContractRevert {
         Bytes ballot = poll.ballot(0, 0);
         poll.cast(ballot);
         now = poll.deadline();
 
-        assertRefusedCheaply(ballot, Verdict.RECORDED);
-        assertRefusedCheaply(poll.ballot(0, 0), Verdict.ALREADY_USED);
+        assertRejectedCheaply(ballot, Verdict.RECORDED);
+        assertRejectedCheaply(poll.ballot(0, 0), Verdict.ALREADY_USED);
     }
 
     @Test
@@ -101,12 +101,12 @@ class BallotIntakeTest {
         Arrays.fill(hugeScalar, ballot.size() - 32, ballot.size(), (byte) 0xff);
 
         for (int round = 0; round <= BallotIntake.MAX_INVALID_BALLOTS; round++) {
-            assertRefusedCheaply(Bytes.wrap(otherPoint), Verdict.FALSE_SIGNATURE);
-            assertRefusedCheaply(Bytes.wrap(hugeScalar), Verdict.MALFORMED);
+            assertRejectedCheaply(Bytes.wrap(otherPoint), Verdict.FALSE_SIGNATURE);
+            assertRejectedCheaply(Bytes.wrap(hugeScalar), Verdict.MALFORMED);
         }
-        assertRefusedCheaply(Bytes.EMPTY, Verdict.MALFORMED);
-        assertRefusedCheaply(ballot.slice(0, ballot.size() - 32), Verdict.MALFORMED);
-        assertRefusedCheaply(poll.ballot(99, 0), Verdict.NOT_LISTED);
+        assertRejectedCheaply(Bytes.EMPTY, Verdict.MALFORMED);
+        assertRejectedCheaply(ballot.slice(0, ballot.size() - 32), Verdict.MALFORMED);
+        assertRejectedCheaply(poll.ballot(99, 0), Verdict.NOT_LISTED);
 
         assertThat(judged(ballot)).isEqualTo(Verdict.RECORDED);
     }
@@ -118,7 +118,7 @@ class BallotIntakeTest {
             assertThat(judged(twoChoices)).isEqualTo(Verdict.FALSE_PROOF);
         }
 
-        assertRefusedCheaply(twoChoices, Verdict.TOO_MANY_TRIES);
+        assertRejectedCheaply(twoChoices, Verdict.TOO_MANY_TRIES);
         assertThat(submitted).isEmpty();
         assertThat(judged(poll.ballot(2, 0))).isEqualTo(Verdict.RECORDED);
     }
@@ -154,9 +154,9 @@ class BallotIntakeTest {
     void ballotsCountFromTheOpeningAndBeforeTheDeadline() throws ContractRevert {
         Bytes ballot = poll.ballot(1, 0);
         now = poll.terms.opens().minusMillis(1);
-        assertRefusedCheaply(ballot, Verdict.NOT_OPEN_YET);
+        assertRejectedCheaply(ballot, Verdict.NOT_OPEN_YET);
         now = poll.deadline();
-        assertRefusedCheaply(ballot, Verdict.CLOSED);
+        assertRejectedCheaply(ballot, Verdict.CLOSED);
         now = now.minusMillis(1);
         assertThat(judged(ballot)).isEqualTo(Verdict.RECORDED);
     }
@@ -185,7 +185,7 @@ class BallotIntakeTest {
     void duringAStopOneBallotIsTriedAfterEachPause() throws ContractRevert {
         assertThat(judgedAfter(new AccessContract.Stopped("fault", now), poll.ballot(1, 0)))
                 .isEqualTo(Verdict.STOPPED);
-        assertRefusedCheaply(poll.ballot(2, 0), Verdict.STOPPED);
+        assertRejectedCheaply(poll.ballot(2, 0), Verdict.STOPPED);
 
         now = now.plus(BallotIntake.BACKOFF);
         ledgerResponse = cast -> CompletableFuture.completedFuture(Optional.empty());
@@ -214,7 +214,7 @@ class BallotIntakeTest {
         runProofChecks();
 
         assertThat(waiting).allSatisfy(verdict -> assertThat(verdict).isCompletedWithValue(Verdict.BUSY));
-        assertRefusedCheaply(poll.ballot(3, 0), Verdict.BUSY);
+        assertRejectedCheaply(poll.ballot(3, 0), Verdict.BUSY);
         assertThat(submitted).isEmpty();
     }
 
@@ -244,7 +244,7 @@ class BallotIntakeTest {
                 .allSatisfy(verdict -> assertThat(verdict).isCompletedWithValue(Verdict.FALSE_PROOF));
     }
 
-    private void assertRefusedCheaply(Bytes ballot, Verdict expected) {
+    private void assertRejectedCheaply(Bytes ballot, Verdict expected) {
         assertThat(intake.cast(poll.id, ballot)).isCompletedWithValue(expected);
         assertThat(proofChecks).isEmpty();
     }

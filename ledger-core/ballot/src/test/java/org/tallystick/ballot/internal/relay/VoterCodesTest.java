@@ -38,7 +38,7 @@ class VoterCodesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"abcde", CODE + "s", "abcde-FGHJKL-12345-mnopq0", "abcde-FGHJKL-12345-mnopqé"})
-    void whatIsNoCodeIsRefusedAndNotRepeated(String typed) {
+    void whatIsNoCodeIsRejectedAndNotRepeated(String typed) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> VoterCodes.parse(typed))
                 .withMessageNotContaining("abcde");

@@ -78,7 +78,7 @@ class CeremonyParticipantTest {
         swapped.set(3, new Message(4, swapped.get(2).body(), List.of()));
         node.lie = (query, truth) -> query.equals(new MessagesOf(poll.id, 1, Step.CERTIFICATE)) ? swapped : truth;
 
-        assertThatThrownBy(participants.get(0)::next).hasMessageContaining("CERTIFICATE is false");
+        assertThatThrownBy(participants.get(0)::next).hasMessageContaining("CERTIFICATE is invalid");
     }
 
     private void allTake(int steps) throws Exception {

@@ -21,7 +21,7 @@ import org.tallystick.model.Parameters;
 final class HarnessTrustee implements TrusteeLedger {
     final Path seeds;
     final List<Call<?>> calls = new ArrayList<>();
-    BiFunction<Query<?>, Object, Object> lie = (query, answer) -> answer;
+    BiFunction<Query<?>, Object, Object> lie = (query, queryResult) -> queryResult;
     UnaryOperator<Call<?>> onTheWay = call -> call;
     Runnable afterCall = () -> {};
     Duration clockAhead = Duration.ZERO;

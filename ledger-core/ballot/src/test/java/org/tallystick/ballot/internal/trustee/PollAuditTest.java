@@ -52,7 +52,7 @@ class PollAuditTest {
         for (Step step : List.of(Step.CERTIFICATE, Step.POLYNOMIAL, Step.VERIFICATION_KEY)) {
             trustee.lie = (query, truth) ->
                     query instanceof MessagesOf of && of.step() == step ? swapped((List<?>) truth) : truth;
-            assertThatThrownBy(() -> new PollAudit(view)).hasMessageContaining("the step " + step + " is false");
+            assertThatThrownBy(() -> new PollAudit(view)).hasMessageContaining("the step " + step + " is invalid");
         }
     }
 
@@ -87,7 +87,7 @@ class PollAuditTest {
         trustee.step();
 
         assertThat(trustee.calls).noneMatch(Endorse.class::isInstance);
-        assertThat(trustee.warnings()).contains("a credential is no public key");
+        assertThat(trustee.warnings()).contains("a credential is not a valid public key");
     }
 
     private static List<?> swapped(List<?> messages) {

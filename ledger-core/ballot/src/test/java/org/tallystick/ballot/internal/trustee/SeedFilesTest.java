@@ -75,7 +75,7 @@ class SeedFilesTest {
     }
 
     @Test
-    void damagedNotesAreNeverReadAsOthers() throws IOException {
+    void corruptNotesAreNeverReadAsOthers() throws IOException {
         Path notes = seeds.resolve("Poll.notes");
         byte[] content = Files.readAllBytes(notes);
         content[content.length / 2] ^= 1;
@@ -91,7 +91,7 @@ class SeedFilesTest {
         SeedFiles twin = new SeedFiles(seeds, "pOLL"); // the same files on macOS and Windows
 
         twin.erase();
-        assertThatThrownBy(() -> twin.create(NOTES)).hasMessageContaining("only in capitals");
+        assertThatThrownBy(() -> twin.create(NOTES)).hasMessageContaining("only in case");
 
         assertThat(twin.exist()).isFalse();
         assertThat(seeds.resolve("Poll.seed")).hasContent(seed);

@@ -115,11 +115,11 @@ class SeedManagerTest {
 
     @Test
     void itCountsNoSecondUnlistedOrFalseBallot() throws Exception {
-        assertRefusesAsSecond(ballots.get(0), "ballot 2 is not the first of its credential");
-        assertRefusesAsSecond(poll.ballot(0, 1), "ballot 2 is not the first of its credential");
-        assertRefusesAsSecond(poll.ballot(99, 1), "ballot 2 has no listed credential");
-        assertRefusesAsSecond(
-                poll.maker().encrypt(PollDraft.code(1), List.of(List.of(0, 100, 0))), "ballot 2 is false");
+        assertRejectsAsSecond(ballots.get(0), "ballot 2 is not the first of its credential");
+        assertRejectsAsSecond(poll.ballot(0, 1), "ballot 2 is not the first of its credential");
+        assertRejectsAsSecond(poll.ballot(99, 1), "ballot 2 has no listed credential");
+        assertRejectsAsSecond(
+                poll.maker().encrypt(PollDraft.code(1), List.of(List.of(0, 100, 0))), "ballot 2 is invalid");
     }
 
     @Test
@@ -153,7 +153,7 @@ class SeedManagerTest {
         assertRefuses("has lost its seed", 0);
     }
 
-    private void assertRefusesAsSecond(Bytes ballot, String reason) throws Exception {
+    private void assertRejectsAsSecond(Bytes ballot, String reason) throws Exception {
         showClosed(List.of(ballots.get(0), ballot), List.of(ballots.get(0), ballot));
         assertRefuses(reason, 0);
     }

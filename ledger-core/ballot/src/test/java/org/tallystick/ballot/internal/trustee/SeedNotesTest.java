@@ -31,13 +31,13 @@ class SeedNotesTest {
 
     /** Else a seed that has decrypted could pass for one that has not. */
     @Test
-    void aChangedOrShortenedFileIsRefused() {
+    void aChangedOrShortenedFileIsRejected() {
         Bytes file = audited(1, 16, true).toBytes();
         for (int place = 0; place < file.size(); place++) {
             byte[] changed = file.toArray();
             changed[place] ^= 1;
-            for (Bytes damaged : List.of(Bytes.wrap(changed), file.slice(0, place))) {
-                assertThatThrownBy(() -> SeedNotes.read(damaged)).isInstanceOf(MalformedException.class);
+            for (Bytes corrupted : List.of(Bytes.wrap(changed), file.slice(0, place))) {
+                assertThatThrownBy(() -> SeedNotes.read(corrupted)).isInstanceOf(MalformedException.class);
             }
         }
     }

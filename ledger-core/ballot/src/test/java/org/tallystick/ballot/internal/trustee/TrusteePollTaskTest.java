@@ -190,7 +190,7 @@ class TrusteePollTaskTest {
                 PollFixture.office(1), new Consent(poll.id, poll.head().terms(), PollDraft.organisation(1), poll.relay));
         trustee.step();
 
-        assertThat(trustee.warnings()).contains("is passed over", poll.id);
+        assertThat(trustee.warnings()).contains("is not assigned", poll.id);
     }
 
     @Test
@@ -202,7 +202,7 @@ class TrusteePollTaskTest {
         trustee.lie = (query, truth) -> query instanceof SeatsOf ? List.of() : truth;
         trustee.step();
 
-        assertThat(trustee.warnings()).contains("is passed over");
+        assertThat(trustee.warnings()).contains("is not assigned");
         assertThat(trustee.seedFile()).exists();
     }
 

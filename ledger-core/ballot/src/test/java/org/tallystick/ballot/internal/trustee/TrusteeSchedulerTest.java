@@ -60,11 +60,11 @@ class TrusteeSchedulerTest {
         List<HarnessTrustee> others = HarnessTrustee.allOf(poll, directory).subList(1, poll.draft.trustees);
         List<String> read = new ArrayList<>();
         trustee.restart();
-        trustee.lie = (query, answer) -> {
+        trustee.lie = (query, queryResult) -> {
             if (query instanceof TermsOf terms && foreign.contains(terms.poll())) {
                 read.add(terms.poll());
             }
-            return answer;
+            return queryResult;
         };
 
         for (int step = 0; step < 2; step++) {

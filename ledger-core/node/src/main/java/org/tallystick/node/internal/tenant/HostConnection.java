@@ -50,9 +50,9 @@ public final class HostConnection implements AutoCloseable {
 
     /** The final or intermediate status of a request. */
     public enum Verdict {
-        /** For a hand-over: the receiver has the tenant on its disk, or has had it. */
+        /** For a migration: the receiver has persisted the tenant, now or earlier. */
         ACCEPTED,
-        /** For a hand-over: the receiver has never had this generation, and will not get it unless it is sent again. */
+        /** For a migration: the receiver never had this generation, and will not get it unless it is resent. */
         REFUSED,
         /** The outcome is unknown; retry. */
         LATER,
@@ -104,7 +104,7 @@ public final class HostConnection implements AutoCloseable {
         out.writeUTF(ownId);
         out.flush();
         if (in.readInt() != VERSION) {
-            throw new IOException("the other host runs a version of Tallystick that moves tenants in another way");
+            throw new IOException("the other host runs a version of Tallystick with an incompatible migration protocol");
         }
         peerId = in.readUTF();
     }
@@ -168,7 +168,7 @@ public final class HostConnection implements AutoCloseable {
         }
     }
 
-    /** Asks for the files of a hand-over, and reads them into an empty directory. */
+    /** Requests the files of a migration and writes them into an empty directory. */
     public void receive(Request request, Path directory) throws IOException {
         respond(Response.of(Verdict.SEND, ""));
         TenantArchive.read(in, request.bytes(), directory);

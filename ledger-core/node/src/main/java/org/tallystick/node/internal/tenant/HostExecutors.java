@@ -82,7 +82,7 @@ public final class HostExecutors implements AutoCloseable {
     public void close() {
         pools.forEach(ExecutorService::shutdown);
         if (!SystemRuntime.joinAll(List.copyOf(threads), CLOSE_TIMEOUT)) {
-            LOG.error("a tenant neither opens nor closes");
+            LOG.error("a tenant is stuck opening or closing");
         }
     }
 }

@@ -100,7 +100,7 @@ public final class HostLink implements AutoCloseable {
                 threads.execute(() -> serve(connection, handler));
             } catch (IOException e) {
                 if (!closed) {
-                    LOG.warn("no connection of another host can be accepted: {}", e.toString());
+                    LOG.warn("cannot accept a connection from another host: {}", e.toString());
                     LockSupport.parkNanos(ACCEPT_BACKOFF.toNanos());
                 }
             }
@@ -141,7 +141,7 @@ public final class HostLink implements AutoCloseable {
             connection.respond(handler.handle(connection.readRequest(), connection));
             connection.awaitEnd();
         } catch (IOException e) {
-            LOG.debug("a connection of another host has ended", e); // that host reports it, and tries again
+            LOG.debug("a connection from another host was closed", e); // that host reports it, and tries again
         } finally {
             inbound.remove(connection);
         }
@@ -162,7 +162,7 @@ public final class HostLink implements AutoCloseable {
         } catch (IOException e) {
             connection.close();
             throw new IOException(
-                    "no host of this organisation answers at " + address.getHostString() + ":" + address.getPort()
+                    "no host of this organisation responds at " + address.getHostString() + ":" + address.getPort()
                             + ": " + e.getMessage(),
                     e);
         }

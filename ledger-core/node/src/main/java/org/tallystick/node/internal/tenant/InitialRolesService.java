@@ -54,7 +54,7 @@ public final class InitialRolesService implements LedgerService {
 
     private final Path file;
     private final Function<Ledger, AccountClient> account;
-    private volatile Optional<String> waitsFor = Optional.of("they are being decided");
+    private volatile Optional<String> waitsFor = Optional.of("their proposal is pending");
     private volatile NodeRuntime runtime;
     private Executor steps;
     private int reverts; // only within steps
@@ -157,7 +157,7 @@ public final class InitialRolesService implements LedgerService {
         } else if (pending.proposer().equals(governor.id())) {
             await(governor.call(new GovernanceContract.Propose(own)));
         } else {
-            return Optional.of("the first founder has not proposed those of this host's template");
+            return Optional.of("the first founding member has not proposed the roles in this host's template");
         }
         return Optional.empty();
     }
@@ -187,8 +187,8 @@ public final class InitialRolesService implements LedgerService {
     @Override
     public List<String> warnings() {
         return waitsFor.stream()
-                .map(reason -> "The first roles are not granted yet: " + reason
-                        + ". If this lasts, compare the templates, and decide on the roles with tallystick vote.")
+                .map(reason -> "The initial roles are not granted yet: " + reason
+                        + ". If this persists, compare the templates, and approve the roles with tallystick vote.")
                 .toList();
     }
 

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * a large ballast file would not work, because stalled tenants would race for the freed space. Not thread-safe.
  */
 record SpareFiles(Path directory) {
-    /** One would do if no other writer ever took the block that a replaced file gives back. */
+    /** More than one, because another writer may take the disk block that a replaced file frees. */
     static final int COUNT = 8;
 
     private static final int BYTES = 4 << 10;
@@ -37,7 +37,7 @@ record SpareFiles(Path directory) {
                 }
             }
         } catch (IOException e) {
-            LoggerFactory.getLogger(SpareFiles.class).debug("no further spare file can be made", e);
+            LoggerFactory.getLogger(SpareFiles.class).debug("cannot create another spare file", e);
         }
     }
 

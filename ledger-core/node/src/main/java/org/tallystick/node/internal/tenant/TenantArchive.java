@@ -135,7 +135,7 @@ public final class TenantArchive {
         for (long left = size; left > 0; ) {
             int count = from.read(buffer, 0, (int) Math.min(buffer.length, left));
             if (count < 0) {
-                throw new EOFException("a file has ended early");
+                throw new EOFException("unexpected end of file");
             }
             to.write(buffer, 0, count);
             left -= count;

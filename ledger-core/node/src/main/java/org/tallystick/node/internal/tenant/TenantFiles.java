@@ -182,7 +182,7 @@ public record TenantFiles(Path home) {
         }
     }
 
-    /** Makes later receipts of a closed tenant say that a readable copy of its attachments may be elsewhere. */
+    /** Records that a readable copy of a closed tenant's attachments may exist elsewhere, so that later receipts report it. */
     public void declareCopyLost(TenantRecord tenant) throws IOException {
         Path attachments = of(tenant.name()).resolve(ATTACHMENTS);
         if (Files.isDirectory(attachments)) {
@@ -306,13 +306,13 @@ public record TenantFiles(Path home) {
     /** Removing a link would leave the tenant's data behind it, and following it could remove what is not the tenant's. */
     private static void requireNoLinkedDirectory(Path path) throws IOException {
         if (Files.isSymbolicLink(path) && !Files.exists(path)) {
-            throw new IOException(path + " is a link to nothing; mount its volume, or remove the link");
+            throw new IOException(path + " is a dangling link; mount its volume, or remove the link");
         }
         if (!Files.isDirectory(path)) {
             return;
         }
         if (Files.isSymbolicLink(path)) {
-            throw new IOException(path + " is a link; remove it and the directory that it leads to yourself");
+            throw new IOException(path + " is a link; remove it and its target directory manually");
         }
         for (String name : FileTrees.namesIn(path)) {
             requireNoLinkedDirectory(path.resolve(name));

@@ -202,7 +202,7 @@ public final class TenantRegistry implements AutoCloseable {
                 .isPresent()) {
             return Optional.of(self + " has another ledger with the name " + wanted.name());
         } else if (!stage.hasFiles() && withFiles.size() >= MAX_TENANTS) {
-            return Optional.of(self + " has " + MAX_TENANTS + " tenants, and takes no more");
+            return Optional.of(self + " has " + MAX_TENANTS + " tenants, which is the maximum");
         }
         return Optional.empty();
     }
@@ -224,7 +224,7 @@ public final class TenantRegistry implements AutoCloseable {
         if (known.stage().hasFiles()) {
             throw new LedgerException("the ledger is moving from " + self + " to " + known.holder());
         } else if (!known.holder().id().equals(claim.holder().id()) && !declaredLosses.contains(lossCode)) {
-            throw new LedgerException("the ledger was founded on, or has moved to, " + known.holder()
+            throw new LedgerException("the ledger was created on, or has moved to, " + known.holder()
                     + "; continue there. Only if that host is permanently lost, add the tenant's setting declare-loss=" + lossCode);
         }
         put(claim.in(Stage.AWAY, known.generation(), claim.holder()));

@@ -41,7 +41,7 @@ class InitialRolesServiceTest {
     private static final PrivateKey FIRST = key(1);
     private static final PrivateKey SECOND = key(2);
     private static final PrivateKey THIRD = key(3);
-    private static final String NOT_PROPOSED = "the first founder has not proposed";
+    private static final String NOT_PROPOSED = "the first founding member has not proposed";
 
     private static Ledger ledger;
 
@@ -109,9 +109,9 @@ class InitialRolesServiceTest {
                 .resultOrThrow();
     }
 
-    private LedgerService hostOf(PrivateKey account, PrivateKey proposer, Instant founded, Grant... grants)
+    private LedgerService hostOf(PrivateKey account, PrivateKey proposer, Instant createdAt, Grant... grants)
             throws IOException {
-        InitialRolesService.savePending(directory, id(proposer), founded, List.of(grants));
+        InitialRolesService.savePending(directory, id(proposer), createdAt, List.of(grants));
         LedgerService host =
                 InitialRolesService.of(directory, own -> own.account(account)).orElseThrow();
         host.start(ledger);
@@ -198,8 +198,8 @@ class InitialRolesServiceTest {
 
     @Test
     void aHostWhoseAccountIsNoGovernorStopsMakingBlocks() throws IOException {
-        PrivateKey stranger = key(4);
+        PrivateKey nonMember = key(4);
 
-        expectWarning(hostOf(stranger, stranger, ledger.now(), grant("porter", FIRST)), "has given up");
+        expectWarning(hostOf(nonMember, nonMember, ledger.now(), grant("porter", FIRST)), "has given up");
     }
 }

@@ -97,7 +97,7 @@ class TenantFilesTest {
     }
 
     @Test
-    void aLinkedStoreHoldsUpTheRemovalUntilItIsGoneButTheRootKeyIsOverwrittenAtOnce() throws IOException {
+    void aLinkedStoreHoldsUpTheRemovalUntilItIsGoneButTheRootKeyIsOverwrittenImmediately() throws IOException {
         Path store = Files.createDirectories(files.of("delft").resolve(TenantFiles.STORE));
         Path link = Files.createSymbolicLink(store.resolve("db"), otherVolume);
         Path vault = Files.writeString(files.of("delft").resolve(TenantFiles.VAULT), "key");

@@ -21,8 +21,8 @@ class TenantRegistryTest {
     @TempDir
     private Path directory;
 
-    private static TenantRecord tenant(String name, HostRef holder) {
-        return new TenantRecord(Sha256.hash(Bytes.utf8(name)), name, Stage.HERE, 0, holder, false);
+    private static TenantRecord tenant(String name, HostRef owner) {
+        return new TenantRecord(Sha256.hash(Bytes.utf8(name)), name, Stage.HERE, 0, owner, false);
     }
 
     private TenantRegistry open() throws IOException {
@@ -92,16 +92,16 @@ class TenantRegistryTest {
 
     @Test
     void aRecordThatCannotBeReadIsNotTakenForAbsentAndHarmsNoOther() throws IOException {
-        TenantRecord damaged = tenant("delft", ONE);
+        TenantRecord corrupt = tenant("delft", ONE);
         try (TenantRegistry register = open()) {
-            register.admit(damaged);
+            register.admit(corrupt);
             register.admit(tenant("ede", ONE));
         }
-        Files.writeString(directory.resolve("register").resolve(damaged.chain().toHex() + ".json"), "{");
+        Files.writeString(directory.resolve("register").resolve(corrupt.chain().toHex() + ".json"), "{");
         try (TenantRegistry register = open()) {
             assertThat(register.tenants()).containsExactly(tenant("ede", ONE));
             assertThat(register.problems()).hasSize(1);
-            assertThatThrownBy(() -> register.admit(damaged)).hasMessageContaining("cannot be read");
+            assertThatThrownBy(() -> register.admit(corrupt)).hasMessageContaining("cannot be read");
         }
     }
 }

@@ -8,7 +8,7 @@ record Amnesia() implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         injection.cluster().truncateJournal(injection.number(), 1 + injection.random().nextInt(6));
     }
 

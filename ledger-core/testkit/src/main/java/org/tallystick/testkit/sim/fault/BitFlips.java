@@ -8,7 +8,7 @@ record BitFlips() implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         injection.machine().disk().setCorrupt(true);
     }
 

@@ -8,7 +8,7 @@ record ClockFreeze() implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         injection.machine().clock().freeze(injection.cluster().scheduler().now());
     }
 

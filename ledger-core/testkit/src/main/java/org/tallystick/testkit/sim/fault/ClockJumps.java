@@ -17,7 +17,7 @@ record ClockJumps(double seconds) implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         jump(injection);
     }
 
@@ -27,8 +27,8 @@ record ClockJumps(double seconds) implements Fault {
     }
 
     private void jump(FaultInjection injection) {
-        long most = Math.max(1, (long) (seconds * 1e3));
-        injection.machine().clock().setOffset(injection.randomNow().nextLong(-most, most));
+        long max = Math.max(1, (long) (seconds * 1e3));
+        injection.machine().clock().setOffset(injection.randomNow().nextLong(-max, max));
         injection.later(1 + injection.randomNow().nextLong(1_000_000_000), () -> jump(injection));
     }
 }

@@ -17,7 +17,7 @@ record ClockSkew(double seconds) implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         injection.machine().clock().setOffset((long) (injection.random().nextBoolean() ? seconds * 1e3 : -seconds * 1e3));
     }
 

@@ -8,7 +8,7 @@ record Crash() implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         injection.cluster().crash(injection.number());
     }
 

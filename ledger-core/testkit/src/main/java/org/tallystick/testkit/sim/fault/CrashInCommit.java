@@ -10,7 +10,7 @@ record CrashInCommit() implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         injection.cluster()
                 .crashDuring(
                         injection.number(), SimDisk.Target.COMMIT, injection.random().nextInt(4));

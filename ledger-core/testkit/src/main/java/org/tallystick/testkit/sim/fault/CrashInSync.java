@@ -10,7 +10,7 @@ record CrashInSync() implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         injection.cluster()
                 .crashDuring(
                         injection.number(), SimDisk.Target.JOURNAL, injection.random().nextInt(4));

@@ -11,7 +11,7 @@ record CrashLoop() implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         again(injection);
     }
 

@@ -8,7 +8,7 @@ record FailingDisk() implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         injection.machine().disk().setFailing(true);
     }
 

@@ -16,7 +16,7 @@ public interface Fault {
     }
 
     /** Starts the fault. */
-    default void begin(FaultInjection injection) {}
+    default void start(FaultInjection injection) {}
 
     /** Ends the fault, undoing its effects as far as possible. Called once, including when the run heals all faults. */
     default void end(FaultInjection injection) {}

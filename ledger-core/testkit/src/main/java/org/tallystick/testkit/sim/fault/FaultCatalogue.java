@@ -69,7 +69,7 @@ public final class FaultCatalogue {
         return plain(change.name(), Scope.VALIDATORS, change);
     }
 
-    /** All of them; the order never matters to what a seed gives but by adding new ones at the end. */
+    /** All fault types. Add new ones at the end, since the order determines what a seed generates. */
     public static List<FaultType> types() {
         return TYPES;
     }
@@ -109,7 +109,7 @@ public final class FaultCatalogue {
             return type.createDefault();
         }
         if (!type.hasValue()) {
-            throw new IllegalArgumentException(type.name() + " has no number: write just \"" + type.name() + "\"");
+            throw new IllegalArgumentException(type.name() + " takes no number: use \"" + type.name() + "\"");
         }
         double value;
         try {

@@ -65,10 +65,10 @@ public final class FaultInjection {
     /** Whether a machine is on the left side of this injection's partition. */
     public boolean isLeft(int number) {
         if (left == null) {
-            SplittableRandom chance = random();
+            SplittableRandom rng = random();
             left = new boolean[cluster.machines().size()];
             for (int i = 0; i < left.length; i++) {
-                left[i] = chance.nextBoolean();
+                left[i] = rng.nextBoolean();
             }
         }
         return left[number];

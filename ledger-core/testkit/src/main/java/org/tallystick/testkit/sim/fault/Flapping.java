@@ -10,7 +10,7 @@ record Flapping() implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         flap(injection);
     }
 

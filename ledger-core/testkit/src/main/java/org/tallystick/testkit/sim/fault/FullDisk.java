@@ -8,7 +8,7 @@ record FullDisk() implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         injection.machine().disk().setRemainingWrites(injection.random().nextInt(20));
     }
 

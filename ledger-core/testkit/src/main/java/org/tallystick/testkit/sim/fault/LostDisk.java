@@ -8,7 +8,7 @@ record LostDisk() implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         injection.cluster().wipe(injection.number());
     }
 

@@ -42,7 +42,7 @@ record MembershipChange(Kind kind) implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         SimGovernors governors = injection.cluster().governors();
         governors.decide(active -> switch (kind) {
             case ADD -> add(injection, governors, active);
@@ -54,10 +54,10 @@ record MembershipChange(Kind kind) implements Fault {
     }
 
     private static List<Change> add(FaultInjection injection, SimGovernors governors, LedgerConfig now) {
-        OptionalInt outsider = nonValidator(injection.cluster(), now);
-        return outsider.isEmpty()
+        OptionalInt nonMember = nonValidator(injection.cluster(), now);
+        return nonMember.isEmpty()
                 ? List.of()
-                : List.of(new Change.AddValidator(governors.validator(outsider.getAsInt())));
+                : List.of(new Change.AddValidator(governors.validator(nonMember.getAsInt())));
     }
 
     private static List<Change> remove(FaultInjection injection, LedgerConfig now) {
@@ -66,11 +66,11 @@ record MembershipChange(Kind kind) implements Fault {
     }
 
     private static List<Change> replace(FaultInjection injection, SimGovernors governors, LedgerConfig now) {
-        OptionalInt outsider = nonValidator(injection.cluster(), now);
-        return outsider.isEmpty()
+        OptionalInt nonMember = nonValidator(injection.cluster(), now);
+        return nonMember.isEmpty()
                 ? List.of()
                 : List.of(new Change.ReplaceValidator(
-                        targetValidator(injection, now).key(), governors.validator(outsider.getAsInt())));
+                        targetValidator(injection, now).key(), governors.validator(nonMember.getAsInt())));
     }
 
     private static List<Change> rotate(FaultInjection injection, SimGovernors governors, LedgerConfig now) {

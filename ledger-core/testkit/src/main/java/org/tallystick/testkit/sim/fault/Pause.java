@@ -8,7 +8,7 @@ record Pause() implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         injection.machine().pause(injection.duration());
     }
 }

@@ -11,7 +11,7 @@ record PowerCut() implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         injection.cluster().machines().forEach(each -> injection.cluster().crash(each.number()));
     }
 

@@ -10,7 +10,7 @@ record Reset() implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         SplittableRandom random = injection.random();
         int machines = injection.cluster().machines().size();
         for (int a = 0; a < machines; a++) {

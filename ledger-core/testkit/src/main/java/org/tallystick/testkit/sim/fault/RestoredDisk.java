@@ -8,7 +8,7 @@ record RestoredDisk() implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         injection.cluster().backUp(injection.number());
     }
 

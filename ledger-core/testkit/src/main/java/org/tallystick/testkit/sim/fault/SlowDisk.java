@@ -17,7 +17,7 @@ record SlowDisk(double factor) implements Fault {
     }
 
     @Override
-    public void begin(FaultInjection injection) {
+    public void start(FaultInjection injection) {
         injection.machine().disk().setSlowness((int) factor);
     }
 

@@ -21,11 +21,11 @@ class FaultCatalogueTest {
     }
 
     @Test
-    void whatIsNoFaultIsRefusedWithWhatWouldBeOne() {
+    void whatIsNoFaultIsRejectedWithWhatWouldBeOne() {
         assertThatThrownBy(() -> FaultCatalogue.parse("lost")).hasMessageContaining("known are crash, ");
         assertThatThrownBy(() -> FaultCatalogue.parse("loss=0.31")).hasMessageContaining("from 0.0 to 0.3");
         assertThatThrownBy(() -> FaultCatalogue.parse("loss=NaN")).hasMessageContaining("from 0.0 to 0.3");
         assertThatThrownBy(() -> FaultCatalogue.parse("loss=")).hasMessageContaining("not a number");
-        assertThatThrownBy(() -> FaultCatalogue.parse("pause=3")).hasMessageContaining("has no number");
+        assertThatThrownBy(() -> FaultCatalogue.parse("pause=3")).hasMessageContaining("takes no number");
     }
 }

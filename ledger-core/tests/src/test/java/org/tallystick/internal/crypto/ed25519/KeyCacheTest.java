@@ -26,7 +26,7 @@ class KeyCacheTest {
     }
 
     @Test
-    void keysThatDifferInOneBitAreTold() {
+    void keysThatDifferInOneBitAreDistinguished() {
         for (int bit = 0; bit < 256; bit++) {
             KeyCache cache = new KeyCache(16);
             byte[] key = key().toArray();

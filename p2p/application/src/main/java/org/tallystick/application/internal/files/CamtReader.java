@@ -21,7 +21,7 @@ public final class CamtReader {
 
     private record Page(BankStatement content, boolean last) {}
 
-    /** What the pages of one statement have in common. */
+    /** Identifies the pages of one bank statement. */
     private record StatementKey(String kind, String account, String id) {}
 
     /** The position of a page in its bank statement. */

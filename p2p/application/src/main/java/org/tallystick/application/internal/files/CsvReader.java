@@ -21,7 +21,7 @@ final class CsvReader {
     private static final Pattern DECLARED_SEPARATOR = Pattern.compile("(?i)\"?sep=([^\"\\r\\n])\"?[;,]*\\R");
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*+\"");
 
-    /** How some programs keep Excel from dropping leading zeros. */
+    /** Matches the formula that some exporters use to preserve leading zeros in Excel. */
     private static final Pattern TEXT_FORMULA = Pattern.compile("^=\"([^\"]*+)\"$");
 
     /** Matches accented letters of the other legacy encodings when misread as Windows-1252. */

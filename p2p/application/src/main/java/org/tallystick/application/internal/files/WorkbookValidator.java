@@ -113,7 +113,7 @@ final class WorkbookValidator extends DefaultHandler {
                 throw new SAXException("A cell lies outside the sheet");
             }
         } else if (name.equals("f") && hasAttribute(attributes, "t", kind -> true)) {
-            throw new SAXException("A formula has kept its kind, which WorkbookReader takes away");
+            throw new SAXException("A formula still has its type, which WorkbookReader should have removed");
         } else if (name.equals("xf")
                 && hasAttribute(attributes, "numFmtId", id -> id.length() > MAX_FORMAT_ID_LENGTH)) {
             throw new SAXException("The id of a format is too long");

@@ -63,7 +63,7 @@ public abstract sealed class ClientCredentials {
         } catch (GeneralSecurityException | JOSEException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "the client's key must be RSA of at least 2048 bits, in PEM without a passphrase;"
-                            + " make one with: openssl genpkey -algorithm RSA -pkeyopt rsa_keygen_bits:3072",
+                            + " generate one with: openssl genpkey -algorithm RSA -pkeyopt rsa_keygen_bits:3072",
                     e);
         }
     }

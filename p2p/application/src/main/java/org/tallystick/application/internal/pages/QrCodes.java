@@ -40,7 +40,7 @@ public final class QrCodes {
     /** Throws {@link IllegalArgumentException} unless the text has 1 to 1,000 printable characters of ASCII. */
     public static QrPattern draw(String text) {
         if (!DRAWABLE.matcher(text).matches()) {
-            throw new IllegalArgumentException("a QR code holds 1 to 1000 printable characters of ASCII");
+            throw new IllegalArgumentException("a QR code must contain 1 to 1000 printable ASCII characters");
         }
         ErrorCorrectionLevel level =
                 text.length() <= MAX_LENGTH_FOR_PAPER ? ErrorCorrectionLevel.M : ErrorCorrectionLevel.L;
@@ -89,11 +89,11 @@ public final class QrCodes {
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(frame))) {
             byte[] grey = in.readNBytes(FRAME_SIDE * FRAME_SIDE);
             if (grey.length < FRAME_SIDE * FRAME_SIDE) {
-                throw new IllegalArgumentException("a frame has 640 by 640 grey values");
+                throw new IllegalArgumentException("a frame must have 640 by 640 grey values");
             }
             return grey;
         } catch (IOException e) {
-            throw new IllegalArgumentException("a frame is packed with gzip", e);
+            throw new IllegalArgumentException("a frame must be gzip-compressed", e);
         }
     }
 }

@@ -134,7 +134,7 @@ public final class SignInOptions {
         OpenIdProvider.Builder provider =
                 values.read(PROVIDER.key(), text -> OpenIdProvider.at(URI.create(text), clientId));
         if (isSet(CLIENT_KEY) == isSet(CLIENT_SECRET)) {
-            throw values.wrong(CLIENT_KEY.key(), "give either this or application." + CLIENT_SECRET.key());
+            throw values.wrong(CLIENT_KEY.key(), "set either this or application." + CLIENT_SECRET.key());
         }
         ifSet(CLIENT_KEY, text -> provider.clientKey(values.path(CLIENT_KEY.key())));
         ifSet(CLIENT_SECRET, text -> provider.clientSecretFile(values.path(CLIENT_SECRET.key())));
@@ -158,7 +158,7 @@ public final class SignInOptions {
 
     private String required(Option option) {
         if (!isSet(option)) {
-            throw values.wrong(option.key(), "give " + option.meaning());
+            throw values.wrong(option.key(), "specify " + option.meaning());
         }
         return values.text(option.key());
     }

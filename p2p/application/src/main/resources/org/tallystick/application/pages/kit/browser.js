@@ -7,7 +7,7 @@ const STORAGE_TIMEOUT_MILLIS = 10_000;
 const PROBE = 'probe';
 
 /**
- * The first thing that keeps this browser from running an application.
+ * Returns the first reason why this browser cannot run an application.
  * @returns {Promise<'InsecureAddress' | 'OldBrowser' | 'NoStorage' | undefined>} a reason, which `explain` has words for
  */
 export async function browserObstacle() {

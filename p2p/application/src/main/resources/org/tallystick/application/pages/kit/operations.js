@@ -15,7 +15,7 @@ const GATEWAY = new URL('../..', import.meta.url);
 const CUSTOMER_TIMEOUT = 4 * SECOND;
 
 /**
- * Asks the gateway once which ledger it serves.
+ * Fetches the gateway's chain id once.
  * @returns {Promise<string>} its id
  * @throws UNREACHABLE
  */
@@ -75,7 +75,7 @@ export function read(operation, fields = {}, client = session.client) {
  * @param {object} [fields]
  * @param {{client?: Client}} [options] that of the page by default
  * @returns {Promise<any>} see `isWaitingOrder`
- * @throws {LedgerError} the server's refusal, or OutcomeUnknown
+ * @throws {LedgerError} the server's rejection, or OutcomeUnknown
  */
 export async function write(operation, fields = {}, { client = session.client } = {}) {
   const answer = await sendWrite(client, operation, fields);
@@ -87,7 +87,7 @@ export async function write(operation, fields = {}, { client = session.client } 
 
 /**
  * Signs a statement of a contract, and calls a write that has it as its field `signed`. Each call signs a new
- * statement, so the contract must refuse a second one about the same matter.
+ * statement, so the contract must reject a second one about the same matter.
  * @param {string} operation
  * @param {{contract: string, statement: string, fields: object}} what the record's name, and its fields without
  *   `number`, `validUntil` and `submitter`

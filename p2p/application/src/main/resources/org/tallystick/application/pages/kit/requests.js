@@ -102,7 +102,7 @@ function unansweredOf(client) {
  * @param {object} fields
  * @param {number[]} [pauses] in milliseconds, one before each repetition
  * @returns {Promise<any>}
- * @throws {LedgerError} the server's refusal, or OutcomeUnknown
+ * @throws {LedgerError} the server's rejection, or OutcomeUnknown
  */
 export async function sendWrite(client, operation, fields, pauses = RETRY_PAUSES) {
   const body = JSON.stringify(fields);

@@ -1,4 +1,4 @@
-// What the pages of an application need of the staff's sign-in. The steps themselves have a page of their own, sign-in.html.
+// Staff sign-in support for an application's pages. The sign-in flow itself runs in sign-in.html.
 import { card, currentSignIn, el, sharedSignInBar } from '../../parts.js';
 import { SIGN_IN_PAGE, wishToSignIn } from './sign-in/tab.js';
 import { t } from './sign-in/texts.js';

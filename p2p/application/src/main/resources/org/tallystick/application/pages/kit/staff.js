@@ -1,4 +1,4 @@
-// What makes a role one for staff. Its module has the line `export * from '../kit/staff.js'`, and its own screens.
+// Restricts a role to staff. Its module has the line `export * from '../kit/staff.js'`, and its own screens.
 import { session } from '../../parts.js';
 import { connectWith } from './operations.js';
 import { signInCard, staffSignIn } from './sign-in.js';

@@ -51,11 +51,11 @@ class CsvReaderTest {
     }
 
     @Test
-    void aQuoteThatStaysOpenIsNamedWhereItBegins() {
+    void aQuoteThatStaysOpenIsNamedWhereItStarts() {
         assertThatThrownBy(() -> cellsOf("a;b\nc;\"d\ne;f\ng;h"))
-                .isInstanceOfSatisfying(UnreadableFileException.class, refusal -> {
-                    assertThat(refusal.problem()).isEqualTo(Problem.OPEN_QUOTE);
-                    assertThat(refusal.location()).isEqualTo(":2");
+                .isInstanceOfSatisfying(UnreadableFileException.class, rejection -> {
+                    assertThat(rejection.problem()).isEqualTo(Problem.OPEN_QUOTE);
+                    assertThat(rejection.location()).isEqualTo(":2");
                 });
     }
 }

@@ -49,7 +49,7 @@ public final class SampleFiles {
         return Files.readAllBytes(file);
     }
 
-    public static void assertRefused(FileUse use, byte[] file, Problem problem) {
+    public static void assertRejected(FileUse use, byte[] file, Problem problem) {
         assertThatThrownBy(() -> use.accept(file))
                 .isInstanceOfSatisfying(
                         UnreadableFileException.class,
@@ -59,7 +59,7 @@ public final class SampleFiles {
     /** Changes a few bytes, from a fixed seed. An unchecked exception fails the test. */
     public static void fuzz(byte[] original, int rounds, FileUse use) {
         Random random = new Random(20_022);
-        int refused = 0;
+        int rejected = 0;
         for (int round = 0; round < rounds; round++) {
             byte[] file = original.clone();
             for (int changes = 1 + random.nextInt(2); changes > 0; changes--) {
@@ -69,10 +69,10 @@ public final class SampleFiles {
             try {
                 use.accept(file);
             } catch (UnreadableFileException e) {
-                refused++;
+                rejected++;
             }
         }
-        assertThat(refused)
+        assertThat(rejected)
                 .as("some damaged files must reach the code behind the parser")
                 .isLessThan(rounds);
     }

@@ -2,7 +2,7 @@ package org.tallystick.application.internal.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
+import static org.tallystick.application.internal.files.SampleFiles.assertRejected;
 import static org.tallystick.application.internal.files.SampleFiles.numbered;
 import static org.tallystick.application.internal.files.SampleFiles.textWithOneHashCode;
 
@@ -45,12 +45,12 @@ class StatusReportReaderTest {
 
     @Test
     void aRejectedTransferWithoutAReferenceIsNotTakenForTheWholeFile() {
-        assertRefused(StatusReportReader::read, report("", transfer("RJCT", "")), Problem.MISSING_ELEMENT);
+        assertRejected(StatusReportReader::read, report("", transfer("RJCT", "")), Problem.MISSING_ELEMENT);
     }
 
     @Test
     void anotherMessageIsNotTakenForAReportWithoutRejections() {
-        assertRefused(StatusReportReader::read, "<Document/>".getBytes(UTF_8), Problem.OTHER_MESSAGE);
+        assertRejected(StatusReportReader::read, "<Document/>".getBytes(UTF_8), Problem.OTHER_MESSAGE);
     }
 
     @Test
@@ -67,7 +67,7 @@ class StatusReportReaderTest {
         byte[] longId =
                 new String(report("", ""), UTF_8).replace("FILE", tooLong).getBytes(UTF_8);
         byte[] longReason = report("<StsRsnInf><Rsn><Prtry>" + tooLong + "</Prtry></Rsn></StsRsnInf>", "");
-        assertRefused(StatusReportReader::read, longId, Problem.BAD_VALUE);
-        assertRefused(StatusReportReader::read, longReason, Problem.BAD_VALUE);
+        assertRejected(StatusReportReader::read, longId, Problem.BAD_VALUE);
+        assertRejected(StatusReportReader::read, longReason, Problem.BAD_VALUE);
     }
 }

@@ -2,7 +2,7 @@ package org.tallystick.application.internal.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
+import static org.tallystick.application.internal.files.SampleFiles.assertRejected;
 import static org.tallystick.application.internal.files.SampleFiles.fuzz;
 import static org.tallystick.application.internal.files.SampleFiles.zip;
 
@@ -16,12 +16,12 @@ class UploadedBytesTest {
     @Test
     void boundsAllMembersTogether() throws IOException {
         String half = " ".repeat(UploadedBytes.MAX_BYTES / 2 + 1);
-        assertRefused(UploadedBytes::unzip, zip(Map.of("a", half, "b", half)), Problem.TOO_LARGE);
+        assertRejected(UploadedBytes::unzip, zip(Map.of("a", half, "b", half)), Problem.TOO_LARGE);
     }
 
     @Test
-    void refusesAnArchiveThatIsCutOff() throws IOException {
-        assertRefused(UploadedBytes::unzip, Arrays.copyOf(zip(Map.of("a", "text")), 40), Problem.DAMAGED);
+    void rejectsAnArchiveThatIsCutOff() throws IOException {
+        assertRejected(UploadedBytes::unzip, Arrays.copyOf(zip(Map.of("a", "text")), 40), Problem.DAMAGED);
     }
 
     @Test

@@ -2,7 +2,7 @@ package org.tallystick.application.internal.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
+import static org.tallystick.application.internal.files.SampleFiles.assertRejected;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class WorkbookValidatorTest {
     private final WorkbookValidator survey = new WorkbookValidator();
 
     private static void assertTooLarge(String sheet) {
-        assertRefused(file -> new WorkbookValidator().check(SHEET, file), sheet.getBytes(UTF_8), Problem.TOO_LARGE);
+        assertRejected(file -> new WorkbookValidator().check(SHEET, file), sheet.getBytes(UTF_8), Problem.TOO_LARGE);
     }
 
     @Test
@@ -71,6 +71,6 @@ class WorkbookValidatorTest {
         survey.check("xl/workbook.xml", ("<sheets>" + "<sheet/>".repeat(17) + "</sheets>").getBytes(UTF_8));
 
         survey.requireSheetsWithin(1_100);
-        assertRefused(file -> survey.requireSheetsWithin(1_000), new byte[0], Problem.TOO_LARGE);
+        assertRejected(file -> survey.requireSheetsWithin(1_000), new byte[0], Problem.TOO_LARGE);
     }
 }

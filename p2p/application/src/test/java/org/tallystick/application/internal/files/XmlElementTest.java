@@ -3,7 +3,7 @@ package org.tallystick.application.internal.files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.tallystick.application.internal.files.SampleFiles.assertRefused;
+import static org.tallystick.application.internal.files.SampleFiles.assertRejected;
 
 import java.nio.charset.Charset;
 import java.util.List;
@@ -34,7 +34,7 @@ class XmlElementTest {
         assertThatThrownBy(() -> entry.required("Amt"))
                 .isInstanceOfSatisfying(
                         UnreadableFileException.class,
-                        refusal -> assertThat(refusal.location()).isEqualTo("bank.xml:3 Ntry/Amt"));
+                        rejection -> assertThat(rejection.location()).isEqualTo("bank.xml:3 Ntry/Amt"));
     }
 
     @ParameterizedTest
@@ -45,14 +45,14 @@ class XmlElementTest {
     }
 
     @Test
-    void entitiesEndlessNestingAndUnknownEncodingsAreRefused() {
+    void entitiesEndlessNestingAndUnknownEncodingsAreRejected() {
         List<String> hostile = List.of(
                 "<!DOCTYPE a [<!ENTITY e SYSTEM 'file:///etc/passwd'>]><a>&e;</a>",
                 "<a>".repeat(1_000) + "</a>".repeat(1_000),
                 "<?xml version='1.0' encoding='none'?><a/>",
                 "<a>");
         for (String xml : hostile) {
-            assertRefused(file -> XmlElement.parse("", file), xml.getBytes(UTF_8), Problem.BAD_XML);
+            assertRejected(file -> XmlElement.parse("", file), xml.getBytes(UTF_8), Problem.BAD_XML);
         }
     }
 }

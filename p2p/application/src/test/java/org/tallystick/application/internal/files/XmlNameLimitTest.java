@@ -30,16 +30,16 @@ class XmlNameLimitTest {
         assertThatThrownBy(() -> scan(markup))
                 .isInstanceOfSatisfying(
                         UnreadableFileException.class,
-                        refusal -> assertThat(refusal.problem()).isEqualTo(Problem.TOO_LARGE));
+                        rejection -> assertThat(rejection.problem()).isEqualTo(Problem.TOO_LARGE));
     }
 
     @Test
-    void fewNamespacesAreDeclaredAtOnceThoughTheirNamesRepeat() throws UnreadableFileException {
+    void fewNamespacesAreDeclaredConcurrentlyThoughTheirNamesRepeat() throws UnreadableFileException {
         String half = "<a" + SampleFiles.numbered(128, number -> " xmlns:p" + number + "='urn:x'") + ">";
         SampleFiles.FileUse scan = file -> XmlElement.scan("part.xml", file, new DefaultHandler());
 
         scan.accept(("<root>" + (half + half + "</a></a>").repeat(2) + "</root>").getBytes(UTF_8));
-        SampleFiles.assertRefused(
+        SampleFiles.assertRejected(
                 scan, (half + half + "<a xmlns='urn:x'/></a></a>").getBytes(UTF_8), Problem.TOO_LARGE);
     }
 }

@@ -78,7 +78,7 @@ class RelyingPartyTest {
         return ScriptedProvider.goodClaims(provider.issuer);
     }
 
-    private void assertRefused(ProviderAnswer callback, String reason) {
+    private void assertRejected(ProviderAnswer callback, String reason) {
         assertThatThrownBy(() -> party.finish(ATTEMPT, callback)).hasMessage(reason);
     }
 
@@ -148,11 +148,11 @@ class RelyingPartyTest {
     }
 
     @Test
-    void followsARotationOfKeysAtOnce() throws Exception {
+    void followsARotationOfKeysImmediately() throws Exception {
         party.finish(ATTEMPT, CODE);
         ECKey next = newKey("second");
         provider.respond("/keys", 200, new JWKSet(next).toString());
-        assertRefused(CODE, "BadToken");
+        assertRejected(CODE, "BadToken");
 
         provider.issue(next, good());
         assertThat(party.finish(ATTEMPT, CODE).subject()).isEqualTo("subject-1");
@@ -167,14 +167,14 @@ class RelyingPartyTest {
         assertThat(person.name()).isEqualTo("Anna de Vries");
 
         provider.respond("/me", 200, "{\"sub\":\"subject-2\",\"groups\":[\"audit\"]}");
-        assertRefused(CODE, "BadToken");
+        assertRejected(CODE, "BadToken");
     }
 
     @Test
-    void refusesAPersonWithoutAName() throws Exception {
+    void rejectsAPersonWithoutAName() throws Exception {
         provider.issue(KEY, good().claim("name", " "));
         provider.respond("/me", 200, "{\"sub\":\"subject-1\"}");
-        assertRefused(CODE, "BadToken");
+        assertRejected(CODE, "BadToken");
     }
 
     @ParameterizedTest
@@ -185,7 +185,7 @@ class RelyingPartyTest {
         "<script>, ProviderRefused"
     })
     void explainsAnErrorWithoutAskingTheProvider(String error, String reason) {
-        assertRefused(new ProviderAnswer(Optional.of("the-code"), Optional.of(error), Optional.empty()), reason);
+        assertRejected(new ProviderAnswer(Optional.of("the-code"), Optional.of(error), Optional.empty()), reason);
         assertThat(provider.received).isEmpty();
     }
 
@@ -194,11 +194,11 @@ class RelyingPartyTest {
         provider.metadata.put("authorization_response_iss_parameter_supported", true);
         Optional<String> ours = Optional.of(provider.issuer.toString());
 
-        assertRefused(CODE, "BadToken");
-        assertRefused(
+        assertRejected(CODE, "BadToken");
+        assertRejected(
                 new ProviderAnswer(CODE.code(), Optional.empty(), Optional.of("https://evil.example.org")), "BadToken");
-        assertRefused(new ProviderAnswer(Optional.of(" "), Optional.empty(), ours), "ProviderRefused");
-        assertRefused(new ProviderAnswer(Optional.of("c".repeat(5000)), Optional.empty(), ours), "ProviderRefused");
+        assertRejected(new ProviderAnswer(Optional.of(" "), Optional.empty(), ours), "ProviderRefused");
+        assertRejected(new ProviderAnswer(Optional.of("c".repeat(5000)), Optional.empty(), ours), "ProviderRefused");
         assertThat(provider.receivedAt("/token")).isEmpty();
     }
 
@@ -215,17 +215,17 @@ class RelyingPartyTest {
             })
     void rejectsAResponseWithoutAToken(String body) {
         provider.respond("/token", 200, body);
-        assertRefused(CODE, "BadToken");
+        assertRejected(CODE, "BadToken");
     }
 
     @Test
-    void tellsARefusalFromAProviderThatIsAway() {
+    void distinguishesARejectionFromAProviderThatIsAway() {
         provider.respond("/token", 400, "{\"error\":\"invalid_grant\"}");
-        assertRefused(CODE, "ProviderRefused");
+        assertRejected(CODE, "ProviderRefused");
         provider.respond("/token", 401, "{\"error\":\"invalid_client\"}");
-        assertRefused(CODE, "ProviderRefused");
+        assertRejected(CODE, "ProviderRefused");
         provider.respond("/token", 503, "{}");
-        assertRefused(CODE, "ProviderUnavailable");
+        assertRejected(CODE, "ProviderUnavailable");
     }
 
     @Test
@@ -241,18 +241,18 @@ class RelyingPartyTest {
         ExecutorService browsers = Executors.newCachedThreadPool();
         try {
             List<? extends Future<?>> slow = Stream.generate(
-                            () -> browsers.submit(() -> assertRefused(CODE, "ProviderRefused")))
+                            () -> browsers.submit(() -> assertRejected(CODE, "ProviderRefused")))
                     .limit(RelyingParty.MAX_CONCURRENT_REQUESTS)
                     .toList();
             assertThat(waiting.await(1, TimeUnit.MINUTES)).isTrue();
-            assertRefused(CODE, "ProviderBusy");
+            assertRejected(CODE, "ProviderBusy");
             assertThat(party.begin(ATTEMPT, false)).hasPath("/auth");
 
             release.complete(null);
             for (Future<?> browser : slow) {
                 browser.get();
             }
-            assertRefused(CODE, "ProviderRefused");
+            assertRejected(CODE, "ProviderRefused");
         } finally {
             release.complete(null);
             browsers.shutdown();
@@ -267,7 +267,7 @@ class RelyingPartyTest {
 
         System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
         try {
-            assertRefused(CODE, "BadToken");
+            assertRejected(CODE, "BadToken");
         } finally {
             System.setErr(standardError);
         }
@@ -284,8 +284,8 @@ class RelyingPartyTest {
 
         System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
         try {
-            assertRefused(CODE, "ProviderUnavailable");
-            assertRefused(CODE, "ProviderUnavailable");
+            assertRejected(CODE, "ProviderUnavailable");
+            assertRejected(CODE, "ProviderUnavailable");
         } finally {
             System.setErr(standardError);
         }

@@ -82,7 +82,7 @@ class QrCodesTest {
     }
 
     @Test
-    void whatIsNoTextOrNoFrameIsRefused() throws IOException {
+    void whatIsNoTextOrNoFrameIsRejected() throws IOException {
         for (String text : List.of("", "two\nlines", "x".repeat(1_001))) {
             assertThatIllegalArgumentException().isThrownBy(() -> QrCodes.draw(text));
         }

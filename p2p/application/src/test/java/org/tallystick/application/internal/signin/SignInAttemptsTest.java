@@ -26,7 +26,7 @@ class SignInAttemptsTest {
         return new SignInAttempts(secrets, URI.create("https://town.example.org/app/kit/sign-in.html"));
     }
 
-    private static void assertRefused(SignInAttempts attempts, AccountId key, String state, Instant now) {
+    private static void assertRejected(SignInAttempts attempts, AccountId key, String state, Instant now) {
         assertThatThrownBy(() -> attempts.resume(key, state, now)).hasMessage("SignInExpired");
     }
 
@@ -36,13 +36,13 @@ class SignInAttemptsTest {
 
         assertThat(onLedger(Hash.ZERO).resume(OFFICER, attempt.state(), end.minusSeconds(1)))
                 .isEqualTo(attempt);
-        assertRefused(attempts, OFFICER, attempt.state(), end);
+        assertRejected(attempts, OFFICER, attempt.state(), end);
     }
 
     @Test
     void itIsOfNoUseToAnotherKeyOrOnAnotherLedger() {
-        assertRefused(attempts, THIEF, attempt.state(), NOW);
-        assertRefused(onLedger(THIEF.hash()), OFFICER, attempt.state(), NOW);
+        assertRejected(attempts, THIEF, attempt.state(), NOW);
+        assertRejected(onLedger(THIEF.hash()), OFFICER, attempt.state(), NOW);
     }
 
     @Test
@@ -59,9 +59,9 @@ class SignInAttemptsTest {
         for (int place = 0; place < attempt.state().length(); place++) {
             StringBuilder changed = new StringBuilder(attempt.state());
             changed.setCharAt(place, changed.charAt(place) == '9' ? '8' : '9');
-            assertRefused(attempts, OFFICER, changed.toString(), NOW);
+            assertRejected(attempts, OFFICER, changed.toString(), NOW);
         }
-        assertRefused(attempts, OFFICER, "", NOW);
-        assertRefused(attempts, OFFICER, "9".repeat(20) + attempt.state(), NOW);
+        assertRejected(attempts, OFFICER, "", NOW);
+        assertRejected(attempts, OFFICER, "9".repeat(20) + attempt.state(), NOW);
     }
 }

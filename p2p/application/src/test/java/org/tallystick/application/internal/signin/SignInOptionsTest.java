@@ -78,7 +78,7 @@ class SignInOptionsTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX modes")
-    void aSecretThatIsOpenToEveryUserIsRefused() throws IOException {
+    void aSecretThatIsOpenToEveryUserIsRejected() throws IOException {
         Files.setPosixFilePermissions(directory.resolve("secret"), PosixFilePermissions.fromString("r--r--r--"));
         assertThatThrownBy(options::signIn).hasMessageContainingAll("sign-in.client-secret-file: ", "chmod 600");
     }

@@ -30,7 +30,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** What it refuses before anything is sent. The kit is played; {@code StaffSignInTest} has whole sign-ins. */
+/** Tests the checks made before any transaction is sent, with a fake kit. {@code StaffSignInTest} covers complete sign-ins. */
 class SignInServiceTest {
     private static final Instant NOW = Instant.parse("2027-03-08T10:00:00Z");
     private static final Hash ANNA = Sha256.hash(Bytes.utf8("Anna"));
@@ -64,14 +64,14 @@ class SignInServiceTest {
     private final SignInService desk =
             new SignInService(kit, null, PrivateKey.fromSeed(new byte[32]), roles, Duration.ofHours(8));
 
-    private static <T> T played(Class<T> type, BiFunction<String, Object[], Object> answers) {
+    private static <T> T played(Class<T> type, BiFunction<String, Object[], Object> responses) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
-                (proxy, method, values) -> answers.apply(method.getName(), values)));
+                (proxy, method, values) -> responses.apply(method.getName(), values)));
     }
 
-    private void assertRefused(ThrowingCallable act, String reason) {
+    private void assertRejected(ThrowingCallable act, String reason) {
         assertThatThrownBy(act).hasMessage(reason);
         assertThat(sent).isEmpty();
     }
@@ -82,20 +82,20 @@ class SignInServiceTest {
 
     @Test
     void aShutOutLastsAYearAtMostAndNeedsAPersonWhoIsEnrolled() {
-        assertRefused(() -> desk.lockOut(new ShutOut(BRAM, 0), ofAnna), "OutOfRange");
-        assertRefused(() -> desk.lockOut(new ShutOut(BRAM, 367), ofAnna), "OutOfRange");
-        assertRefused(() -> desk.lockOut(new ShutOut(BRAM, 366), ofAnna), "NotFound");
+        assertRejected(() -> desk.lockOut(new ShutOut(BRAM, 0), ofAnna), "OutOfRange");
+        assertRejected(() -> desk.lockOut(new ShutOut(BRAM, 367), ofAnna), "OutOfRange");
+        assertRejected(() -> desk.lockOut(new ShutOut(BRAM, 366), ofAnna), "NotFound");
     }
 
     @Test
     void aColleagueKeepsOnePersonOutAtATime() {
         keptOutByAnna = List.of(CARLA);
-        assertRefused(() -> desk.lockOutColleague(new ShutOut(BRAM, 1), ofAnna), "OneShutOutEach");
+        assertRejected(() -> desk.lockOutColleague(new ShutOut(BRAM, 1), ofAnna), "OneShutOutEach");
     }
 
     @Test
     void onlyAnotherPersonEndsAShutOut() {
-        assertRefused(() -> desk.unlock(new LetBackIn(ANNA), ofAnna), "NotAllowed");
+        assertRejected(() -> desk.unlock(new LetBackIn(ANNA), ofAnna), "NotAllowed");
         desk.unlock(new LetBackIn(BRAM), ofAnna);
         assertThat(sent).containsExactly(roles.unlock(BRAM));
     }
@@ -106,22 +106,22 @@ class SignInServiceTest {
         marks = List.of(new Held(
                 roles.lockoutOf(ANNA), new AccessContract.Terms(Optional.of(NOW.plusSeconds(1)), Amount.ZERO), true));
 
-        assertRefused(() -> desk.lockOut(new ShutOut(ANNA, 1), ofAnna), "NotAllowed");
-        assertRefused(() -> desk.lockOut(new ShutOut(BRAM, 366), ofAnna), "NotAllowed");
-        assertRefused(() -> desk.lockOutColleague(new ShutOut(BRAM, 366), ofAnna), "NotAllowed");
-        assertRefused(() -> desk.unlock(new LetBackIn(BRAM), ofAnna), "NotAllowed");
+        assertRejected(() -> desk.lockOut(new ShutOut(ANNA, 1), ofAnna), "NotAllowed");
+        assertRejected(() -> desk.lockOut(new ShutOut(BRAM, 366), ofAnna), "NotAllowed");
+        assertRejected(() -> desk.lockOutColleague(new ShutOut(BRAM, 366), ofAnna), "NotAllowed");
+        assertRejected(() -> desk.unlock(new LetBackIn(BRAM), ofAnna), "NotAllowed");
     }
 
     @Test
     void theDeviceOfAColleagueGoesOnlyDuringAShutOutByAThirdPerson() {
         ThrowingCallable withdrawal = () -> desk.withdraw(new RetireDevice(BRAMS_DEVICE), ofAnna);
-        assertRefused(withdrawal, "ShutOutFirst");
+        assertRejected(withdrawal, "ShutOutFirst");
         markBramUntil(NOW);
-        assertRefused(withdrawal, "ShutOutFirst");
+        assertRejected(withdrawal, "ShutOutFirst");
 
         markBramUntil(NOW.plusSeconds(1));
         assertThatThrownBy(withdrawal).hasMessage("it has come as far as ledger");
         keptOutByAnna = List.of(BRAM);
-        assertRefused(withdrawal, "ShutOutFirst");
+        assertRejected(withdrawal, "ShutOutFirst");
     }
 }

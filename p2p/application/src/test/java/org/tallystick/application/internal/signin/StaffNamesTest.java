@@ -40,7 +40,7 @@ class StaffNamesTest {
     }
 
     @Test
-    void aSignInGoesOnIfAnotherBrowserHasFiledTheNameBeforeTheCheckOrAfterIt() {
+    void aSignInContinuesIfAnotherBrowserHasFiledTheNameBeforeTheCheckOrAfterIt() {
         keepFailingWith(Operation.rejection("Overtaken"));
         keepFailingWith(new RevertedException("Overtaken", ""));
 

@@ -34,7 +34,7 @@ public record AccessScope(String path) {
     public static AccessScope parse(String path) {
         if (!KNOWN_PATHS.matcher(path).matches()) {
             throw new IllegalArgumentException(
-                    "a scope is empty, metrics, client, personal, or contracts[/CONTRACT[/NAME]], not " + path);
+                    "a scope must be empty, metrics, client, personal, or contracts[/CONTRACT[/NAME]], not " + path);
         }
         return new AccessScope(path);
     }
@@ -56,7 +56,7 @@ public record AccessScope(String path) {
 
     private AccessScope child(String name) {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("a name has 1 to 64 letters, digits, dots and hyphens");
+            throw new IllegalArgumentException("a name must have 1 to 64 letters, digits, dots and hyphens");
         }
         return new AccessScope(path + "/" + name);
     }

@@ -103,7 +103,7 @@ final class AccessTokenVerifier {
         if (!areKeysOf(token.account(), token.signatures())) {
             throw HttpProblem.unauthorized(
                     "WRONG_SIGNERS",
-                    "these are not the current keys of account " + token.account() + ", once each, or too few");
+                    "the signers are not the current keys of account " + token.account() + ", or are duplicated or too few");
         }
     }
 

@@ -115,7 +115,7 @@ public final class HiddenLedgerFilter {
         } catch (HttpProblem needsNoCheck) {
             return CompletableFuture.completedFuture(false);
         }
-        long refuseAtNanos = runtime.nanoTime() + (isLastResort ? REJECTION_DELAY.toNanos() : 0);
+        long rejectAtNanos = runtime.nanoTime() + (isLastResort ? REJECTION_DELAY.toNanos() : 0);
         Hash chainId = ledger.map(HiddenLedger::chainId).orElse(dummyChainId);
         return progress.queue(
                         worker,
@@ -126,7 +126,7 @@ public final class HiddenLedgerFilter {
                         ? checkWithLedger(ledger.get(), head, token, progress)
                         : CompletableFuture.completedFuture(false))
                 .exceptionally(fault -> false)
-                .thenCompose(isKnown -> isKnown ? CompletableFuture.completedFuture(true) : rejectAt(refuseAtNanos));
+                .thenCompose(isKnown -> isKnown ? CompletableFuture.completedFuture(true) : rejectAt(rejectAtNanos));
     }
 
     private CompletableFuture<Boolean> checkWithLedger(
@@ -156,8 +156,8 @@ public final class HiddenLedgerFilter {
     }
 
     private CompletableFuture<Boolean> rejectAt(long nanos) {
-        CompletableFuture<Boolean> refusal = new CompletableFuture<>();
-        runtime.schedule(Duration.ofNanos(Math.max(0, nanos - runtime.nanoTime())), () -> refusal.complete(false));
-        return refusal;
+        CompletableFuture<Boolean> rejection = new CompletableFuture<>();
+        runtime.schedule(Duration.ofNanos(Math.max(0, nanos - runtime.nanoTime())), () -> rejection.complete(false));
+        return rejection;
     }
 }

@@ -175,10 +175,10 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
         }
         try {
             Session session = known.isPresent() ? verifyAgain(known.get()) : signIn(header, head);
-            long askedAtNanos = nanoTime.getAsLong();
+            long requestedAtNanos = nanoTime.getAsLong();
             AccessDecision decision = permissions.decide(session.token().account(), scope);
             GatewayPayer payer = decision.payer().orElse(head.address());
-            sessions.put(key, session.with(scope, new DatedDecision(decision, askedAtNanos), payer));
+            sessions.put(key, session.with(scope, new DatedDecision(decision, requestedAtNanos), payer));
             return decision;
         } catch (HttpProblem invalid) {
             sessions.remove(key); // otherwise an old token could still cause work that is charged to its account

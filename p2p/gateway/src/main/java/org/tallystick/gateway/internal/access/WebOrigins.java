@@ -25,7 +25,7 @@ public final class WebOrigins {
     public static URI normalize(URI address) {
         Matcher parts = ADDRESS.matcher(address.toString());
         if (address.getHost() == null || !parts.matches()) {
-            throw new IllegalArgumentException("an address is https://HOST[:PORT][/PREFIX], not " + address);
+            throw new IllegalArgumentException("an address must be https://HOST[:PORT][/PREFIX], not " + address);
         }
         String prefix = parts.group(1);
         if (GATEWAY_PATHS.matcher(prefix).matches()) {

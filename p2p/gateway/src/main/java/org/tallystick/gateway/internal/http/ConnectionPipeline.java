@@ -22,7 +22,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
  * {@link HttpConnection}.
  */
 final class ConnectionPipeline {
-    /** A client cannot choose what a step of a handshake costs, so it is not charged for a slow machine. */
+    /** Caps the charge for a handshake step: the client does not control its cost, and must not pay for a slow server. */
     private static final Duration MAX_CHARGE_PER_HANDSHAKE_STEP = Duration.ofMillis(5);
 
     private static final int MIN_READ_BUFFER_BYTES = 2 << 10;

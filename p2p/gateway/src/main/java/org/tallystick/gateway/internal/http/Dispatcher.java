@@ -161,9 +161,9 @@ final class Dispatcher {
     }
 
     private <T> CompletableFuture<T> runInline(Supplier<T> step) {
-        long beganAtNanos = runtime.nanoTime();
+        long startedAtNanos = runtime.nanoTime();
         CompletableFuture<T> result = CompletableFuture.supplyAsync(step, Runnable::run);
-        runtime.charge(runtime.nanoTime() - beganAtNanos);
+        runtime.charge(runtime.nanoTime() - startedAtNanos);
         return result;
     }
 

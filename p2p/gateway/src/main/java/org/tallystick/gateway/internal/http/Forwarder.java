@@ -62,7 +62,7 @@ final class Forwarder {
     void forward(NextHop hop, HttpRequest head, Bytes body, InetAddress client, ForwardedExchange exchange) {
         if (head.headers().contains(HOP_HEADER)) {
             budgets.chargeWithinBudget(GatewayPayer.of(client), RequestCharges.REQUEST_MILLIS);
-            throw HttpProblem.busy("the processes of this host do not agree which of them has this name");
+            throw HttpProblem.busy("the processes of this host disagree on which of them serves this ledger name");
         }
         EventLoop loop = exchange.loop();
         Optional<Channel> idle = pool.takeIdle(loop, hop.process());

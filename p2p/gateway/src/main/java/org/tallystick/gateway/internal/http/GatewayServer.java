@@ -44,7 +44,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
  * runs on the ledger's share of the threads; while idle, it has no thread or timer. Thread-safe.
  */
 final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
-    /** How long {@link #close} lets the workers finish. */
+    /** The time that {@link #close} waits for the workers to finish. */
     static final Duration WORKER_DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
     private final Ledger ledger;

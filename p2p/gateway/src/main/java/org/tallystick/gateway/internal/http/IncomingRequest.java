@@ -70,7 +70,7 @@ final class IncomingRequest {
         int newSize = body.size() + chunk.readableBytes();
         chunks++;
         if (chunk.isReadable() && !head.method().equals(HttpMethod.POST)) {
-            throw HttpProblem.malformed("only a POST has a body");
+            throw HttpProblem.malformed("only a POST request may have a body");
         }
         // Both are halved, which doubles the free fragments: the decoder splits a chunk that spans two reads.
         if (InboundLimiter.isTooFragmented(chunks / 2, body.size() / 2)) {

@@ -57,8 +57,8 @@ public final class LedgerAddresses {
     /** @throws IllegalArgumentException when no ledger can have the name */
     public static String checkedName(String name) {
         if (!NAME_ALONE.matcher(name).matches()) {
-            throw new IllegalArgumentException("the name of a ledger has 1 to 63 lower-case letters, digits and hyphens, and no hyphen at"
- + " an end, unlike \"" + name + "\"");
+            throw new IllegalArgumentException("a ledger name must have 1 to 63 lower-case letters, digits and hyphens, with no leading or"
+ + " trailing hyphen, not \"" + name + "\"");
         }
         return name;
     }

@@ -125,7 +125,7 @@ public final class SharedPort implements SiteRouter {
             return Optional.of(source.get());
         } catch (RuntimeException e) {
             if (warns) {
-                LOG.warn("the port's metrics are closed until there is a token: {}", e.getMessage());
+                LOG.warn("the port's metrics are unavailable until a token is configured: {}", e.getMessage());
             }
             return Optional.empty();
         }

@@ -28,7 +28,7 @@ interface SiteRouter {
     }
 
     /**
-     * Where a request goes.
+     * The routing decision for a request.
      *
      * @param site takes the request, unless the search finds another
      * @param addresses those that the client can have used, the likeliest first; none for a probe

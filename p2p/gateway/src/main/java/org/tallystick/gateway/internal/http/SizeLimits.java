@@ -13,12 +13,12 @@ import org.tallystick.gateway.internal.routes.RelayRoutes;
 
 /** The maximum head and body sizes of a request. Thread-safe. */
 final class SizeLimits {
-    /** For the request line, and again for the headers. */
+    /** The size limit of the request line and, separately, of the headers. */
     static final int MAX_HEAD_BYTES = 8 << 10;
 
     private static final int MAX_BODY_BYTES = 4 << 20;
     private static final int HEX_DIGITS_PER_BYTE = 2;
-    /** For the signatures and the JSON around the body of a transaction. */
+    /** The allowance for the signatures and the JSON around a transaction body. */
     private static final int ENVELOPE_BYTES = 32 << 10;
 
     /** The highest limits of any ledger, for requests whose ledger is unknown. */
@@ -67,6 +67,6 @@ final class SizeLimits {
 
     static HttpProblem tooLarge(int maxBodyBytes) {
         return new HttpProblem(
-                HttpStatus.CONTENT_TOO_LARGE, "TOO_LARGE", "a request has at most " + maxBodyBytes + " bytes");
+                HttpStatus.CONTENT_TOO_LARGE, "TOO_LARGE", "a request must have at most " + maxBodyBytes + " bytes");
     }
 }

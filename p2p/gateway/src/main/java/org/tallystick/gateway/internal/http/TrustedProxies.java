@@ -38,7 +38,7 @@ public record TrustedProxies(List<AddressRange> ranges) {
             Optional<InetAddress> first = parts.matches() ? parseAddress(parts.group("address")) : Optional.empty();
             if (first.isEmpty()) {
                 throw new IllegalArgumentException(
-                        "a proxy is an IP address such as 127.0.0.1, or a range such as 10.1.0.0/16, not " + text);
+                        "a proxy must be an IP address such as 127.0.0.1, or a range such as 10.1.0.0/16, not " + text);
             }
             int allBits = Byte.SIZE * first.get().getAddress().length;
             int bits = parts.group("bits") == null ? allBits : Integer.parseInt(parts.group("bits"));

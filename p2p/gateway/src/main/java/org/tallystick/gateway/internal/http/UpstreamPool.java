@@ -48,7 +48,7 @@ final class UpstreamPool {
 
     private static final Logger LOG = LoggerFactory.getLogger(UpstreamPool.class);
 
-    /** For each I/O thread and process. Further connections are closed after their request. */
+    /** The maximum idle connections per I/O thread and process. Further connections are closed after their request. */
     private static final int MAX_IDLE = 16;
 
     private static final int SOCKET_BUFFER_BYTES = 64 << 10;

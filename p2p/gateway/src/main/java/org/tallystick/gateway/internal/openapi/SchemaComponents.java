@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.tallystick.gateway.internal.response.Documents;
-import org.tallystick.gateway.internal.response.ReplyJson;
+import org.tallystick.gateway.internal.response.ResponseJson;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
@@ -44,7 +44,7 @@ final class SchemaComponents {
         return Map.of("$ref", "#/components/schemas/" + name);
     }
 
-    /** The schema of what {@link ReplyJson} writes for a Java type. A record is defined under its simple name. */
+    /** The schema of what {@link ResponseJson} writes for a Java type. A record is defined under its simple name. */
     Map<String, Object> schemaOf(Type type) {
         if (type instanceof ParameterizedType listOrOptional) {
             Map<String, Object> element = schemaOf(listOrOptional.getActualTypeArguments()[0]);
@@ -53,7 +53,7 @@ final class SchemaComponents {
                     : JsonSchemas.optional(element);
         }
         Class<?> plain = (Class<?>) type;
-        if (ReplyJson.isObject(plain)) {
+        if (ResponseJson.isObject(plain)) {
             return defineRecord(plain.getSimpleName(), plain, Map.of());
         } else if (plain.isEnum()) {
             return JsonSchemas.enumOf(Arrays.asList(plain.getEnumConstants())).build();

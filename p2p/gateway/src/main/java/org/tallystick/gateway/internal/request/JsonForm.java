@@ -54,7 +54,7 @@ final class JsonForm {
             }
             String name = take(NAME).group(1);
             if (parts.size() == maxParts || parts.containsKey(name)) {
-                throw HttpProblem.malformed("the object has each name once, and at most " + maxParts);
+                throw HttpProblem.malformed("member names must be unique, and their number at most " + maxParts);
             }
             String value = takeValue();
             parts.put(name, isFile.test(name) ? file(name, value) : json(value));

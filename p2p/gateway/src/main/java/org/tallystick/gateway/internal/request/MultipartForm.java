@@ -72,17 +72,17 @@ public final class MultipartForm {
 
     private Map<String, FormPart> parts(int maxParts) {
         skip(LINE_END); // some clients begin with one
-        require(skip(delimiter.view(LINE_END.size(), delimiter.size() - LINE_END.size())), "begins with its boundary");
+        require(skip(delimiter.view(LINE_END.size(), delimiter.size() - LINE_END.size())), "must start with its boundary");
         Map<String, FormPart> parts = new LinkedHashMap<>();
         while (!skip(END_OF_FORM)) {
-            require(parts.size() < maxParts, "has at most " + maxParts + " parts");
-            require(skip(LINE_END), "has a line break after each boundary");
+            require(parts.size() < maxParts, "must have at most " + maxParts + " parts");
+            require(skip(LINE_END), "must have a line break after each boundary");
             String head = new String(upTo(END_OF_HEAD, MAX_HEAD_BYTES).toArray(), StandardCharsets.ISO_8859_1);
             Matcher name = NAME.matcher(head);
-            require(name.find(), "names each part in a header Content-Disposition");
+            require(name.find(), "must name each part in a Content-Disposition header");
             FormPart part = new FormPart(JSON.matcher(head).find(), upTo(delimiter, body.size()));
-            require(!mayBeGarbled(head, part.content()), "has its texts in UTF-8");
-            require(parts.putIfAbsent(name.group(2), part) == null, "has each name once");
+            require(!mayBeGarbled(head, part.content()), "must encode its text in UTF-8");
+            require(parts.putIfAbsent(name.group(2), part) == null, "must have unique part names");
         }
         return parts;
     }
@@ -118,8 +118,8 @@ public final class MultipartForm {
     private Bytes upTo(Bytes marker, int maxBytes) {
         int start = position;
         while (!skip(marker)) {
-            require(position < body.size(), "ends with its boundary and two hyphens");
-            require(position - start < maxBytes, "has at most " + MAX_HEAD_BYTES + " bytes of headers for a part");
+            require(position < body.size(), "must end with its boundary and two hyphens");
+            require(position - start < maxBytes, "must have at most " + MAX_HEAD_BYTES + " bytes of headers for a part");
             position++;
         }
         return body.view(start, position - marker.size() - start);

@@ -38,7 +38,7 @@ public final class RequestParameters {
                 .parameters();
         int count = raw.values().stream().mapToInt(List::size).sum();
         if (count > MAX_PARAMETERS) {
-            throw HttpProblem.malformed("a URL has at most " + MAX_PARAMETERS + " parameters");
+            throw HttpProblem.malformed("a URL must have at most " + MAX_PARAMETERS + " parameters");
         }
         Map<String, List<String>> decoded = new HashMap<>();
         raw.forEach((name, texts) -> decoded.put(
@@ -92,7 +92,7 @@ public final class RequestParameters {
     public Optional<Long> number(String name, long min, long max) {
         Optional<Long> number = find(name).map(Long::parseLong);
         if (number.isPresent() && (number.get() < min || number.get() > max)) {
-            throw new IllegalArgumentException(name + " is from " + min + " to " + max + ", not " + number.get());
+            throw new IllegalArgumentException(name + " must be from " + min + " to " + max + ", not " + number.get());
         }
         return number;
     }

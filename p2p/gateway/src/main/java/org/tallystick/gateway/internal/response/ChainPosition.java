@@ -38,7 +38,7 @@ public record ChainPosition(long height, int index, Optional<Hash> seen) {
     public static ChainPosition parse(String text) {
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
-            throw new IllegalArgumentException("a position is HEIGHT, or HEIGHT.INDEX.HASH as the gateway gave it");
+            throw new IllegalArgumentException("a position must be HEIGHT, or HEIGHT.INDEX.HASH as returned by the gateway");
         }
         long height = Long.parseLong(parts.group("height"));
         if (parts.group("hash") == null) {

@@ -21,7 +21,7 @@ import org.tallystick.model.TransactionSignature;
 import org.tallystick.proof.Disclosure;
 
 /**
- * The JSON request and response bodies of the gateway, as records. {@link ReplyJson} serialises them.
+ * The JSON request and response bodies of the gateway, as records. {@link ResponseJson} serialises them.
  *
  * <p>The names of these records and of their components are part of the HTTP API: they are the names of types and members in
  * the OpenAPI document. A component of type {@code Object} holds a plain JSON value whose structure a contract's schema defines.

@@ -17,6 +17,6 @@ public record GatewayResponse(HttpStatus status, String mediaType, Bytes body, M
 
     /** @param document a record of {@link Documents}, or a map of plain JSON values */
     public static GatewayResponse json(HttpStatus status, Object document) {
-        return new GatewayResponse(status, MediaTypes.JSON, ReplyJson.bytes(document), Map.of());
+        return new GatewayResponse(status, MediaTypes.JSON, ResponseJson.bytes(document), Map.of());
     }
 }

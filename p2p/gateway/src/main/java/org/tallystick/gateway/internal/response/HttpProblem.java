@@ -123,10 +123,10 @@ public final class HttpProblem extends RuntimeException {
             return malformed(String.valueOf(failure.getMessage()));
         } else if (failure instanceof RevertedException reverted) {
             return reverted(reverted.code(), reverted.getMessage(), Optional.empty());
-        } else if (failure instanceof WebApplication.OperationRejectedException refusal) {
+        } else if (failure instanceof WebApplication.OperationRejectedException rejection) {
             HttpProblem problem = new HttpProblem(
                     HttpStatus.UNPROCESSABLE_CONTENT, failure.getMessage(), "the application rejected the request");
-            problem.values = refusal.values().isEmpty() ? Optional.empty() : Optional.of(refusal.values());
+            problem.values = rejection.values().isEmpty() ? Optional.empty() : Optional.of(rejection.values());
             return problem;
         } else if (failure instanceof LedgerAttachments.NotACustodianException) {
             return new HttpProblem(HttpStatus.CONFLICT, "NOT_A_HOLDER", failure.getMessage());
@@ -154,6 +154,6 @@ public final class HttpProblem extends RuntimeException {
     }
 
     public GatewayResponse toResponse() {
-        return new GatewayResponse(status, MediaTypes.PROBLEM, ReplyJson.bytes(document()), headers);
+        return new GatewayResponse(status, MediaTypes.PROBLEM, ResponseJson.bytes(document()), headers);
     }
 }

@@ -16,7 +16,7 @@ import org.tallystick.model.TransactionSignature;
 import org.tallystick.schema.ValueJson;
 
 /** Writes Java records as JSON objects. Values are written as those of contracts, and an empty optional is left out. */
-public final class ReplyJson {
+public final class ResponseJson {
     /** Records that are written as a string, not as an object. */
     private static final Set<Class<?>> WRITTEN_AS_TEXT =
             Set.of(AccountId.class, ContractId.class, NodeId.class, PublicKey.class, TransactionSignature.class);
@@ -29,7 +29,7 @@ public final class ReplyJson {
         }
     };
 
-    private ReplyJson() {}
+    private ResponseJson() {}
 
     /** The document as JSON in UTF-8. */
     static Bytes bytes(Object document) {
@@ -51,7 +51,7 @@ public final class ReplyJson {
         if (value instanceof Optional<?> optional) {
             return toPlain(optional.orElse(null));
         } else if (value instanceof List<?> items) {
-            return items.stream().map(ReplyJson::toPlain).toList();
+            return items.stream().map(ResponseJson::toPlain).toList();
         } else if (value == null || value instanceof Map) { // a map is plain already
             return value;
         }

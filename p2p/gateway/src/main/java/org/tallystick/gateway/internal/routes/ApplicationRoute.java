@@ -76,7 +76,7 @@ public final class ApplicationRoute {
     private CompletableFuture<GatewayResponse> document(AuthorizedRequest request) {
         return withCapacity(
                         request,
-                        asked -> application.document(asked.parameters().get("path")))
+                        requested -> application.document(requested.parameters().get("path")))
                 .thenApply(found -> found.orElseThrow(() -> HttpProblem.notFound("such document")))
                 .thenApply(document -> GatewayResponse.ok(document.mediaType(), document.content()));
     }

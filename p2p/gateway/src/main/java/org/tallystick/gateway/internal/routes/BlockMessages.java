@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.gateway.internal.response.Documents.BlockLine;
 import org.tallystick.gateway.internal.response.Documents.RowDocument;
-import org.tallystick.gateway.internal.response.ReplyJson;
+import org.tallystick.gateway.internal.response.ResponseJson;
 import org.tallystick.model.Hash;
 
 /**
@@ -22,11 +22,11 @@ record BlockMessages(Hash parent, Hash hash, List<Optional<StreamMessage>> messa
     /** The JSON of a message, and the names by which clients filter. A block has empty names. */
     record StreamMessage(String contract, String name, String json) {
         static StreamMessage of(RowDocument row) {
-            return new StreamMessage(row.contract(), row.name(), ReplyJson.text(row));
+            return new StreamMessage(row.contract(), row.name(), ResponseJson.text(row));
         }
 
         static StreamMessage of(BlockLine block) {
-            return new StreamMessage("", "", ReplyJson.text(block));
+            return new StreamMessage("", "", ResponseJson.text(block));
         }
     }
 

@@ -33,7 +33,7 @@ public final class ChainRoutes {
     private static final long MAX_PAGE_SIZE = 100;
     /** A page of transactions ends early once their calls and events have this size. */
     private static final int MAX_PAGE_BYTES = 512 << 10;
-    /** How far back one request looks. */
+    /** The maximum number of blocks that one request scans. */
     private static final int MAX_BLOCKS_READ = 100;
 
     private static final int HASH_DIGITS = 2 * Hash.SIZE;

@@ -121,7 +121,7 @@ public final class DepositRoute {
         PersonalRecord record = recordOf(parameters);
         Optional<String> organisation = parameters.find("keptFor");
         if (Bytes.utf8(organisation.orElse("")).size() > MAX_ORGANISATION_BYTES) {
-            throw HttpProblem.malformed("keptFor has at most " + MAX_ORGANISATION_BYTES + " bytes");
+            throw HttpProblem.malformed("keptFor must have at most " + MAX_ORGANISATION_BYTES + " bytes");
         }
         Map<String, FormPart> form = request.takeFormOrJson(RecordType.MAX_FIELDS + 1, record::isBlob);
         Hash random = Optional.ofNullable(form.remove(RANDOM))
@@ -151,7 +151,7 @@ public final class DepositRoute {
     private static Hash randomIn(FormPart part) {
         String digits = part.content().size() == 2 * Hash.SIZE ? part.content().toUtf8() : "";
         if (!digits.matches("[0-9a-f]{64}")) {
-            throw HttpProblem.malformed(RANDOM + " has 64 hexadecimal digits");
+            throw HttpProblem.malformed(RANDOM + " must have 64 hexadecimal digits");
         }
         return Hash.fromHex(digits);
     }
@@ -160,7 +160,7 @@ public final class DepositRoute {
         List<String> names =
                 record.type().fields().stream().map(RecordType.Field::name).toList();
         if (!names.containsAll(form.keySet())) {
-            throw HttpProblem.malformed(record.type().name() + " has only the fields " + names);
+            throw HttpProblem.malformed(record.type().name() + " may have only the fields " + names);
         }
         List<Part> fields = new ArrayList<>();
         for (RecordType.Field field : record.type().fields()) {

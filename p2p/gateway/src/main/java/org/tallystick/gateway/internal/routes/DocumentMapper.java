@@ -151,7 +151,7 @@ final class DocumentMapper {
         return Optional.empty();
     }
 
-    /** What a call has returned: as JSON, or as bytes if no schema describes the call. */
+    /** Returns a call's result as JSON, or as bytes if no schema describes the call. */
     private Optional<Object> resultOf(ContractId contract, Optional<RecordValue> call, Bytes result) {
         if (result.size() == 0) {
             return Optional.empty();

@@ -7,7 +7,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.gateway.internal.response.ChainPosition;
 import org.tallystick.gateway.internal.response.EventStream;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.ReplyJson;
+import org.tallystick.gateway.internal.response.ResponseJson;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.routes.BlockMessages.StreamMessage;
 import org.tallystick.gateway.internal.shares.CacheShares;
@@ -75,7 +75,7 @@ public final class EventFeed {
 
     /** Returns the final event of a stream that cannot continue. */
     public static String problemMessage(HttpProblem problem) {
-        return "event: problem\ndata: " + ReplyJson.text(problem.document()) + "\n\n";
+        return "event: problem\ndata: " + ResponseJson.text(problem.document()) + "\n\n";
     }
 
     /** Whether the block at a position is final, and the payer has the budget to get its messages. */

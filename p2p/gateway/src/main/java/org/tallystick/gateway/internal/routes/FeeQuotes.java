@@ -50,11 +50,11 @@ final class FeeQuotes {
     }
 
     private QuoteAnswer quote(AuthorizedRequest request) throws MalformedException {
-        Map<String, JsonNode> asked = request.takeJson().object(Set.of("sender", "contract", "call"));
+        Map<String, JsonNode> requested = request.takeJson().object(Set.of("sender", "contract", "call"));
         return new QuoteAnswer(quote(
-                AccountId.fromHex(asked.get("sender").text()),
-                new ContractId(asked.get("contract").text()),
-                Bytes.fromHex(asked.get("call").text())));
+                AccountId.fromHex(requested.get("sender").text()),
+                new ContractId(requested.get("contract").text()),
+                Bytes.fromHex(requested.get("call").text())));
     }
 
     private Optional<Fee.Quote> quote(AccountId sender, ContractId contract, Bytes call) {

@@ -128,7 +128,7 @@ public final class ListRoutes {
     private static Projection.Filter parseFilter(String text) {
         Matcher parts = FILTER.matcher(text);
         if (!parts.matches()) {
-            throw new IllegalArgumentException("where is FIELD:COMPARISON:VALUE, with eq, ne, lt, le, gt or ge");
+            throw new IllegalArgumentException("where must be FIELD:COMPARISON:VALUE, with eq, ne, lt, le, gt or ge");
         }
         String comparison = parts.group("comparison").toUpperCase(Locale.ROOT);
         return new Projection.Filter(

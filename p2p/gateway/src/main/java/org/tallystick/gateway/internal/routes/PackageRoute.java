@@ -67,7 +67,7 @@ public final class PackageRoute {
                 request.parameters().find("compare").map(Hash::fromHex).map(hash -> ReleaseRoutes.code(ledger, hash));
         Map<String, FormPart> form = request.takeForm(2);
         if (!form.containsKey(JAR) || !Set.of(JAR, SETTINGS).containsAll(form.keySet())) {
-            throw HttpProblem.malformed("the form has the part jar, and may have the part settings");
+            throw HttpProblem.malformed("the form must have the part jar, and may have the part settings");
         }
         List<String> problems = new ArrayList<>();
         List<PackagedCode> packaged = new ArrayList<>();

@@ -22,7 +22,7 @@ public record RouteDescription(
         Map<HttpStatus, String> otherResponses,
         Optional<ContractMember> expansion) {
 
-    /** What the parameter {@code name} in a route's path names. */
+    /** The kind of contract member that the path parameter {@code name} refers to. */
     public enum ContractMember {
         CALL,
         QUERY,

@@ -120,7 +120,7 @@ public final class StaticFiles {
             "html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml", "csv", "text/csv");
 
     /** A weight of 0 rejects a coding (RFC 9110, section 12.4.2). */
-    private static final Pattern GZIP_REFUSED = Pattern.compile("gzip;q=0[.0]*");
+    private static final Pattern GZIP_NOT_ACCEPTED = Pattern.compile("gzip;q=0[.0]*");
 
     private final Map<String, URL> sources = new HashMap<>();
     private final Map<FileVariant, GatewayResponse> loaded = new ConcurrentHashMap<>();
@@ -216,7 +216,7 @@ public final class StaticFiles {
                 acceptEncoding.toLowerCase(Locale.ROOT).replace(" ", "").split(",");
         return Stream.of(codings)
                 .anyMatch(coding -> coding.startsWith("gzip")
-                        && !GZIP_REFUSED.matcher(coding).matches());
+                        && !GZIP_NOT_ACCEPTED.matcher(coding).matches());
     }
 
     private Bytes asServed(String file) {

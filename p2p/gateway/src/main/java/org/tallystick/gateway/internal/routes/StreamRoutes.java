@@ -81,7 +81,7 @@ public final class StreamRoutes {
         return switch (parameters.find("wait").orElse("true")) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw new IllegalArgumentException("wait is true or false");
+            default -> throw new IllegalArgumentException("wait must be true or false");
         };
     }
 

@@ -188,7 +188,7 @@ function testimony(kind, finding, now) {
  * @param {{chainId: string, height: number, hash: string}} block that a verified proof is about
  * @param {{authorities: X509Certificate[], now: number}} trust
  * @returns {Promise<Anchor>}
- * @throws {LedgerError} if the anchor is damaged or of another block, or has a false receipt and no confirmed one
+ * @throws {LedgerError} if the anchor is corrupt or for another block, or has a false receipt and no confirmed one
  */
 export async function checkAnchor(encoded, block, { authorities, now }) {
   const evidence = ByteReader.whole(encoded, readEvidence);

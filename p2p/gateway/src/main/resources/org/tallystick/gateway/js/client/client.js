@@ -27,13 +27,13 @@ import { encodeCall } from './values.js';
 
 /**
  * @typedef {object} ConnectOptions
- * @property {string} [chainId] the ledger that you mean; without it the gateway is asked, which a hidden one refuses
+ * @property {string} [chainId] the ledger that you mean; without it it is requested from the gateway, which fails for a hidden ledger
  * @property {Key | KeyData} [key] to sign in and to make calls
  * @property {readonly (Key | KeyData)[]} [keys] in place of `key`, for an account that needs several signatures
  * @property {string} [account] the account that the keys sign for; by default that of the first key
  * @property {Payment} [payment] how calls pay on a ledger with fees
  * @property {() => number} [now] a clock in Unix milliseconds
- * @property {boolean} [takesGatewayTime] goes by the gateway's time once that refuses a token for its time. The gateway can
+ * @property {boolean} [takesGatewayTime] adopts the gateway's clock if a token is rejected for clock skew. The gateway can
  *   then get signatures that are valid much later, so this is for pages that it has served itself.
  * @property {Uint8Array} [checkpoint] as `verifyProof` takes it, for all proofs of this client
  * @property {number} [trustingPeriodMs] as `verifyProof` takes it
@@ -54,7 +54,7 @@ import { encodeCall } from './values.js';
  * @typedef {object} RowPage
  * @property {any[]} rows
  * @property {string} height of the block as of which the rows are read
- * @property {string} position from which a stream tells the changes
+ * @property {string} position from which a stream reports the changes
  * @property {string} [next] absent on the last page
  */
 
@@ -298,7 +298,7 @@ export class Client {
    * Signs a call once, submits it, and waits until it is final. Its personal records are deposited first.
    * @param {string} contract
    * @param {string} name of the call
-   * @param {object} [fields] copied at once, so that a later change does not count
+   * @param {object} [fields] copied immediately, so that a later change does not count
    * @returns {Promise<FinalTransaction>} one that has succeeded
    * @throws {LedgerError} the contract's reason if the call reverts; a rejection; or INDETERMINATE, as `submit` does
    */

@@ -171,7 +171,7 @@ export class Connection {
   #onLostBlocks;
   #token = NO_TOKEN;
 
-  /** The highest block that a call or a stream has shown. Nodes that lack it do not answer this connection. */
+  /** The highest block seen in a call or stream. Nodes below this height do not serve this connection. */
   #height = 0;
 
   /**

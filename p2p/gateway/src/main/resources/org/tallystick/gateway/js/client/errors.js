@@ -53,11 +53,11 @@ export class LedgerError extends Error {
     this.reason = safeText(reason);
 
     // These statements only declare the types of the details, so that an absent detail is no member.
-    /** @type {number | undefined} the HTTP status, if a server has answered */
+    /** @type {number | undefined} the HTTP status, if a server has responded */
     this.status;
     /** @type {ContractRecord | undefined} the contract's reason with its values, if a call or query has reverted */
     this.revert;
-    /** @type {Record<string, any> | undefined} what an application has said with its refusal, such as `triesLeft` */
+    /** @type {Record<string, any> | undefined} the details of an application's rejection, such as `triesLeft` */
     this.values;
     /** @type {number | undefined} for several calls in one transaction: the place of the one that reverted, from 0 */
     this.revertedPart;

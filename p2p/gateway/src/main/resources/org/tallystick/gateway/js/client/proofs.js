@@ -16,7 +16,7 @@ import { readPem } from './x509.js';
 /** @import { Checkpoint, Config, Genesis } from './genesis.js' */
 
 /**
- * What a verifier trusts besides the genesis.
+ * A verifier's trust settings, in addition to the genesis.
  * @typedef {object} Trust
  * @property {Uint8Array} [checkpoint] trusted in place of the genesis; no key of an earlier epoch counts then
  * @property {readonly string[]} [acceptRecoveries] ids of the recoveries to follow, as the present governors confirm them

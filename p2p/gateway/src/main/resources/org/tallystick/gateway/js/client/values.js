@@ -302,7 +302,7 @@ function recordCodec(fields) {
 }
 
 /**
- * Tells an enum from a record in the `types` of a schema.
+ * Distinguishes an enum from a record in the `types` of a schema.
  * @param {Field[] | string[]} definition
  * @returns {definition is string[]}
  */

@@ -78,7 +78,7 @@ export function readCertificate(certificate) {
 /**
  * @param {string} pem one or more certificates
  * @returns {X509Certificate[]}
- * @throws {LedgerError} MALFORMED if the text has none, or a damaged one
+ * @throws {LedgerError} MALFORMED if the text has none, or a corrupt one
  */
 export function readPem(pem) {
   const texts = Array.from(pem.matchAll(PEM_CERTIFICATE), ([, base64]) => base64.replace(/\s/g, ''));

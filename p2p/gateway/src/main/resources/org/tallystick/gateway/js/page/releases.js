@@ -1,4 +1,4 @@
-// What a governor sees of the code of a release, and the packaging of a jar by the governor's own node.
+// Release review for governors, and jar packaging on the governor's own node.
 import { language } from '../../words.js';
 import { download, output, secondaryButton } from './actions.js';
 import { el, facts, lines, link, note } from './elements.js';

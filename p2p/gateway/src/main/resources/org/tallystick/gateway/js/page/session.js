@@ -9,7 +9,7 @@ import { t } from './texts.js';
 /** @typedef {{name?: string, node: string, address: string}} Peer */
 
 /**
- * What an organisation has used of its quota, in bytes.
+ * An organisation's quota usage, in bytes.
  * @typedef {{organisation: string, bytesUsed: string, bytesPerDay: string, stateUsed: string, stateBytes: string}} Quota
  */
 

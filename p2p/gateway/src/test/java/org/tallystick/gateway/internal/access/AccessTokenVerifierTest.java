@@ -48,11 +48,11 @@ class AccessTokenVerifierTest {
             stub(Ledger.class, Map.of("now", () -> now, "chainId", () -> Hash.ZERO, "state", () -> state)),
             SignatureProvider.PORTABLE.verifier());
 
-    private static <T> T stub(Class<T> type, Map<String, Supplier<?>> answers) {
+    private static <T> T stub(Class<T> type, Map<String, Supplier<?>> responses) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
-                (proxy, method, arguments) -> answers.get(method.getName()).get()));
+                (proxy, method, arguments) -> responses.get(method.getName()).get()));
     }
 
     private static AccessToken signed(URI gateway, Signer... signers) {
@@ -63,7 +63,7 @@ class AccessTokenVerifierTest {
         verifier.verifyNew(statement, List.of(GATEWAY));
     }
 
-    private static void assertRefused(String reason, ThrowingCallable check) {
+    private static void assertRejected(String reason, ThrowingCallable check) {
         assertThatThrownBy(check)
                 .isInstanceOfSatisfying(
                         HttpProblem.class,
@@ -78,15 +78,15 @@ class AccessTokenVerifierTest {
         verifier.verifyAgain(statement);
 
         now = statement.until();
-        assertRefused("EXPIRED", () -> verifier.verifyAgain(statement));
+        assertRejected("EXPIRED", () -> verifier.verifyAgain(statement));
         now = NOW.minusMillis(1);
-        assertRefused("VALID_TOO_LONG", () -> verifyNew(statement));
+        assertRejected("VALID_TOO_LONG", () -> verifyNew(statement));
     }
 
     @Test
-    void aStatementForAnotherGatewayIsRefusedBeforeTheStateIsRead() {
+    void aStatementForAnotherGatewayIsRejectedBeforeTheStateIsRead() {
         AccessToken statement = signed(OTHER_GATEWAY, FIRST);
-        assertRefused("BAD_SIGNATURE", () -> verifyNew(statement));
+        assertRejected("BAD_SIGNATURE", () -> verifyNew(statement));
         assertThat(lookUps).isZero();
 
         verifier.verifyNew(statement, List.of(GATEWAY, OTHER_GATEWAY));
@@ -94,12 +94,12 @@ class AccessTokenVerifierTest {
 
     @Test
     void onlyEnoughOfThePresentKeysCount() {
-        assertRefused("WRONG_SIGNERS", () -> verifyNew(signed(GATEWAY, SECOND)));
+        assertRejected("WRONG_SIGNERS", () -> verifyNew(signed(GATEWAY, SECOND)));
 
         keys = Optional.of(BOTH_KEYS);
         verifyNew(signed(GATEWAY, FIRST, SECOND));
-        assertRefused("WRONG_SIGNERS", () -> verifier.verifyAgain(signed(GATEWAY, FIRST)));
-        assertRefused("WRONG_SIGNERS", () -> verifyNew(signed(GATEWAY, FIRST, FIRST)));
+        assertRejected("WRONG_SIGNERS", () -> verifier.verifyAgain(signed(GATEWAY, FIRST)));
+        assertRejected("WRONG_SIGNERS", () -> verifyNew(signed(GATEWAY, FIRST, FIRST)));
     }
 
     @Test
@@ -110,6 +110,6 @@ class AccessTokenVerifierTest {
                 good.signatures().get(0),
                 signed(OTHER_GATEWAY, SECOND).signatures().get(0));
 
-        assertRefused("BAD_SIGNATURE", () -> verifyNew(new AccessToken(ACCOUNT, good.until(), mixed)));
+        assertRejected("BAD_SIGNATURE", () -> verifyNew(new AccessToken(ACCOUNT, good.until(), mixed)));
     }
 }

@@ -72,23 +72,23 @@ class HiddenLedgerFilterTest {
     }
 
     @Test
-    void aKnownReaderPassesAtOnce() {
+    void aKnownReaderPassesImmediately() {
         assertThat(screen(CHAIN_ID, Optional.of(CompletableFuture.completedFuture(true))))
                 .isCompletedWithValue(true);
     }
 
     @Test
-    void everyRefusalComesAtTheSameTime() {
-        List<CompletableFuture<Boolean>> refusals = List.of(
+    void everyRejectionComesAtTheSameTime() {
+        List<CompletableFuture<Boolean>> rejections = List.of(
                 screen(CHAIN_ID, Optional.empty()),
                 screen(Hash.ZERO, Optional.of(CompletableFuture.completedFuture(true))),
                 screen(CHAIN_ID, Optional.of(CompletableFuture.completedFuture(false))),
                 screen(CHAIN_ID, Optional.of(CompletableFuture.failedFuture(new IllegalStateException("failed")))));
 
         runtime.advance(HiddenLedgerFilter.REJECTION_DELAY.minus(MOMENT));
-        assertThat(refusals).noneMatch(CompletableFuture::isDone);
+        assertThat(rejections).noneMatch(CompletableFuture::isDone);
         runtime.advance(MOMENT);
-        assertThat(refusals).allSatisfy(refusal -> assertThat(refusal).isCompletedWithValue(false));
+        assertThat(rejections).allSatisfy(rejection -> assertThat(rejection).isCompletedWithValue(false));
     }
 
     @Test
@@ -124,7 +124,7 @@ class HiddenLedgerFilterTest {
     }
 
     @Test
-    void aRefusalForTheTimeTellsTheTime() {
+    void aRejectionForTheTimeTellsTheTime() {
         HttpProblem tooLong = screening.rejectionOf(signed(CHAIN_ID, 601));
 
         assertThat(tooLong.reason()).isEqualTo("VALID_TOO_LONG");

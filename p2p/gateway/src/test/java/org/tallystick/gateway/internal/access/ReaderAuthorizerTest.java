@@ -149,7 +149,7 @@ class ReaderAuthorizerTest {
     }
 
     @Test
-    void aMemberWithoutTheRoleIsRefusedAtItsOwnCost() {
+    void aMemberWithoutTheRoleIsRejectedAtItsOwnCost() {
         RequestProgress progress = new RequestProgress(TestRequests.CLIENT);
 
         CompletableFuture<AuthorizedRequest> result = readers.authorize(signedBy(CLERK), progress, AccessScope.ALL);

@@ -37,7 +37,7 @@ class WebOriginsTest {
                 "https://town.example/v1",
                 "https://town.example/app/town"
             })
-    void anAddressThatCouldMeanAnotherPlaceIsRefused(String address) {
+    void anAddressThatCouldMeanAnotherPlaceIsRejected(String address) {
         assertThatIllegalArgumentException().isThrownBy(() -> WebOrigins.normalize(URI.create(address)));
     }
 

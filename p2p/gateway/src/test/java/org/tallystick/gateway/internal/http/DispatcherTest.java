@@ -174,7 +174,7 @@ class DispatcherTest {
     }
 
     @Test
-    void aRequestThatWaitedWhileItsBudgetRanOutIsRefused() {
+    void aRequestThatWaitedWhileItsBudgetRanOutIsRejected() {
         RequestProgress waiting = begin(TestRequests.get("/query"), 0);
         budgets.charge(CLIENT, Double.MAX_VALUE);
         runtime.runTasks();

@@ -34,7 +34,7 @@ import org.tallystick.model.Bytes;
 
 /** A forwarded request between two channels without sockets. The client's takes a piece only when the test says so. */
 class ForwardedExchangeTest implements ForwardedExchange.ExchangeListener {
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> received = new ArrayList<>();
     private final List<ChannelPromise> writes = new ArrayList<>();
     private final EmbeddedChannel upstream = new EmbeddedChannel();
     private final EmbeddedChannel client = new EmbeddedChannel(new ChannelOutboundHandlerAdapter() {
@@ -54,17 +54,17 @@ class ForwardedExchangeTest implements ForwardedExchange.ExchangeListener {
 
     @Override
     public void onWritten(boolean staysOpen) {
-        heard.add(staysOpen ? "written" : "written last");
+        received.add(staysOpen ? "written" : "written last");
     }
 
     @Override
     public void sendProblem(HttpProblem problem) {
-        heard.add(problem.reason());
+        received.add(problem.reason());
     }
 
     @Override
     public void abort() {
-        heard.add("abort");
+        received.add("abort");
     }
 
     private FullHttpRequest begin(HttpRequest head) {
@@ -74,7 +74,7 @@ class ForwardedExchangeTest implements ForwardedExchange.ExchangeListener {
                 .start(
                         CompletableFuture.completedFuture(upstream),
                         () -> Forwarder.requestFor("/ledgers/a/?q=\u00e9", head, Bytes.utf8("{}"), address),
-                        channel -> heard.add("reusable"));
+                        channel -> received.add("reusable"));
         client.runPendingTasks();
         return upstream.readOutbound();
     }
@@ -121,7 +121,7 @@ class ForwardedExchangeTest implements ForwardedExchange.ExchangeListener {
 
         upstream.writeInbound(LastHttpContent.EMPTY_LAST_CONTENT);
         writes.get(3).setSuccess();
-        assertThat(heard).containsExactly("reusable", "written");
+        assertThat(received).containsExactly("reusable", "written");
     }
 
     @Test
@@ -137,15 +137,15 @@ class ForwardedExchangeTest implements ForwardedExchange.ExchangeListener {
 
     @ParameterizedTest
     @CsvSource({"GET, false, BUSY", "GET, true, abort", "POST, false, abort"})
-    void aLostResponseIsAnErrorOnlyIfNothingCanHaveHappened(String method, boolean hasBegun, String expected) {
+    void aLostResponseIsAnErrorOnlyIfNothingCanHaveHappened(String method, boolean hasStarted, String expected) {
         begin(head(HttpMethod.valueOf(method)));
-        if (hasBegun) {
+        if (hasStarted) {
             upstream.writeInbound(ok());
         }
 
         upstream.close();
 
-        assertThat(heard).containsExactly(expected);
+        assertThat(received).containsExactly(expected);
     }
 
     private WeakReference<Bytes> beginWithBody(ForwardedExchange exchange, CompletableFuture<Channel> connection) {
@@ -153,7 +153,7 @@ class ForwardedExchangeTest implements ForwardedExchange.ExchangeListener {
         exchange.start(
                 connection,
                 () -> Forwarder.requestFor("/", head(HttpMethod.POST), body, InetAddress.getLoopbackAddress()),
-                channel -> heard.add("reusable"));
+                channel -> received.add("reusable"));
         return new WeakReference<>(body);
     }
 
@@ -169,6 +169,6 @@ class ForwardedExchangeTest implements ForwardedExchange.ExchangeListener {
         assertThat(body.get()).isNull();
         connection.complete(upstream);
         client.runPendingTasks();
-        assertThat(heard).containsExactly("reusable");
+        assertThat(received).containsExactly("reusable");
     }
 }

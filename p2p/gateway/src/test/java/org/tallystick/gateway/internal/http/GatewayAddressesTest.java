@@ -29,7 +29,7 @@ class GatewayAddressesTest {
         return head;
     }
 
-    private Map<String, String> headersOfRefusal(String target) {
+    private Map<String, String> headersOfRejection(String target) {
         return TestRequests.problemOf(catchThrowable(() -> addresses.resolve(get(target, "example.org"))))
                 .toResponse()
                 .headers();
@@ -47,8 +47,8 @@ class GatewayAddressesTest {
 
     @Test
     void aRedirectKeepsTheQueryOnlyIfItIsSafeInAHeader() {
-        assertThat(headersOfRefusal("/town/ledger?a=b")).containsEntry("location", "ledger/?a=b");
-        assertThat(headersOfRefusal("/town/ledger?a=é")).containsEntry("location", "ledger/");
+        assertThat(headersOfRejection("/town/ledger?a=b")).containsEntry("location", "ledger/?a=b");
+        assertThat(headersOfRejection("/town/ledger?a=é")).containsEntry("location", "ledger/");
     }
 
     @Test

@@ -216,7 +216,7 @@ class HttpConnectionTest {
     }
 
     @Test
-    void aRequestThatStaysHalfSentIsRefusedAndItsClientHasASecondToReadThat() {
+    void aRequestThatStaysHalfSentIsRejectedAndItsClientHasASecondToReadThat() {
         send(head("POST /size", "Content-Length: 3") + "1");
 
         assertThat(after(TIMEOUT.minus(MOMENT))).isEmpty();
@@ -310,7 +310,7 @@ class HttpConnectionTest {
     }
 
     @Test
-    void aRefusedClientThatGoesOnSendingIsNoLongerRead() {
+    void aRejectedClientThatContinuesSendingIsNoLongerRead() {
         assertThat(send(head("POST /size", "Content-Length: 9999999"))).startsWith("HTTP/1.1 413");
         assertThat(channel.config().isAutoRead()).isTrue();
 
@@ -320,7 +320,7 @@ class HttpConnectionTest {
     }
 
     @Test
-    void aClientWithoutBudgetGetsItsFirstProbeAtOnceAndAllElseASecondLate() {
+    void aClientWithoutBudgetGetsItsFirstProbeImmediatelyAndAllElseASecondLate() {
         budgets.charge(TestRequests.CLIENT, Double.MAX_VALUE);
 
         assertThat(send(head("GET /health"))).startsWith("HTTP/1.1 200");

@@ -69,7 +69,7 @@ class InboundLimiterTest {
     }
 
     @Test
-    void aRequestThatDripsIsRefusedAndOneInSmallPacketsIsNot() {
+    void aRequestThatDripsIsRejectedAndOneInSmallPacketsIsNot() {
         receive(200, 64);
         gate.reset();
         receive(16, 1);

@@ -50,7 +50,7 @@ class LedgerAddressesTest {
     }
 
     @Test
-    void otherHostsAreRefusedAndAPageGetsItsSlash() {
+    void otherHostsAreRejectedAndAPageGetsItsSlash() {
         for (String host : List.of("a.delft.ledgers.example", "delft.ledgers.example.org", "ledgers.example")) {
             assertThatThrownBy(() -> resolve(host, "/")).hasMessageContaining("not one of this gateway's configured addresses");
         }

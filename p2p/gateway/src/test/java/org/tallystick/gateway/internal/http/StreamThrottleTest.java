@@ -14,7 +14,7 @@ class StreamThrottleTest {
     }
 
     @Test
-    void aHeartbeatIsDueAtOnceAndFiveSecondsAfterEachWrite() {
+    void aHeartbeatIsDueImmediatelyAndFiveSecondsAfterEachWrite() {
         assertThat(pace.isHeartbeatDue()).isTrue();
         pace.onWritten();
         pass(4_999);

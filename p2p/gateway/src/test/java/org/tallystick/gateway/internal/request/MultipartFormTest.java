@@ -61,6 +61,6 @@ class MultipartFormTest {
                 .hasMessageContaining("at most 1 parts");
         assertThatThrownBy(() -> parse(FORM.replace("empty", "x".repeat(2_000))))
                 .hasMessageContaining("bytes of headers");
-        assertThatThrownBy(() -> parse(FORM.replace("empty", "text"))).hasMessageContaining("each name once");
+        assertThatThrownBy(() -> parse(FORM.replace("empty", "text"))).hasMessageContaining("unique part names");
     }
 }

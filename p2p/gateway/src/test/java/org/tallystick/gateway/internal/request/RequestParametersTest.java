@@ -33,8 +33,8 @@ class RequestParametersTest {
 
         assertThat(parameters.number("limit", 5, 5)).contains(5L);
         assertThat(parameters.number("absent", 1, 2)).isEmpty();
-        assertThatThrownBy(() -> parameters.number("limit", 6, 9)).hasMessage("limit is from 6 to 9, not 5");
-        assertThatThrownBy(() -> parameters.number("limit", 1, 4)).hasMessage("limit is from 1 to 4, not 5");
+        assertThatThrownBy(() -> parameters.number("limit", 6, 9)).hasMessage("limit must be from 6 to 9, not 5");
+        assertThatThrownBy(() -> parameters.number("limit", 1, 4)).hasMessage("limit must be from 1 to 4, not 5");
         assertThatIllegalArgumentException().isThrownBy(() -> parameters.number("word", 1, 9));
     }
 }

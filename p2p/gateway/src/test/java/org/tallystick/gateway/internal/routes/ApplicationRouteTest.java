@@ -21,13 +21,13 @@ import org.tallystick.model.Bytes;
 import org.tallystick.projection.Town;
 
 class ApplicationRouteTest {
-    private static final Duration LONGEST_CALL = Duration.ofMinutes(1);
-    /** An address may have 12 MiB under way, so three of these. */
+    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
+    /** An address may have 12 MiB in flight, which is three such bodies. */
     private static final int LARGE_BODY_BYTES = 4 << 20;
 
     private final ManualRuntime runtime = new ManualRuntime();
     private final CacheShares caches = CacheShares.ofSharedPort();
-    private final Route route = new ApplicationRoute(new FaultyApplication(), runtime, LONGEST_CALL, caches).route();
+    private final Route route = new ApplicationRoute(new FaultyApplication(), runtime, CALL_TIMEOUT, caches).route();
 
     /** Throws for the operation "fail", and never responds to any other. */
     private static final class FaultyApplication implements WebApplication {
@@ -65,7 +65,7 @@ class ApplicationRouteTest {
         }
         assertThatThrownBy(() -> callWithLargeBody("lose")).hasMessageContaining("share of calls");
 
-        runtime.advance(LONGEST_CALL);
+        runtime.advance(CALL_TIMEOUT);
 
         assertThat(callWithLargeBody("lose")).isNotDone();
     }
@@ -83,7 +83,7 @@ class ApplicationRouteTest {
                 .as("a stranger has not used up the part of members")
                 .isNotDone();
 
-        runtime.advance(LONGEST_CALL);
+        runtime.advance(CALL_TIMEOUT);
         assertThat(callWithLargeBody("lose")).isNotDone();
     }
 

@@ -51,8 +51,8 @@ class DepositRouteTest {
         return "--edge\r\nContent-Disposition: form-data; name=\"" + name + "\"\r\n\r\ntext\r\n";
     }
 
-    private <T> T played(Class<T> type, InvocationHandler answers) {
-        return type.cast(Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {type}, answers));
+    private <T> T played(Class<T> type, InvocationHandler responses) {
+        return type.cast(Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {type}, responses));
     }
 
     private Route route() {

@@ -73,7 +73,7 @@ class EventFeedTest {
     }
 
     @Test
-    void aFullPieceEndsAndTheNextGoesOnWithoutGapOrRepetition() {
+    void aFullPieceEndsAndTheNextContinuesWithoutGapOrRepetition() {
         StreamChunk first =
                 ask(all(StreamKind.EVENTS, ChainPosition.startOf(1))).join();
         StreamChunk second = ask(all(StreamKind.EVENTS, first.next())).join();

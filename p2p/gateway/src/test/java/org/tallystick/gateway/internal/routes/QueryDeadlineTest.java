@@ -20,7 +20,7 @@ class QueryDeadlineTest {
     }
 
     @Test
-    void aKindThatHangsIsRefusedUntilItReturnsAndStopsNoOtherKind() throws Exception {
+    void aKindThatHangsIsRejectedUntilItReturnsAndStopsNoOtherKind() throws Exception {
         CompletableFuture<String> hanging = new CompletableFuture<>();
         CompletableFuture<String> prompt = CompletableFuture.completedFuture("answer");
 

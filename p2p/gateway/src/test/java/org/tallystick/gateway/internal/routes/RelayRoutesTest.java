@@ -137,7 +137,7 @@ class RelayRoutesTest {
 
     @ParameterizedTest
     @EnumSource(Verdict.class)
-    void onlyARecordedBallotIsASuccessAndOnlyAPassingRefusalAsksToSendAgain(Verdict verdict) {
+    void onlyARecordedBallotIsASuccessAndOnlyAPassingRejectionAsksToSendAgain(Verdict verdict) {
         String expected = switch (verdict) {
             case RECORDED -> "ok";
             case UNKNOWN_POLL -> "404 UNKNOWN_POLL";

@@ -62,7 +62,7 @@ class FairWorkerTest {
     }
 
     @Test
-    void itGoesOnAfterMemoryWasShortBetweenJobs() {
+    void itContinuesAfterMemoryWasShortBetweenJobs() {
         Thread test = Thread.currentThread();
         AtomicBoolean isShort = new AtomicBoolean(true);
         WorkBudgets failing = new WorkBudgets(100_000, () -> {

@@ -28,7 +28,7 @@ class GatewayDepositQuotasTest {
         return new GatewayPayer(Tier.MEMBER, List.of(organisation, organisation + account));
     }
 
-    /** Deposits until it is refused; returns how often it was not. */
+    /** Deposits until rejected; returns the number of accepted deposits. */
     private int fill(GatewayPayer payer, int bytes) {
         for (int count = 0; ; count++) {
             try {
@@ -54,14 +54,14 @@ class GatewayDepositQuotasTest {
     }
 
     @Test
-    void smallDepositsAreBoundedInNumberUntilTheyAreNamedOrLapse() {
+    void smallDepositsAreBoundedInNumberUntilTheyAreNamedOrExpire() {
         assertThat(fill(member("town", 0), 1)).isEqualTo(342);
         unnamed.clear();
         assertThat(fill(member("town", 0), 1)).isEqualTo(342);
     }
 
     @Test
-    void aClientThatHasEachDepositNamedAtOnceStoresOneGibibyteADay() {
+    void aClientThatHasEachDepositNamedImmediatelyStoresOneGibibyteADay() {
         int stored = 0;
         for (int round = 0; round < 50; round++) {
             stored += fill(member("town", 0), LARGEST);
@@ -74,7 +74,7 @@ class GatewayDepositQuotasTest {
         assertThat(fill(member("town", 1), LARGEST)).isPositive();
     }
 
-    /** Has each deposit named at once; returns how many were stored. */
+    /** References each deposit immediately; returns the number stored. */
     private int storeAll(GatewayPayer payer) {
         int stored = 0;
         for (int round = 0; round < 20; round++) {
@@ -98,7 +98,7 @@ class GatewayDepositQuotasTest {
     }
 
     @Test
-    void smallDepositsThatAreNamedAtOnceAreBoundedInNumberForADay() {
+    void smallDepositsThatAreNamedImmediatelyAreBoundedInNumberForADay() {
         int stored = 0;
         for (int round = 0; round < 13; round++) {
             stored += fill(member("town", 0), 1);

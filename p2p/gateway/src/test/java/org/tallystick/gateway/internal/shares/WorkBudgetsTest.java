@@ -112,7 +112,7 @@ class WorkBudgetsTest {
     }
 
     @Test
-    void requestsOfOneNetworkThatAllEndAtOnceLockNoOtherNetworkOut() {
+    void requestsOfOneNetworkThatAllEndConcurrentlyLockNoOtherNetworkOut() {
         sustained(turn -> address("192.0.2." + turn % 50));
 
         hangUpAll(address("192.0.2.1"));
@@ -123,7 +123,7 @@ class WorkBudgetsTest {
 
     @Test
     @Tag("slow")
-    void requestsOfOneOrganisationThatAllEndAtOnceLockNoOtherOut() {
+    void requestsOfOneOrganisationThatAllEndConcurrentlyLockNoOtherOut() {
         sustained(turn -> member("delft", turn % 100));
         for (int request = 0; request < 1_500; request++) {
             budgets.charge(member("assen", 200), 1);
@@ -162,7 +162,7 @@ class WorkBudgetsTest {
     }
 
     @Test
-    void refusalsBeyondTheBudgetDoNotDriveUpTheGroups() {
+    void rejectionsBeyondTheBudgetDoNotDriveUpTheGroups() {
         for (int i = 0; i < 100_000; i++) {
             budgets.chargeWithinBudget(address("192.0.2.1"), 1);
         }

@@ -23,7 +23,7 @@ import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.SupplierDesk.HostedSupplier;
 import org.tallystick.examples.municipality.demo.story.Deal.DealKind;
 import org.tallystick.examples.municipality.demo.story.DeliveredInvoices.ReadInvoice;
-import org.tallystick.examples.municipality.demo.story.Refusals.BadInput;
+import org.tallystick.examples.municipality.demo.story.ExpectedRejections.BadInput;
 
 /** Scenario: a year of agreements and care, with failures. Each month's work is submitted on the second day of the next. */
 public final class AgreementYear {
@@ -64,14 +64,14 @@ public final class AgreementYear {
             region.advance(Duration.between(region.now(), Town.startOf(first).plus(Duration.ofHours(9))));
             region.open(step -> {});
             log.accept(plan.topology().members().size() + " organisations run their nodes");
-            HostedSupplier outsider = Deals.prepareParties(region, first.getYear());
+            HostedSupplier outsideSupplier = Deals.prepareParties(region, first.getYear());
             RegionScene scene = new RegionScene(
                     region,
                     plan,
                     Deals.of(plan, first),
-                    outsider,
+                    outsideSupplier,
                     new ShadowBooks(),
-                    new Refusals(),
+                    new ExpectedRejections(),
                     ConcurrentHashMap.newKeySet(),
                     log);
             ConcurrentUsers.forEach(scene.deals(), deal -> Deals.sign(scene, deal, first));
@@ -115,7 +115,7 @@ public final class AgreementYear {
                         });
         ConcurrentUsers.forEach(region.topology().ids(), id -> region.organisation(id).manager());
         withKill(month.getMonth() == Month.DECEMBER, work::state);
-        withKill(month.getMonth() == Month.JANUARY, work::answer);
+        withKill(month.getMonth() == Month.JANUARY, work::respond);
         ConcurrentUsers.runAll(2, lane -> {
             if (lane == 0) {
                 work.followUp();
@@ -126,7 +126,7 @@ public final class AgreementYear {
         scene.awaitDueCalls();
     }
 
-    /** The kill comes when the first of all who work has finished a step. */
+    /** Kills the node once the first worker has completed a step. */
     private void withKill(boolean isKilling, Runnable work) {
         int before = stepsSoFar();
         ConcurrentUsers.runAll(isKilling ? 2 : 1, lane -> {
@@ -169,7 +169,7 @@ public final class AgreementYear {
                 Deals.transfer(scene, scene.deal(DealKind.MOVING), DemoTown.FOUNDATION);
                 settle();
                 badInputs.amendedMeanwhile(month);
-                scene.log().accept("an agreement has another supplier, and one other terms");
+                scene.log().accept("one agreement is transferred, and one amended");
             }
             case JANUARY -> badInputs.tooLate(month);
             case MARCH ->
@@ -201,7 +201,7 @@ public final class AgreementYear {
         ConcurrentUsers.forEach(desks, desk -> paymentFiles.addAndGet(desk.pay().size()));
         region.catchUp();
         ConcurrentUsers.forEach(desks, BooksDesk::receive);
-        scene.log().accept("all is netted and paid");
+        scene.log().accept("all invoices are netted and paid");
     }
 
     private ScenarioResults collectResults(int firstYear) throws IOException {
@@ -217,7 +217,7 @@ public final class AgreementYear {
         results.mustReach("nettings", nettings.get(), 1);
         results.note("payment_files", paymentFiles.get());
         results.note("outages_s", outages);
-        List<BadInput> tried = scene.refusals().all();
+        List<BadInput> tried = scene.rejections().all();
         results.note("bad_inputs", tried);
         results.mustBeZero(
                 "wrong_reasons",
@@ -227,11 +227,11 @@ public final class AgreementYear {
         results.note("blocks", region.ledger().head().height());
         scene.log().accept("the books are compared, and each invoice is checked");
 
-        Map<String, Long> places = reckoning.searchPersonalData(care.mothers());
+        Map<String, Long> locations = reckoning.searchPersonalData(care.mothers());
         results.mustBeZero(
                 "personal_data_found",
-                places.values().stream().mapToLong(Long::longValue).sum());
-        results.note("personal_data_places", places);
+                locations.values().stream().mapToLong(Long::longValue).sum());
+        results.note("personal_data_places", locations);
         List<String> differences = scene.books().differences();
         results.mustBeZero("books_differ_cents", scene.books().differingCents());
         results.check("differences", differences, differences.isEmpty());

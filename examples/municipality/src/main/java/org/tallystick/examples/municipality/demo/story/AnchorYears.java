@@ -43,7 +43,7 @@ final class AnchorYears {
     private static final Duration REAL_PAUSE = Duration.ofMillis(500);
     private static final Duration SKIPPED_PAUSE = Duration.ofMinutes(2);
 
-    private final PapersScene scene;
+    private final CertificateScene scene;
     private final DemoTown town;
     private final DemoAnchoring anchoring;
 
@@ -56,7 +56,7 @@ final class AnchorYears {
     private long blocksInOutages;
 
     /** Call it before the town opens. */
-    AnchorYears(PapersScene scene) throws IOException {
+    AnchorYears(CertificateScene scene) throws IOException {
         this.scene = scene;
         this.town = scene.town();
         Duration certificateLife =
@@ -75,14 +75,14 @@ final class AnchorYears {
     }
 
     /** Each tenth of the scenario ends with a different kind of outage, lasting three months in a ten-year run. */
-    static Behaviour behaviourIn(int month, PapersPlan plan) {
+    static Behaviour behaviourIn(int month, CertificatePlan plan) {
         int period = Math.max(3, plan.monthAt(10));
         int length = Math.max(1, period / 4);
         return month % period < period - length ? Behaviour.HONEST : FAULTS.get(month / period % FAULTS.size());
     }
 
     /** Call it before the clock moves on to a month. */
-    void begin(int month) {
+    void startMonth(int month) {
         Behaviour next = behaviourIn(month, scene.plan());
         if (next != behaviour && next != Behaviour.HONEST) {
             outages++;
@@ -99,7 +99,7 @@ final class AnchorYears {
     }
 
     /** Last month's blocks must be witnessed by now; or else health must say why not. The first outage also has a restart. */
-    void end() {
+    void finishMonth() {
         if (behaviour == Behaviour.HONEST) {
             await(
                     "a receipt for block " + lastMonthsHead,
@@ -146,7 +146,7 @@ final class AnchorYears {
                     .account(town.governorKey(DemoTown.FOUNDATION))
                     .call(new CertificateRecords.Refresh())
                     .join();
-            end();
+            finishMonth();
         }
         Ledger ledger = town.ledger();
         List<Anchor> anchors = LongStream.rangeClosed(1, lastMonthsHead)

@@ -66,7 +66,7 @@ record BadInputs(RegionScene scene) {
     private static final Duration STOP = Duration.ofDays(20);
 
     private void expect(String reason, String tried, Runnable attempt) {
-        scene.refusals().expect(reason, tried, attempt);
+        scene.rejections().expect(reason, tried, attempt);
     }
 
     private static WorkBatch batchOf(WorkBasis basis, YearMonth period, String worker, long hundredths) {
@@ -220,7 +220,7 @@ record BadInputs(RegionScene scene) {
     private void expectDispute(DisputeGround ground, String tried, WorkEntry entry) {
         DemoWait.await("the client's node", () -> scene.row(entry.id()).state() != WorkState.APPROVED);
         WorkRow row = scene.row(entry.id());
-        scene.refusals()
+        scene.rejections()
                 .note(
                         ground.name(),
                         tried,

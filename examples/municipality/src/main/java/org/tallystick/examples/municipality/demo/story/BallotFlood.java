@@ -54,7 +54,7 @@ final class BallotFlood {
         this.relays = relays;
     }
 
-    /** Makes false ballots of all kinds for each poll, in proportion to its voters, and with other codes in each round. */
+    /** Forges ballots of every kind for each poll, in proportion to its voters, with different codes in each round. */
     List<Cast> forge(List<ScenarioPoll> polls, int round, int rounds) {
         List<Cast> forged = new ArrayList<>();
         for (ScenarioPoll poll : polls) {
@@ -70,7 +70,7 @@ final class BallotFlood {
         return forged;
     }
 
-    /** Sends without a pause, as fast as the relays answer. Each ballot goes to one relay after another. */
+    /** Sends as fast as the relays respond. Each ballot goes to one relay after another. */
     void sendToRelays(List<Cast> forged, int voters) {
         inParallel(voters * AT_RELAYS_PER_VOTER, number -> {
             URI relay = relays.get((number + number / forged.size()) % relays.size());
@@ -134,15 +134,15 @@ final class BallotFlood {
     }
 
     void report(ScenarioResults results) {
-        results.mustReach("false_ballots_at_relays", answered(atRelays), 1);
-        results.mustReach("false_ballots_at_ledger", answered(atLedger), 1);
+        results.mustReach("false_ballots_at_relays", responseCount(atRelays), 1);
+        results.mustReach("false_ballots_at_ledger", responseCount(atLedger), 1);
         results.mustBeZero(
                 "false_ballots_accepted", atRelays.getOrDefault(ACCEPTED, 0L) + atLedger.getOrDefault(ACCEPTED, 0L));
         results.note("answers_of_relays", new TreeMap<>(atRelays));
         results.note("answers_of_ledger", new TreeMap<>(atLedger));
     }
 
-    private static long answered(Map<String, Long> answers) {
-        return answers.values().stream().mapToLong(Long::longValue).sum() - answers.getOrDefault(UNANSWERED, 0L);
+    private static long responseCount(Map<String, Long> responses) {
+        return responses.values().stream().mapToLong(Long::longValue).sum() - responses.getOrDefault(UNANSWERED, 0L);
     }
 }

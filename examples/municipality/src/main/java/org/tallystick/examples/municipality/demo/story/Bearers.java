@@ -18,7 +18,7 @@ import org.tallystick.examples.municipality.demo.story.TrackedCertificate.CodeFo
 import org.tallystick.model.Bytes;
 
 /** Honest and dishonest presentations of valid certificates to the landlord. Not thread-safe. */
-record Bearers(PapersScene scene, Landlord landlord) {
+record Bearers(CertificateScene scene, Landlord landlord) {
     private static final String AUDIENCE = "Verhuur Van Dam";
     private static final int CORRUPT_EVERY = 16;
 
@@ -44,12 +44,12 @@ record Bearers(PapersScene scene, Landlord landlord) {
         expectShown(landlord.expect("all fields shown", Status.VALID, whole, now), certificate.values(), Subject.NAMED);
 
         Challenge challenge = Challenge.fresh(AUDIENCE);
-        String answer = CertificateHolder.answer(
+        String response = CertificateHolder.answer(
                 onlyAge, certificate.phone().orElseThrow().key(), challenge, now);
-        expectShown(landlord.expect("challenge answered", Status.VALID, answer, now, challenge), age, Subject.PROVEN);
-        landlord.expect("answer replayed", Status.NOT_THE_HOLDER, answer, now, Challenge.fresh(AUDIENCE));
+        expectShown(landlord.expect("challenge answered", Status.VALID, response, now, challenge), age, Subject.PROVEN);
+        landlord.expect("answer replayed", Status.NOT_THE_HOLDER, response, now, Challenge.fresh(AUDIENCE));
         Challenge relayed = new Challenge("another landlord", challenge.nonce());
-        landlord.expect("answer meant for another checker", Status.NOT_THE_HOLDER, answer, now, relayed);
+        landlord.expect("answer meant for another checker", Status.NOT_THE_HOLDER, response, now, relayed);
         landlord.expect("copy without an answer", Status.NOT_THE_HOLDER, whole, now, challenge);
         String borrowed = CertificateHolder.answer(onlyAge, P256Key.generate(), challenge, now);
         landlord.expect("copy answered with another key", Status.NOT_THE_HOLDER, borrowed, now, challenge);
@@ -86,8 +86,8 @@ record Bearers(PapersScene scene, Landlord landlord) {
         for (int place = paper.length() % CORRUPT_EVERY; place < paper.length(); place += CORRUPT_EVERY) {
             char other = paper.charAt(place) == '0' ? '1' : '0';
             String changed = paper.substring(0, place) + other + paper.substring(place + 1);
-            for (String damaged : List.of(changed, paper.substring(0, place))) {
-                boolean isValid = landlord.knowledge().check(damaged, now).isValid();
+            for (String corrupt : List.of(changed, paper.substring(0, place))) {
+                boolean isValid = landlord.knowledge().check(corrupt, now).isValid();
                 scene.verdicts().expect("printed code changed or cut", false, isValid);
             }
         }

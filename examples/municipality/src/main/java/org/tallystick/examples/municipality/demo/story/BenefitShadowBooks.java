@@ -26,12 +26,12 @@ final class BenefitShadowBooks {
     /** A sale. Its {@code serial} counts those of the whole town. */
     record BookedPayment(ShadowBalance pocket, String iban, long serial) {}
 
-    private final List<ShadowBalance> pockets = new ArrayList<>();
+    private final List<ShadowBalance> balances = new ArrayList<>();
     private final Map<String, Long> owed = new HashMap<>(); // by the payee's own IBAN
     private final Map<String, NavigableMap<Long, AwaitedRefund>> refunds = new HashMap<>(); // by IBAN and serial
     private final Map<String, Long> atBank = new TreeMap<>();
     private final Set<String> unpayable = new HashSet<>();
-    private final Map<String, Long> rightRefusals = new TreeMap<>();
+    private final Map<String, Long> expectedRejections = new TreeMap<>();
     private final List<String> differences = new ArrayList<>();
     private long granted;
     private long paid;
@@ -39,10 +39,10 @@ final class BenefitShadowBooks {
     private long paidTwice;
     private long payments;
     private long overspent;
-    private long wrongRefusals;
+    private long unexpectedRejections;
 
     synchronized void grant(ShadowBalance pocket) {
-        pockets.add(pocket);
+        balances.add(pocket);
         granted += pocket.left();
     }
 
@@ -120,19 +120,19 @@ final class BenefitShadowBooks {
         return new TreeMap<>(atBank);
     }
 
-    /** Runs an attempt, and notes a difference if it is refused. */
+    /** Runs an attempt and records a difference if it is rejected. */
     void mustWork(Runnable attempt) {
         try {
             attempt.run();
         } catch (OperationRejectedException e) {
             synchronized (this) {
-                wrongRefusals++;
+                unexpectedRejections++;
                 differences.add("refused with " + e.getMessage());
             }
         }
     }
 
-    /** Runs an attempt to pay some cents, and notes a difference unless it is refused with this very reason. */
+    /** Runs a payment attempt and records a difference unless it is rejected with exactly this reason. */
     void mustFail(String reason, long cents, Runnable attempt) {
         mustWork(() -> {
             try {
@@ -142,7 +142,7 @@ final class BenefitShadowBooks {
                     throw e;
                 }
                 synchronized (this) {
-                    rightRefusals.merge(reason, 1L, Long::sum);
+                    expectedRejections.merge(reason, 1L, Long::sum);
                 }
                 return;
             }
@@ -160,7 +160,7 @@ final class BenefitShadowBooks {
     }
 
     synchronized List<ShadowBalance> pockets() {
-        return List.copyOf(pockets);
+        return List.copyOf(balances);
     }
 
     /** The sums of all schemes. */
@@ -172,21 +172,21 @@ final class BenefitShadowBooks {
         return payments;
     }
 
-    /** The cents that were paid although they should have been refused. */
+    /** The cents paid in attempts that should have been rejected. */
     synchronized long overspent() {
         return overspent;
     }
 
-    synchronized long wrongRefusals() {
-        return wrongRefusals;
+    synchronized long unexpectedRejections() {
+        return unexpectedRejections;
     }
 
     /** How often each reason was given as expected. */
-    synchronized Map<String, Long> rightRefusals() {
-        return new TreeMap<>(rightRefusals);
+    synchronized Map<String, Long> expectedRejections() {
+        return new TreeMap<>(expectedRejections);
     }
 
-    /** The first ones. */
+    /** Returns the first differences recorded. */
     synchronized List<String> differences() {
         return differences.stream().limit(MAX_DIFFERENCES).toList();
     }

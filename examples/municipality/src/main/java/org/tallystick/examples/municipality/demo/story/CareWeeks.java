@@ -70,28 +70,28 @@ final class CareWeeks {
             desk.week(mother, carer, quartersOf(number));
             return;
         }
-        CareWeek week = desk.begin(mother, carer);
+        CareWeek week = desk.startWeek(mother, carer);
         List<CareStep> steps = desk.visits(carer, mother.due(), quartersOf(number));
         List<CareStep> lastVisit = steps.subList(steps.size() - 1, steps.size());
         desk.change(desk.office(), week, steps.subList(0, steps.size() - 1));
-        scene.refusals()
+        scene.rejections()
                 .expect(
                         "AboveIndication",
                         "log more hours than are indicated",
                         () -> desk.change(desk.office(), week, lastVisit));
-        twoCarersAtOnce(desk, week, (EnterVisit) steps.get(1));
+        twoOverlappingCarers(desk, week, (EnterVisit) steps.get(1));
         desk.giveExtra(week, EXTRA_QUARTERS);
         desk.change(desk.office(), week, lastVisit);
         desk.answer(week, /* isAccepted= */ true);
         desk.close(week);
     }
 
-    private void twoCarersAtOnce(CareDesk desk, CareWeek week, EnterVisit visit) {
+    private void twoOverlappingCarers(CareDesk desk, CareWeek week, EnterVisit visit) {
         List<Hash> both = List.of(CareDesk.personOf(desk.carer(0)), CareDesk.personOf(desk.carer(1)));
         List<CareStep> steps = List.of(
                 new CareStep.SetCareTeam(new CareTeam(both, desk.team(0).midwife())),
                 new EnterVisit(Secrets.random(), Optional.empty(), Optional.of(both.get(1)), visit.start(), 4));
-        scene.refusals().expect("TwoCarers", "log two carers at once", () -> desk.change(desk.office(), week, steps));
+        scene.rejections().expect("TwoCarers", "log two carers at once", () -> desk.change(desk.office(), week, steps));
     }
 
     /** Care is billed in the month in which its cases are ready. */

@@ -46,7 +46,7 @@ final class CertificateYears {
 
     private static final int SIGNING_TERM = 35;
 
-    private final PapersScene scene;
+    private final CertificateScene scene;
     private final DemoTown town;
     private final CertificateDesk desk;
     private final Landlord landlord;
@@ -59,7 +59,7 @@ final class CertificateYears {
     private String longestCode = "";
     private long acceptedForgeries;
 
-    CertificateYears(PapersScene scene) {
+    CertificateYears(CertificateScene scene) {
         this.scene = scene;
         this.town = scene.town();
         this.desk = new CertificateDesk(town);

@@ -158,7 +158,7 @@ final class Deals {
 
     static TermsBuilder termsOf(Deal deal, Party supplier, LocalDate first) {
         TermsBuilder terms = new TermsBuilder(new Party(deal.client), supplier, first, deal.lastDay)
-                .words("Overeenkomst " + (deal.number + 1), "")
+                .titleAndDescription("Overeenkomst " + (deal.number + 1), "")
                 .codes(new Codes("43510", "610"), new Codes("83510", "720"), deal.routing())
                 .indexing(BigDecimal.valueOf(deal.indexing, 2).toPlainString())
                 .maximum(MAXIMUM);

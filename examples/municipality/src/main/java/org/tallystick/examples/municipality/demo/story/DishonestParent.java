@@ -93,7 +93,7 @@ final class DishonestParent {
         judge.newAttempt(
                         "parent/wrong-signature",
                         "A claim with a wrong signature, to leave a dossier \"paid automatically\"")
-                .mustBeRejected("WrongSignature", () -> phone.client().call(wronglySigned), refusal -> storedClaim());
+                .mustBeRejected("WrongSignature", () -> phone.client().call(wronglySigned), rejection -> storedClaim());
 
         ClaimCosts second = phone.claimOf(school, terms, Bytes.utf8("abc"));
         Instruction sameNumber = new Instruction(
@@ -101,12 +101,12 @@ final class DishonestParent {
         ClaimCosts threeBytes = new ClaimCosts(
                 terms, second.photo(), RawCalls.sign(town, Relay.class, sameNumber, phone.keyOf(school)));
         judge.newAttempt("parent/same-number", "A claim with the same number in another scheme, and three bytes as its bill")
-                .mustBeRejected("BadPhoto", () -> phone.client().call(threeBytes), refusal -> storedClaim());
+                .mustBeRejected("BadPhoto", () -> phone.client().call(threeBytes), rejection -> storedClaim());
 
         ClaimCosts signed = phone.claimOf(school, terms, Caseworker.newPhoto());
         ClaimCosts swapped = new ClaimCosts(terms, Blob.of(Caseworker.newPhoto()), signed.claim());
         judge.newAttempt("parent/other-bill", "A signed claim, sent with another bill than the one that it names")
-                .mustBeRejected("OtherRequest", () -> phone.client().call(swapped), refusal -> storedClaim());
+                .mustBeRejected("OtherRequest", () -> phone.client().call(swapped), rejection -> storedClaim());
     }
 
     private Optional<String> storedClaim() {

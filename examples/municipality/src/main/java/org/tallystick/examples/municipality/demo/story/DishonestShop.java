@@ -75,7 +75,7 @@ final class DishonestShop {
                 .mustBeRejected(
                         "NotShowing",
                         () -> till.client().call(new AskHolder(shown.code(), shop.scheme(), FIFTY_EUROS)),
-                        refusal -> till.awaitAnswer(shown.code()).map(pass -> "the shop has a pass"));
+                        rejection -> till.awaitResponse(shown.code()).map(pass -> "the shop has a pass"));
     }
 
     private Purchase overcharges() {
@@ -158,7 +158,7 @@ final class DishonestShop {
                 .mustBeRejected(
                         "NotEnoughLeft",
                         () -> till.book(tooMuch),
-                        refusal -> Optional.of(refusal.values())
+                        rejection -> Optional.of(rejection.values())
                                 .filter(values -> !values.isEmpty())
                                 .map(values -> "it tells " + values));
     }
@@ -187,7 +187,7 @@ final class DishonestShop {
                 .mustBeRejected(
                         "Suspended",
                         () -> till.book(scene.shopping().signedSale(shop, customer, pocket, AGREED)),
-                        refusal -> wasPaid ? Optional.of("the bank has paid it") : Optional.empty());
+                        rejection -> wasPaid ? Optional.of("the bank has paid it") : Optional.empty());
         judge.newAttempt("shop/reinstates-itself", "The suspended shop sends Reinstate")
                 .mustBeRejected(
                         "MissingRole",

@@ -27,7 +27,7 @@ import org.tallystick.proof.LightClient;
 
 /** Simulates owners who notarize documents and archive the proofs, which a third party verifies years later. Not thread-safe. */
 final class DocumentYears {
-    private final PapersScene scene;
+    private final CertificateScene scene;
     private final DemoTown town;
     private final AnchorYears anchors;
     private final NotaryDesk desk;
@@ -42,16 +42,16 @@ final class DocumentYears {
      * A proof file with its expected values.
      *
      * @param owners whose leases it is about
-     * @param asked before the root was sent
-     * @param answered when the proof had come
+     * @param requestedAt before the root was sent
+     * @param respondedAt when the proof had come
      */
-    private record Folder(Bytes file, List<Applicant> owners, Instant asked, Instant answered) {
+    private record Folder(Bytes file, List<Applicant> owners, Instant requestedAt, Instant respondedAt) {
         Folder with(Bytes other) {
-            return new Folder(other, owners, asked, answered);
+            return new Folder(other, owners, requestedAt, respondedAt);
         }
     }
 
-    DocumentYears(PapersScene scene, AnchorYears anchors) {
+    DocumentYears(CertificateScene scene, AnchorYears anchors) {
         this.scene = scene;
         this.town = scene.town();
         this.anchors = anchors;
@@ -71,9 +71,9 @@ final class DocumentYears {
     }
 
     private NotaryProof notarize(List<Applicant> owners, Function<List<NotarizedFile>, NotaryProof> way) {
-        Instant asked = town.now();
+        Instant requestedAt = town.now();
         NotaryProof proof = way.apply(owners.stream().map(Applicant::lease).toList());
-        archive.add(new Folder(proof.toBytes(), owners, asked, town.now()));
+        archive.add(new Folder(proof.toBytes(), owners, requestedAt, town.now()));
         return proof;
     }
 
@@ -83,9 +83,12 @@ final class DocumentYears {
         scene.verdicts().expect("anchor added early", true, anchorIn(neverRenewed, verifier) instanceof Witnessed);
     }
 
-    /** Adds the anchor to each old proof, from each of the first nodes in turn. One that began with a snapshot cannot. */
+    /**
+     * Adds the anchor to each old proof, using the original nodes round-robin. A node bootstrapped from a snapshot cannot serve
+     * it.
+     */
     void anchorAll() throws MalformedException {
-        List<String> nodes = PapersPlan.INITIAL_VALIDATORS;
+        List<String> nodes = CertificatePlan.INITIAL_VALIDATORS;
         for (int index = 0; index < archive.size(); index++) {
             Folder folder = archive.get(index);
             archive.set(index, folder.with(anchored(folder.file(), town.node(nodes.get(index % nodes.size())))));
@@ -163,10 +166,10 @@ final class DocumentYears {
     /** A stamp has whole seconds, and may add its accuracy; a block's time is that of the validators. */
     private void checkTimes(Folder folder, Proven proven) throws MalformedException {
         scene.verdicts()
-                .expect("time of the ledger", true, isAbout(proven.entry().time(), folder.asked(), folder.answered()));
+                .expect("time of the ledger", true, isAbout(proven.entry().time(), folder.requestedAt(), folder.respondedAt()));
         AnchorVerdict verdict = verifier.verify(proven.ledger(), evidenceIn(folder.file()), town.now());
         boolean isRight = verdict instanceof Witnessed witnessed
-                && isAbout(witnessed.existedBy(), folder.asked(), anchors.witnessedBy(heightOf(proven)));
+                && isAbout(witnessed.existedBy(), folder.requestedAt(), anchors.witnessedBy(heightOf(proven)));
         scene.verdicts()
                 .expect(
                         "existed no later than",

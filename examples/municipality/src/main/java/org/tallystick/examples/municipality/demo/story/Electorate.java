@@ -20,14 +20,14 @@ import org.tallystick.proof.LightClient;
 
 /** Simulated residents who vote over HTTP like the voting page, and trust only proofs. Thread-safe. */
 final class Electorate {
-    /** How many vote at the same time. */
+    /** Number of concurrent voters. */
     private static final int CONCURRENCY = 64;
 
     private final List<RelayVoter> routes = new ArrayList<>();
     private final Timings times = new Timings();
     private final AtomicInteger repeats = new AtomicInteger();
 
-    /** A resident, by the place of her letter. */
+    /** A resident, identified by the index of her letter. */
     record Elector(ScenarioPoll poll, int number) {}
 
     /** Each relay is the first choice of some voters. */
@@ -64,7 +64,7 @@ final class Electorate {
         }
     }
 
-    /** Throws if the relays refuse her. */
+    /** Throws if the relays reject the ballot. */
     void vote(Elector voter) {
         Visit visit = new Visit(voter);
         times.of(() -> {

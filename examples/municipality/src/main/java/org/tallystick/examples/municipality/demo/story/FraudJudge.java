@@ -38,9 +38,9 @@ final class FraudJudge {
             this.tried = tried;
         }
 
-        /** The attempt must be refused for a reason, and move no money. */
+        /** The attempt must be rejected with the given reason and move no money. */
         void mustBeRejected(String reason, Runnable attempt) {
-            mustBeRejected(reason, attempt, refusal -> Optional.empty());
+            mustBeRejected(reason, attempt, rejection -> Optional.empty());
         }
 
         /** The same with a last check, which may name something else that the thief has gained. */
@@ -50,13 +50,13 @@ final class FraudJudge {
             try {
                 attempt.run();
                 conclude(FraudVerdict.UNSEEN, "it was not refused");
-            } catch (OperationRejectedException refusal) {
-                Optional<String> amiss = Optional.of("refused with " + refusal.getMessage() + " instead of " + reason)
-                        .filter(any -> !refusal.getMessage().equals(reason))
+            } catch (OperationRejectedException rejection) {
+                Optional<String> amiss = Optional.of("refused with " + rejection.getMessage() + " instead of " + reason)
+                        .filter(any -> !rejection.getMessage().equals(reason))
                         .or(() -> money.get().equals(before)
                                 ? Optional.empty()
                                 : Optional.of("refused, but money has moved"))
-                        .or(() -> gain.apply(refusal));
+                        .or(() -> gain.apply(rejection));
                 conclude(amiss.isPresent() ? FraudVerdict.UNSEEN : FraudVerdict.REFUSED, amiss.orElse(reason));
             }
         }
@@ -72,8 +72,8 @@ final class FraudJudge {
                 conclude(
                         shown.isPresent() ? FraudVerdict.SEEN : FraudVerdict.UNSEEN,
                         shown.orElse("the auditor's pages do not show it"));
-            } catch (OperationRejectedException refusal) {
-                conclude(FraudVerdict.UNSEEN, "stopped half-way by " + refusal.getMessage());
+            } catch (OperationRejectedException rejection) {
+                conclude(FraudVerdict.UNSEEN, "stopped half-way by " + rejection.getMessage());
             }
         }
 

@@ -24,7 +24,7 @@ final class Landlord {
     private static final int CORRUPTED_POSITIONS = 20;
     private static final int MAX_CHECK_MILLIS = 50;
 
-    private final PapersScene scene;
+    private final CertificateScene scene;
     private final CertificateDesk desk;
     private final LightClient client;
     private final Timings checks = new Timings();
@@ -32,7 +32,7 @@ final class Landlord {
     private CertificateRegistrySnapshot knowledge; // null before the first update
     private int largestFile;
 
-    Landlord(PapersScene scene, CertificateDesk desk) {
+    Landlord(CertificateScene scene, CertificateDesk desk) {
         this.scene = scene;
         this.desk = desk;
         this.client = scene.lightClient();

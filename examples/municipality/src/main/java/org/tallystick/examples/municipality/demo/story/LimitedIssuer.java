@@ -68,7 +68,7 @@ final class LimitedIssuer {
         judge.newAttempt(
                         "issuer/three-rights",
                         "Two persons with that limit order three rights moved, each within the limit")
-                .mustBeRejected("MissingRole", this::orderAllMoves, refusal -> movedRight());
+                .mustBeRejected("MissingRole", this::orderAllMoves, rejection -> movedRight());
     }
 
     private void appoint() {

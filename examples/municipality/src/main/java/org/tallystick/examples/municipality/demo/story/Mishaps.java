@@ -28,7 +28,7 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Hash;
 
 /** Accidental failures during the school year. */
-final class Mishaps {
+final class ScenarioIncidents {
     /** The amount used for payments that must be rejected. */
     private static final long EURO = 100;
 
@@ -39,7 +39,7 @@ final class Mishaps {
     private final Population people;
     private final BenefitShadowBooks books;
 
-    Mishaps(Scene scene) {
+    ScenarioIncidents(Scene scene) {
         this.scene = scene;
         this.town = scene.town();
         this.people = scene.people();
@@ -130,7 +130,7 @@ final class Mishaps {
         scene.log().accept("the same list is uploaded again");
     }
 
-    void twoTillsAtOnce() {
+    void twoConcurrentTills() {
         ScenarioFamily family = people.family(Part.UNLUCKY);
         ShadowBalance pocket = family.in(people.kindpakket()).get(1);
         long all = pocket.left();
@@ -147,13 +147,13 @@ final class Mishaps {
 
     void stoppedScheme() {
         town.officer(0).call(new PauseScheme(people.kindpakket()));
-        mustRefuseASale("WrongState");
+        mustRejectASale("WrongState");
         town.carryOut(new ResumeScheme(people.kindpakket()));
-        scene.log().accept("a scheme was stopped and resumed");
+        scene.log().accept("a scheme was paused and resumed");
     }
 
     /** A family with money left tries to spend a euro of the Kindpakket. */
-    void mustRefuseASale(String reason) {
+    void mustRejectASale(String reason) {
         ScenarioFamily family = people.family(Part.UNLUCKY);
         ScenarioShop shop = people.bicycleShop();
         Pay sale = scene.shopping().signedSale(shop, family, family.first(people.kindpakket()), EURO);

@@ -85,12 +85,12 @@ final class MonthOfWork {
     }
 
     /** The clients accept, dispute or keep silent. */
-    void answer() {
+    void respond() {
         Map<Deal, Boolean> disputes = disputes();
-        ConcurrentUsers.forEach(working, deal -> answer(deal, disputes.containsKey(deal)));
+        ConcurrentUsers.forEach(working, deal -> respond(deal, disputes.containsKey(deal)));
     }
 
-    /** Once that is billed, the suppliers correct, withdraw and credit, and the clients answer again. */
+    /** Once that is billed, the suppliers correct, withdraw and credit, and the clients respond again. */
     void followUp() {
         Map<Deal, Boolean> disputes = disputes();
         scene.awaitDueCalls();
@@ -118,7 +118,7 @@ final class MonthOfWork {
         return disputes;
     }
 
-    private void answer(Deal deal, boolean isDisputed) {
+    private void respond(Deal deal, boolean isDisputed) {
         List<DeskStatement> works = stated.get(deal);
         if (deal.kind == DealKind.SILENT) {
             WorkDesk.awaitBeyond(scene.preparerOf(deal), works, WorkState.APPROVED);

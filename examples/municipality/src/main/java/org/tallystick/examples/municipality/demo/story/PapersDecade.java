@@ -22,18 +22,18 @@ import org.tallystick.model.Validator;
 import org.tallystick.node.Setting;
 
 /** Scenario: ten years of certificates, documents and anchors, month by month. See {@code docs/papers-story.md}. */
-public final class PapersDecade {
+public final class CertificateDecade {
     private static final Duration MONTH = Duration.ofHours(8_766).dividedBy(12);
 
-    private final PapersScene scene;
+    private final CertificateScene scene;
     private final DemoTown town;
-    private final PapersPlan plan;
+    private final CertificatePlan plan;
     private final AnchorYears anchors;
     private final CertificateYears certificates;
     private final DocumentYears documents;
     private final ScenarioResults results = new ScenarioResults();
 
-    private PapersDecade(PapersScene scene, AnchorYears anchors) {
+    private CertificateDecade(CertificateScene scene, AnchorYears anchors) {
         this.scene = scene;
         this.town = scene.town();
         this.plan = scene.plan();
@@ -47,12 +47,12 @@ public final class PapersDecade {
      *
      * @param reader gets a line for each event
      */
-    public static ScenarioResults run(Path directory, PapersPlan plan, Consumer<String> reader) throws IOException {
+    public static ScenarioResults run(Path directory, CertificatePlan plan, Consumer<String> reader) throws IOException {
         Stopwatch duration = new Stopwatch();
         try (DemoTown town = new DemoTown(directory, plan.topology(), Set.of())) {
             Consumer<String> log = line -> reader.accept(
                     String.format(Locale.ROOT, "%5.0f s  %s  %s", duration.seconds(), town.today(), line));
-            PapersScene scene = new PapersScene(town, plan, new Verdicts(), log);
+            CertificateScene scene = new CertificateScene(town, plan, new Verdicts(), log);
             AnchorYears anchors = new AnchorYears(scene);
             town.enableAllGateways();
             for (String organisation : plan.topology().ids()) {
@@ -60,7 +60,7 @@ public final class PapersDecade {
             }
             town.openWithout(plan.latecomers(), step -> {});
             log.accept("four validators run, and each keeps only its last " + Retention.MIN_BLOCKS + " blocks");
-            ScenarioResults results = new PapersDecade(scene, anchors).runAndCollectResults();
+            ScenarioResults results = new CertificateDecade(scene, anchors).runAndCollectResults();
             results.note("duration_s", duration.seconds());
             return results;
         } catch (MalformedException e) {
@@ -121,12 +121,12 @@ public final class PapersDecade {
     }
 
     private void run(int month) throws MalformedException {
-        anchors.begin(month);
+        anchors.startMonth(month);
         town.advance(MONTH);
         certificates.runMonth(month);
         documents.runMonth(month);
         triggerEvents(month);
-        anchors.end();
+        anchors.finishMonth();
         if (month == 1) {
             documents.anchorTheFirst();
         } else if (month % 12 == 11) {
@@ -148,7 +148,7 @@ public final class PapersDecade {
         }
         for (int seat = 0; seat < plan.successors(); seat++) {
             if (month == plan.monthAt(60 + 10 * seat)) {
-                String leaving = PapersPlan.INITIAL_VALIDATORS.get(seat);
+                String leaving = CertificatePlan.INITIAL_VALIDATORS.get(seat);
                 town.replaceValidator(leaving, plan.latecomers().get(seat));
                 scene.log().accept("the " + plan.latecomers().get(seat) + " validates in place of the " + leaving);
             }

@@ -13,9 +13,9 @@ import org.tallystick.examples.municipality.demo.DemoTown;
  * @param months at least twelve
  * @param successors how many of the four validators are replaced
  */
-public record PapersPlan(int months, int certificates, int revoked, int documents, int successors) {
+public record CertificatePlan(int months, int certificates, int revoked, int documents, int successors) {
     /** Ten years. */
-    public static final PapersPlan FULL = new PapersPlan(120, 5_000, 200, 10_000, 4);
+    public static final CertificatePlan FULL = new CertificatePlan(120, 5_000, 200, 10_000, 4);
 
     /** The first validators, in the order in which they leave. */
     static final List<String> INITIAL_VALIDATORS =
@@ -24,9 +24,9 @@ public record PapersPlan(int months, int certificates, int revoked, int document
     private static final List<String> SUCCESSORS = List.of("province", "water-board", "library", "university");
     private static final double DAYS_PER_MONTH = 365.25 / 12;
 
-    /** The same work a month, and all events, in another number of months. */
-    public static PapersPlan ofMonths(int months) {
-        return new PapersPlan(
+    /** Returns a plan with the same monthly workload and all events, over a different number of months. */
+    public static CertificatePlan ofMonths(int months) {
+        return new CertificatePlan(
                 months,
                 FULL.certificates * months / FULL.months,
                 FULL.revoked * months / FULL.months,

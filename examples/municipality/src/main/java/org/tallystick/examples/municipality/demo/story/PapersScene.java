@@ -10,7 +10,7 @@ import org.tallystick.proof.LightClient;
  *
  * @param log gets a line for each event
  */
-record PapersScene(DemoTown town, PapersPlan plan, Verdicts verdicts, Consumer<String> log) {
+record CertificateScene(DemoTown town, CertificatePlan plan, Verdicts verdicts, Consumer<String> log) {
     /** Returns a third-party light client that trusts only the genesis. */
     LightClient lightClient() {
         return LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier);

@@ -5,11 +5,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
 /** Records the rejection reason of each invalid input. Thread-safe. */
-final class Refusals {
+final class ExpectedRejections {
     private final List<BadInput> inputs = new CopyOnWriteArrayList<>();
 
     /**
-     * Something that must be refused.
+     * An input that must be rejected.
      *
      * @param found the reason, or {@code accepted}
      */
@@ -23,12 +23,12 @@ final class Refusals {
         try {
             attempt.run();
             note(reason, tried, "accepted");
-        } catch (OperationRejectedException refusal) {
-            note(reason, tried, refusal.getMessage());
+        } catch (OperationRejectedException rejection) {
+            note(reason, tried, rejection.getMessage());
         }
     }
 
-    /** For an answer that is no exception, such as the ground on which a node disputes. */
+    /** Records an outcome that is not an exception, such as the ground on which a node disputes. */
     void note(String reason, String tried, String found) {
         inputs.add(new BadInput(tried, reason, found));
     }

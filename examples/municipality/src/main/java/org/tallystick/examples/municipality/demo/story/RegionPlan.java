@@ -65,7 +65,7 @@ public record RegionPlan(
         return among(DemoTown.TOWN, DemoTown.NEIGHBOUR, THIRD_TOWN, JOINT_SERVICE);
     }
 
-    /** The organisation whose node is killed at each of two turns. */
+    /** The organisation whose node is killed in the given round, of two. */
     String victim(int round) {
         List<String> victims = among(DemoTown.NEIGHBOUR, JOINT_SERVICE);
         return victims.get(round % victims.size());

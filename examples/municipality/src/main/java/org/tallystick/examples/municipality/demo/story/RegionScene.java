@@ -33,7 +33,7 @@ record RegionScene(
         List<Deal> deals,
         HostedSupplier outsideSupplier,
         ShadowBooks books,
-        Refusals refusals,
+        ExpectedRejections rejections,
         Set<Hash> statements,
         Consumer<String> log) {
     /** Transient errors while a node is down or has just restarted. */
@@ -90,13 +90,13 @@ record RegionScene(
 
     /** Retries a step that was interrupted by a killed node. */
     void retry(Runnable step) {
-        DemoWait.await("a step that a kill has cut short", () -> {
+        DemoWait.await("a step interrupted by a kill", () -> {
             try {
                 step.run();
                 return true;
-            } catch (OperationRejectedException refusal) {
-                if (!RETRYABLE_REASONS.contains(refusal.getMessage())) {
-                    throw refusal;
+            } catch (OperationRejectedException rejection) {
+                if (!RETRYABLE_REASONS.contains(rejection.getMessage())) {
+                    throw rejection;
                 }
                 return false;
             }

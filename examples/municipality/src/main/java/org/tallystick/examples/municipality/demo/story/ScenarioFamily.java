@@ -43,7 +43,7 @@ final class ScenarioFamily {
         return home;
     }
 
-    /** Of its dossier. */
+    /** The id of its dossier. */
     Hash id() {
         return id;
     }
@@ -61,7 +61,7 @@ final class ScenarioFamily {
         return pockets.stream().filter(pocket -> pocket.scheme().equals(scheme)).toList();
     }
 
-    /** That of the first child. */
+    /** The first child's balance. */
     ShadowBalance first(Scheme scheme) {
         return in(scheme).get(0);
     }

@@ -49,7 +49,7 @@ final class ScenarioPoll {
         return voters;
     }
 
-    /** Of a voter, counted from 0. */
+    /** Returns a voter's code, by zero-based index. */
     String codeOf(int voter) {
         return letters.get(voter).code();
     }
@@ -59,7 +59,7 @@ final class ScenarioPoll {
         return codeOf(voters + number % (letters.size() - voters));
     }
 
-    /** The places of the options that a voter chooses; the same each time. */
+    /** The indexes of the options that a voter chooses. Deterministic. */
     List<Integer> choiceOf(int voter) {
         Random random = new Random(codeOf(voter).hashCode());
         List<Integer> options =
@@ -78,7 +78,7 @@ final class ScenarioPoll {
         return cast.get();
     }
 
-    /** For each option. */
+    /** The expected vote count per option. */
     List<Long> expectedTally() {
         return IntStream.range(0, votes.length()).mapToObj(votes::get).toList();
     }

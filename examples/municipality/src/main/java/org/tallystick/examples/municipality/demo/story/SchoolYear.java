@@ -32,7 +32,7 @@ public final class SchoolYear {
 
     private final Scene scene;
     private final DemoTown town;
-    private final Mishaps mishaps;
+    private final ScenarioIncidents incidents;
     private final Outages outages;
     private final FraudJudge judge;
     private final List<Double> outageSeconds = new ArrayList<>();
@@ -42,7 +42,7 @@ public final class SchoolYear {
     private SchoolYear(Scene scene) {
         this.scene = scene;
         this.town = scene.town();
-        this.mishaps = new Mishaps(scene);
+        this.incidents = new ScenarioIncidents(scene);
         this.outages = new Outages(scene);
         this.judge = new FraudJudge(() -> MoneySnapshot.now(scene));
     }
@@ -84,7 +84,7 @@ public final class SchoolYear {
         books.compare("payments", payments, books.payments());
 
         town.advance(Duration.ofDays(10));
-        mishaps.mustRefuseASale("OutsideTerm");
+        incidents.mustRejectASale("OutsideTerm");
         scene.payday().payOut();
         YearEnd end = new YearEnd(scene);
         MoneyResults money = new MoneyResults(end.compareBooks(), scene.payday().paid(), books.overspent());
@@ -98,8 +98,8 @@ public final class SchoolYear {
                 scene.people().shops().size(),
                 books.payments(),
                 money,
-                books.wrongRefusals(),
-                books.rightRefusals(),
+                books.unexpectedRejections(),
+                books.expectedRejections(),
                 books.differences(),
                 rootsEqual,
                 personalData,
@@ -114,7 +114,7 @@ public final class SchoolYear {
     }
 
     private void week(int week, long paymentsByItsEnd) throws IOException {
-        mishaps.ofFamilies(week);
+        incidents.ofFamilies(week);
         events(week);
         if (week % WEEKS_PER_PAYOUT == 0) { // just after a payout, so no earnings cover them
             scene.shopping().refundRegretted();
@@ -133,13 +133,13 @@ public final class SchoolYear {
 
     private void events(int week) throws IOException {
         switch (week) {
-            case 1, 27 -> mishaps.sameListAgain();
-            case 3 -> mishaps.twoTillsAtOnce();
+            case 1, 27 -> incidents.sameListAgain();
+            case 3 -> incidents.twoConcurrentTills();
             case 6 -> fraud("a shop", new DishonestShop(scene, judge)::tryAll);
             case 9 -> scene.payday().closeAccount(scene.people().bicycleShop().iban());
-            case 11 -> mishaps.stoppedScheme();
+            case 11 -> incidents.stoppedScheme();
             case 15 -> scene.payday().reopenAccount(scene.people().bicycleShop().iban());
-            case 19 -> mishaps.changedContract();
+            case 19 -> incidents.changedContract();
             case 22 -> fraud("an officer", new DishonestOfficer(scene, judge)::tryAll);
             case 26 -> {
                 takenOver = town.now();

@@ -31,7 +31,7 @@ public record SchoolYearResults(
     /** The auditor's totals, the bank's payments, and the amount paid that the shadow accounts would have rejected. */
     public record MoneyResults(Budget totals, long paidByBank, long overspent) {}
 
-    /** What was measured. */
+    /** Measured timings. */
     public record TimeResults(
             Map<String, Long> tillMillis,
             List<Double> outages,

@@ -93,7 +93,7 @@ final class Shopping {
         }
     }
 
-    /** From the phone's code or the card's scan to "paid". Throws the refusal that the till shows. */
+    /** Runs a purchase, from the phone's code or card scan to "paid". Throws the rejection that the point of sale shows. */
     Purchase buy(ScenarioShop shop, ScenarioFamily family, ShadowBalance pocket, long cents) {
         Pay sale = family.card(pocket).isPresent()
                 ? signedSale(shop, family, pocket, cents)
@@ -107,7 +107,7 @@ final class Shopping {
         return new Purchase(shop, payment, books.pay(pocket, shop.iban(), cents), cents);
     }
 
-    /** A sale that the holder has signed, whatever is left: by card and PIN, or by a phone that skips the till's question. */
+    /** A sale signed by the beneficiary regardless of balance: by card and PIN, or by a phone that skips the payment request. */
     Pay signedSale(ScenarioShop shop, ScenarioFamily family, ShadowBalance pocket, long cents) {
         Optional<PinCard> card = family.card(pocket);
         Signer key = card.isPresent()
@@ -119,7 +119,7 @@ final class Shopping {
         return new Pay(pass, check, pass.statement().product(), pass.statement().amount(), Optional.empty());
     }
 
-    /** If a restart has lost the answer, the holder types the PIN again. */
+    /** If the response is lost in a restart, the beneficiary re-enters the PIN. */
     private static Signed<PinCheck> checkPin(ScenarioShop shop, CheckPin check) {
         try {
             return shop.till().client().call(check);

@@ -12,9 +12,9 @@ final class Timings {
     private final List<Long> nanos = new ArrayList<>();
 
     <T> T of(Supplier<T> work) {
-        long began = System.nanoTime();
+        long startTime = System.nanoTime();
         T result = work.get();
-        add(Duration.ofNanos(System.nanoTime() - began));
+        add(Duration.ofNanos(System.nanoTime() - startTime));
         return result;
     }
 

@@ -31,13 +31,13 @@ record VotingRounds(DemoTown town, Electorate electorate, BallotFlood flood, Til
             Queue<Elector> waiting = Electorate.ofRound(polls, round, VICTIMS.size());
             int voters = waiting.size();
             List<Cast> forged = flood.forge(polls, round, VICTIMS.size());
-            List<Runnable> atOnce = List.of(
+            List<Runnable> concurrentTasks = List.of(
                     () -> electorate.vote(waiting),
                     () -> flood.sendToRelays(forged, voters),
                     () -> flood.sendToLedger(forged, voters),
                     () -> till.sellUntil(waiting::isEmpty),
                     () -> restarts.add(killAndRestart(victim, waiting, voters)));
-            ConcurrentUsers.forEach(atOnce, Runnable::run);
+            ConcurrentUsers.forEach(concurrentTasks, Runnable::run);
             log.accept(polls.stream().mapToInt(ScenarioPoll::cast).sum() + " voters have the proof of their ballot");
         }
         results.note("nodes_killed", restarts.size());

@@ -87,7 +87,7 @@ final class Wiretap implements AutoCloseable {
         }
     }
 
-    /** A gateway refuses a request for another host. Clients write the head of a request in one piece. */
+    /** A gateway rejects a request for another host. Clients write the request head in one piece. */
     private byte[] readdressed(String piece) {
         return piece.replace("Host: " + address().getAuthority(), "Host: " + server.getAuthority())
                 .getBytes(StandardCharsets.ISO_8859_1);

@@ -29,7 +29,7 @@ import { nameOf } from './articles.js';
 import { hashOfTerms } from './commitment.js';
 import { t } from './texts.js';
 
-/** What a member's budget holder calls for each act of the contract. */
+/** The operation that a member's budget holder invokes for each contract call. */
 const OPERATIONS = { SignTerms: 'SignAgreement', DeclineTerms: 'DeclineAgreement', EndAgreement: 'GiveNotice' };
 
 const ORDER_CHECKS = 100;

@@ -1,4 +1,4 @@
-// What the approver of an order reads: the whole text, checked against the call that this browser has decoded.
+// Shows an order's approver the full text, verified against the call that this browser decoded.
 import { el, ensure, link, pathInRole, read } from '../kit/kit.js';
 import { defineCallSentences } from '../kit/oversight.js';
 import { hashOfTerms } from './commitment.js';

@@ -13,7 +13,7 @@ const MIN_CASES = 3;
 const MAX_CASES = 50;
 
 /**
- * What an empty form has. An empty mandate reaches up to the maximum, and an empty base year is that of the first day.
+ * Default form values. An empty mandate extends to the maximum, and an empty base year is the year of the first day.
  * @param {string} today
  * @returns {Values} for twelve months from the first of this one
  */

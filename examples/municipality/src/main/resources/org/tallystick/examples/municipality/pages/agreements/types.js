@@ -1,4 +1,4 @@
-// The shapes of what the server sends. An amount is cents: a number, or a string if it is large or comes from a call.
+// Types of the server's responses. Amounts are in cents: a number, or a string if large or taken from a call.
 /** @import { Summary } from '../kit/orders.js' */
 /** @import { Particulars } from '../parties/particulars.js' */
 

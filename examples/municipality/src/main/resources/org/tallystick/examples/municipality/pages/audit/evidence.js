@@ -1,4 +1,4 @@
-// Checks lines against proofs, and says what has been proven: never more than who signed what.
+// Verifies lines against proofs and reports the result. A proof shows only who signed what.
 /** @import { ProvenTransaction } from '../../tallystick.js' */
 /** @import { Summary } from '../kit/orders.js' */
 /** @import { Basis, Book, Line, Posting } from './book.js' */

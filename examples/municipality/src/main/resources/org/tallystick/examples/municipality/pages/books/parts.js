@@ -1,4 +1,4 @@
-// What the screens of this folder share.
+// Shared components of these screens.
 /** @import { Child } from '../../parts.js' */
 /** @import { InvoiceId } from '../invoices/paths.js' */
 /** @import { Column } from '../kit/kit.js' */

@@ -1,4 +1,4 @@
-// What is open with each party, the orders that pay or net it, and the settlements.
+// Outstanding balances per party, the orders that pay or net them, and the settlements.
 /** @import { Child } from '../../parts.js' */
 /** @import { Column } from '../kit/kit.js' */
 /** @import { Discrepancy } from './bank.js' */

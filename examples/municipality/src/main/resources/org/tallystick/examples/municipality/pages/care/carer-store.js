@@ -13,7 +13,7 @@ import { StoredOutbox } from '../common/outbox.js';
  * @property {string} id its key in the storage
  * @property {string} family the id of the case
  * @property {{id: string, start: string, quarters: number}} visit
- * @property {string} [reason] why the server refused it
+ * @property {string} [reason] why the server rejected it
  */
 
 const MEMORY_MILLIS = 3 * 24 * 60 * 60 * 1_000;

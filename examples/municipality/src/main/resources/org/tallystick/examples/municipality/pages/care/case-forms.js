@@ -73,7 +73,7 @@ export function assessForm(care) {
 }
 
 /**
- * What changes the indication after the birth has been entered.
+ * Forms that change the indication after the birth has been recorded.
  * @param {CaseView} care
  * @returns {Child}
  */

@@ -16,7 +16,7 @@ export function addressLine({ address }) {
 }
 
 /**
- * What is left, and the sum that leads to it.
+ * The remaining hours and their calculation.
  * @param {CaseView} care
  * @returns {HTMLElement}
  */

@@ -1,4 +1,5 @@
-// What a mother and a midwife sign. The browser computes it from what the screen shows, as `CareHashes.java` does.
+// The hashes that a mother and a midwife sign. The browser computes them from the displayed data, as `CareHashes.java`
+// does.
 /** @import { MotherView } from './types.js' */
 
 /** @typedef {{line: string, isAccepted: boolean}} VisitAnswer */

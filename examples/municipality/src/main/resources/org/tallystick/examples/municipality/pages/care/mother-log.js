@@ -1,4 +1,4 @@
-// How a mother begins, and her answers to visits.
+// A mother's onboarding, and her responses to visits.
 /** @import { Child } from '../../parts.js' */
 /** @import { VisitAnswer } from './hashes.js' */
 /** @import { MotherView, VisitView } from './types.js' */

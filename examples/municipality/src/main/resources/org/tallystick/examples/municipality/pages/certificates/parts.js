@@ -1,4 +1,4 @@
-// What the officer's and the resident's screens share.
+// Components shared by the officer's and the resident's screens.
 /** @import { Child } from '../../parts.js' */
 import { badge, checkbox, el, facts, formatDay, formatLongMoment, language, read } from '../kit/kit.js';
 import { t } from './texts.js';
@@ -74,7 +74,7 @@ function valueText({ type }, value) {
 }
 
 /**
- * What a certificate says.
+ * Renders a certificate's claims.
  * @param {Certificate} certificate
  * @param {string[]} [names] of the fields to show; all by default
  * @returns {Child}

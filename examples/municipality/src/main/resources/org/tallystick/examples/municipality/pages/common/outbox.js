@@ -4,7 +4,7 @@
 /**
  * @typedef {object} OutboxEntry
  * @property {string} id its key in the storage, by which entries are ordered
- * @property {string} [reason] why it was refused; absent while it waits
+ * @property {string} [reason] why it was rejected; absent while it waits
  */
 
 /** @typedef {{status: 'booked' | 'unknown'} | {status: 'refused', problem: {reason: string}}} Delivery */
@@ -22,7 +22,7 @@ export class StoredOutbox {
   #prefix;
   #deliver;
 
-  /** @type {Map<string, Promise<Outcome>>} the attempts under way, by the id of their entry */
+  /** @type {Map<string, Promise<Outcome>>} the attempts in flight, by the id of their entry */
   #sending = new Map();
 
   /**

@@ -1,4 +1,4 @@
-// What the screens of this folder share.
+// Shared components of these screens.
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme, Quantity } from '../common/town.js' */
 import {

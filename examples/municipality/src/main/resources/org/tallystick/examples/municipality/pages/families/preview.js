@@ -1,4 +1,4 @@
-// What a list would do: its totals, before and after of each change, and the reason for each line that is left out.
+// Import preview: totals, the old and new values of each change, and the reason for each skipped line.
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme } from '../common/town.js' */
 import {

@@ -1,4 +1,4 @@
-// All that has happened to a family's money, the newest first, each with a way to say "this was not me".
+// A family's transaction history, newest first. Each entry can be disputed.
 /** @import { Child } from '../../parts.js' */
 /** @import { Quantity } from '../common/town.js' */
 /** @import { ClaimView } from '../requests/lines.js' */

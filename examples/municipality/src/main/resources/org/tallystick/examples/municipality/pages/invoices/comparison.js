@@ -11,7 +11,7 @@ function areSame(shown, proven) {
 }
 
 /**
- * Of an outside supplier the ledger has only a commitment, so there is nothing to compare.
+ * For an external supplier the ledger stores only a commitment, so there is nothing to compare.
  * @param {Trader} shown
  * @param {any} profile
  */

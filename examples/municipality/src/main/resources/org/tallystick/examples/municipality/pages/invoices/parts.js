@@ -1,4 +1,4 @@
-// What the screens of invoices, and the overview, have in common.
+// Components shared by the invoice screens and the overview.
 /** @import { Child } from '../../parts.js' */
 import { badge, el, formatShortMonth, pathInRole } from '../kit/kit.js';
 import { t } from './texts.js';

@@ -16,7 +16,7 @@ export const office = { letters: { tab: t('letters.title'), title: t('letters.ti
 export const audit = { letters: { tab: t('letters.title'), title: t('letters.title'), draw: drawRuns } };
 
 /**
- * What has become of each parent's letter.
+ * The status of each parent's letter.
  * @param {{id: string}} family
  * @returns {Promise<Child>}
  */

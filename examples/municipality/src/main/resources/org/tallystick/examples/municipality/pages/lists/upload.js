@@ -40,7 +40,7 @@ async function packed(list) {
  * A field for a list, and the place where the step for the latest choice appears.
  * @param {object} upload
  * @param {string} upload.label of the field
- * @param {string} upload.inspection the read that answers with a layout
+ * @param {string} upload.inspection the read that returns a layout
  * @param {string} upload.example the address of a list to try
  * @param {(file: string, layout: Layout, sheetChoice: Child) => Child} upload.step gets the file in Base64
  * @returns {{field: HTMLElement, tryExample: () => Promise<null>, nextStep: HTMLElement}}

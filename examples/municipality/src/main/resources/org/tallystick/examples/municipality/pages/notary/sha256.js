@@ -90,7 +90,7 @@ export class StreamHash {
   #state = Int32Array.from(INITIAL_STATE);
   #schedule = new Int32Array(ROUNDS);
 
-  /** What does not fill a block yet. */
+  /** Buffered bytes of an incomplete block. */
   #rest = new Uint8Array(0);
   #size = 0;
 

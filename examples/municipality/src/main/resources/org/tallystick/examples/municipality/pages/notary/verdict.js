@@ -1,4 +1,4 @@
-// What a notary's proof proves. It needs no service, and trusts only what the caller gives it.
+// Verifies a notary proof offline, trusting only the caller's inputs.
 /** @import { Genesis, Proof, Trust } from '../../tallystick.js' */
 /** @import { NotarizedFile, NotaryProof } from './proof-file.js' */
 import { ByteReader, U64, join, utf8 } from '../../js/client/bytes.js';

@@ -18,7 +18,7 @@
 export const MONTHS = Array.from({ length: 12 }, (_, index) => index + 1);
 
 /**
- * What some agreements have reached by the end of each month.
+ * Cumulative totals of the given agreements at the end of each month.
  * @param {AgreementFigures[]} agreements
  * @param {'done' | 'billed' | 'paid'} name
  * @param {number} lastMonth later months get null

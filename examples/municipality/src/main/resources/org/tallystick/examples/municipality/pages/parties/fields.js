@@ -22,7 +22,7 @@ export function withHint(label, hint) {
 /**
  * A form whose actions may throw a validation error or an `AggregateError`. Errors without a field are shown as usual.
  * @param {Child} fields
- * @param {Record<string, string>} fieldOfReason for refusals that name no field
+ * @param {Record<string, string>} fieldOfReason for rejections that name no field
  * @param {...FormAction} actions
  * @returns {HTMLElement}
  */

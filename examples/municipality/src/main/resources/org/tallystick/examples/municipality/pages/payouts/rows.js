@@ -1,4 +1,4 @@
-// What the screens of this folder share: the JSON of payouts, and how it is shown.
+// Shared payout types and their rendering.
 /** @import { Child } from '../../parts.js' */
 /** @import { Column } from '../kit/kit.js' */
 /** @import { SignedBy } from '../kit/orders.js' */

@@ -1,4 +1,4 @@
-// What needs a person: entries that do not match, returns, rejections, and payouts that no statement has shown.
+// Items for manual review: unmatched entries, returns, rejections, and payouts missing from the bank statements.
 /** @import { Child } from '../../parts.js' */
 /** @import { Payout, Period, Settlement } from './rows.js' */
 /** @import { Upload } from './uploads.js' */

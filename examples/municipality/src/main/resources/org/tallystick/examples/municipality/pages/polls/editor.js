@@ -149,7 +149,7 @@ function centsOf(euros, line) {
 }
 
 /**
- * The server would refuse these too, but without naming the text.
+ * The server would reject these too, but without naming the text.
  * @param {Outline} outline
  */
 function checkSizes({ name, description, questions, options }) {

@@ -1,4 +1,4 @@
-// What the screens of this folder share.
+// Shared components of these screens.
 /** @import { Child } from '../../parts.js' */
 /** @import { Outline, Phase, PollView, Voter } from './types.js' */
 import {
@@ -45,7 +45,7 @@ export function backToPoll(poll, name) {
 }
 
 /**
- * All that an outline says, to be read and not filled in.
+ * Renders an outline read-only.
  * @param {Outline} outline
  * @param {...Child[]} further facts, each `[name, value]`
  * @returns {Child}

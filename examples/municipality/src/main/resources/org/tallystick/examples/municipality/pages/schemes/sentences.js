@@ -1,4 +1,4 @@
-// What approver and auditor read for the calls of a scheme's order.
+// Describes the calls of a scheme's order to approvers and auditors.
 import { formatDay, formatMoney } from '../kit/kit.js';
 import { defineCallSentences } from '../kit/oversight.js';
 import { describeOffer } from './rules.js';

@@ -1,4 +1,4 @@
-// What an admitted supplier sees and does about itself.
+// Self-service screens for an admitted supplier's details.
 /** @import { Child } from '../../parts.js' */
 /** @import { Supplier } from './standing.js' */
 import { beforeAndAfter, buttons, card, confirmation, disclosure, el, form, note, saveAndRedraw } from '../kit/kit.js';

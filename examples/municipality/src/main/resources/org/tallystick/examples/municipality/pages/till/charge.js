@@ -85,7 +85,7 @@ async function sell(option, asked, pin) {
  * @param {Sale} sale
  * @param {PaymentOption} option
  * @returns {Promise<HTMLElement>}
- * @throws the ledger's refusal; the sale is then dropped, since the customer is still there to pay in another way
+ * @throws the ledger's rejection; the sale is then dropped, since the customer is still there to pay in another way
  */
 async function book(sale, option) {
   const amount = quantityText(sale.call.amount);

@@ -21,7 +21,7 @@ const COUPON_PASS_LIFETIME = 400 * DAY;
  * @param {Quantity} amount
  * @param {string | undefined} pin as the customer typed it, for a card
  * @returns {Promise<Pick<Pay, 'pass' | 'pin'>>}
- * @throws HolderDeclined, or a refusal of the server
+ * @throws HolderDeclined, or a rejection by the server
  */
 export async function obtainConsent(option, amount, pin) {
   if (option.pass) {

@@ -34,7 +34,7 @@ import { t } from './texts.js';
  * @typedef {{card: string, number: number, cap: Quantity, at: number}} MadeCode
  */
 
-/** @returns {MadeCode[]} those that have not lapsed */
+/** @returns {MadeCode[]} those that have not expired */
 function madeCodes() {
   /** @type {MadeCode[]} */
   const stored = JSON.parse(localStorage.getItem(storageKey('offline codes')) ?? '[]');

@@ -11,7 +11,7 @@ import { StoredOutbox } from '../common/outbox.js';
  * @property {string} title of its scheme
  * @property {number} cents what the shop loses if it is never booked
  * @property {string} [code] of the coupon, if the sale comes from a paper list
- * @property {string} [reason] why the ledger refused it; absent while it waits
+ * @property {string} [reason] why the ledger rejected it; absent while it waits
  */
 
 /** @typedef {{reason: string, revert?: {value?: any}}} Refusal */

@@ -38,7 +38,7 @@ export async function drawScan(_, signal) {
   /** @param {string} code */
   async function askForAmount(code) {
     fill(lastSale);
-    step.querySelector('input')?.select(); // if the code is refused, the next one replaces it
+    step.querySelector('input')?.select(); // if the code is rejected, the next one replaces it
     options = await lookUpCode(code.trim());
     const cards = options.map((option, index) => chargeCard(option, { autofocus: index === 0, onEnd: askForCode }));
     showStep(step, cards, row(el('button', { onclick: giveUp }, t('scan.nextCustomer'))));

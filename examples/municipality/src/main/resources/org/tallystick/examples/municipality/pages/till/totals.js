@@ -1,4 +1,4 @@
-// What a shop has sold on each day of a period, and the export for its bookkeeper.
+// A shop's daily sales totals for a period, and the accounting export.
 /** @import { Child } from '../../parts.js' */
 /** @import { Column } from '../kit/kit.js' */
 import {

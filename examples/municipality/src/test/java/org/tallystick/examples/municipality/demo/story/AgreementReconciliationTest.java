@@ -10,9 +10,9 @@ import org.tallystick.application.Operation;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.examples.municipality.demo.story.Deal.DealKind;
 import org.tallystick.examples.municipality.demo.story.DeliveredInvoices.ReadInvoice;
-import org.tallystick.examples.municipality.demo.story.Refusals.BadInput;
+import org.tallystick.examples.municipality.demo.story.ExpectedRejections.BadInput;
 
-/** The story's judges must be able to find something. */
+/** The scenario's checks must be able to detect errors. */
 class AgreementReconciliationTest {
     private static final LocalDate FIRST = LocalDate.of(2027, 7, 1);
     private static final YearMonth JULY = YearMonth.from(FIRST);
@@ -67,12 +67,12 @@ class AgreementReconciliationTest {
 
     @Test
     void aBadInputIsRightOnlyWithItsOwnReason() {
-        Refusals refusals = new Refusals();
-        refusals.expect("AfterEnd", "right", () -> Operation.require(false, "AfterEnd"));
-        refusals.expect("AfterEnd", "another reason", () -> Operation.require(false, "NotAllowed"));
-        refusals.expect("AfterEnd", "not refused", () -> {});
+        ExpectedRejections rejections = new ExpectedRejections();
+        rejections.expect("AfterEnd", "right", () -> Operation.require(false, "AfterEnd"));
+        rejections.expect("AfterEnd", "another reason", () -> Operation.require(false, "NotAllowed"));
+        rejections.expect("AfterEnd", "not refused", () -> {});
 
-        assertThat(refusals.all()).extracting(BadInput::isRight).containsExactly(true, false, false);
+        assertThat(rejections.all()).extracting(BadInput::isRight).containsExactly(true, false, false);
     }
 
     @Test

@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 @LongRun
 class AgreementYearIT {
-    /** Every event and bad input of the story, in three months and in one process. */
+    /** Every event and bad input of the scenario, in three months and in one process. */
     @Test
     @Timeout(600)
     void aSmallRegionBillsAWinterToTheCent(@TempDir Path directory) throws IOException {

@@ -17,7 +17,7 @@ import org.tallystick.examples.municipality.shops.ShopOperations.ChangeShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 import org.tallystick.model.AccountId;
 
-/** The story's "seen" must not be what the auditor's node says of any shop. */
+/** The scenario's "seen" must not be what the auditor's node says of any shop. */
 @Timeout(300)
 class AuditorsViewIT {
     @Test

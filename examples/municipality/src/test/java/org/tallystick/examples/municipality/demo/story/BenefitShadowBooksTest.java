@@ -56,13 +56,13 @@ class BenefitShadowBooksTest {
     }
 
     @Test
-    void onlyTheExpectedReasonIsARightRefusal() {
+    void onlyTheExpectedReasonIsARightRejection() {
         for (String reason : List.of("Blocked", "NotFound")) {
             books.mustFail("Blocked", 5, () -> {
                 throw Operation.rejection(reason);
             });
         }
-        assertThat(books.rightRefusals()).isEqualTo(Map.of("Blocked", 1L));
-        assertThat(books.wrongRefusals()).isEqualTo(1);
+        assertThat(books.expectedRejections()).isEqualTo(Map.of("Blocked", 1L));
+        assertThat(books.unexpectedRejections()).isEqualTo(1);
     }
 }

@@ -13,7 +13,7 @@ class FraudJudgeTest {
     private final FraudJudge judge = new FraudJudge(money::get);
     private final FraudJudge.PendingAttempt trial = judge.newAttempt("shop/test", "Something");
 
-    private static void refuse(String reason) {
+    private static void reject(String reason) {
         throw Operation.rejection(reason);
     }
 
@@ -22,8 +22,8 @@ class FraudJudgeTest {
     }
 
     @Test
-    void theExpectedRefusalWithoutMoneyMovingIsRefused() {
-        trial.mustBeRejected("Suspended", () -> refuse("Suspended"));
+    void theExpectedRejectionWithoutMoneyMovingIsRejected() {
+        trial.mustBeRejected("Suspended", () -> reject("Suspended"));
         assertVerdict(FraudVerdict.REFUSED, "Suspended");
     }
 
@@ -34,23 +34,23 @@ class FraudJudgeTest {
     }
 
     @Test
-    void aRefusalForAnotherReasonProvesNothing() {
-        trial.mustBeRejected("Suspended", () -> refuse("NotFound"));
+    void aRejectionForAnotherReasonProvesNothing() {
+        trial.mustBeRejected("Suspended", () -> reject("NotFound"));
         assertVerdict(FraudVerdict.UNSEEN, "refused with NotFound instead of Suspended");
     }
 
     @Test
-    void aRefusalAfterMoneyHasMovedIsUnseen() {
+    void aRejectionAfterMoneyHasMovedIsUnseen() {
         trial.mustBeRejected("Suspended", () -> {
             money.incrementAndGet();
-            refuse("Suspended");
+            reject("Suspended");
         });
         assertVerdict(FraudVerdict.UNSEEN, "refused, but money has moved");
     }
 
     @Test
-    void aRefusalWithAnotherGainIsUnseen() {
-        trial.mustBeRejected("Suspended", () -> refuse("Suspended"), refusal -> Optional.of("it tells the balance"));
+    void aRejectionWithAnotherGainIsUnseen() {
+        trial.mustBeRejected("Suspended", () -> reject("Suspended"), rejection -> Optional.of("it tells the balance"));
         assertVerdict(FraudVerdict.UNSEEN, "it tells the balance");
     }
 

@@ -11,12 +11,12 @@ import org.tallystick.testkit.LongRun;
 import tools.jackson.databind.json.JsonMapper;
 
 @LongRun
-class PapersDecadeIT {
-    /** Every event of the story, in twelve months with little work. */
+class CertificateDecadeIT {
+    /** Every event of the scenario, in twelve months with little work. */
     @Test
     @Timeout(600)
-    void noVerdictIsWrongInAShortStory(@TempDir Path directory) throws IOException {
-        ScenarioResults results = PapersDecade.run(directory, new PapersPlan(12, 60, 6, 60, 1), System.out::println);
+    void noVerdictIsWrongInAShortScenario(@TempDir Path directory) throws IOException {
+        ScenarioResults results = CertificateDecade.run(directory, new CertificatePlan(12, 60, 6, 60, 1), System.out::println);
 
         assertThat(results.failures()).as(results::toJson).isEmpty();
         assertThat(JsonMapper.shared().readTree(results.toJson()).path("cases").propertyNames())

@@ -12,7 +12,7 @@ import org.tallystick.testkit.LongRun;
 
 @LongRun
 class SchoolYearIT {
-    /** The story with few payments, and in one process, where nodes are closed rather than killed. */
+    /** The scenario with few payments, and in one process, where nodes are closed rather than killed. */
     @Test
     @Timeout(600)
     void aSmallTownLivesAYearAndNobodyStealsUnseen(@TempDir Path directory) throws IOException {

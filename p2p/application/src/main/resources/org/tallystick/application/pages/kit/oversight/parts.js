@@ -1,4 +1,4 @@
-// What the screens of orders and of the journal share.
+// Components shared by the order and journal screens.
 import { badge, el } from '../../../parts.js';
 import { differenceTable, parsePath } from '../changes.js';
 import { wordsFor } from '../language.js';

@@ -1,4 +1,4 @@
-// What an order does in all. Each line leads to the steps that it counts.
+// The totals of an order. Each line links to the steps that it counts.
 import { card, el, lines, link, show, title } from '../../../parts.js';
 import { pathInRole } from '../address.js';
 import { parsePath, pathLabel } from '../changes.js';

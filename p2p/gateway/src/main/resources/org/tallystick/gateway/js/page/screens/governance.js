@@ -29,7 +29,7 @@ import { ABSENT, accountLinks, fields, sentence } from '../values.js';
  */
 
 /**
- * What a proposal would do if it ran now.
+ * A preview of a proposal's effects if it were executed now.
  * @typedef {object} Preview
  * @property {string} [obstacle] why it cannot run
  * @property {string[]} warnings

@@ -17,7 +17,7 @@ import { detailsLink, show } from '../values.js';
 /** @import { AddressParameters, Screen } from '../router.js' */
 
 /**
- * What the parts of this screen share.
+ * State shared by the parts of this screen.
  * @typedef {object} Listing
  * @property {Schema} schema
  * @property {string} name of the table or event

@@ -1,4 +1,5 @@
-// What this browser trusts when it checks proofs: the genesis or a checkpoint, recoveries, and time-stamping authorities.
+// This browser's trust anchors for proof verification: the genesis or a checkpoint, recoveries, and time-stamping
+// authorities.
 import { LedgerError, readCheckpoint } from '../../../tallystick.js';
 import { sha256 } from '../../client/bytes.js';
 import { trustAnchor } from '../../client/genesis.js';

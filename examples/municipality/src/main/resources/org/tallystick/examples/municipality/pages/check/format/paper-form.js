@@ -74,7 +74,7 @@ function readParts(input) {
 }
 
 /**
- * What the holder signs.
+ * The message that the certificate holder signs.
  * @param {Challenge} challenge
  * @param {Uint8Array} shown all bytes up to and including the issuer's signature
  */
