@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Health;
 import org.tallystick.api.Rejection;
@@ -39,6 +40,7 @@ class SafeTextTest {
     }
 
     @Test
+    @Tag("slow")
     void everyControlFormatAndPrivateCharacterOfThisJdkIsEscaped() {
         Pattern hidden = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Co}\\p{Z}&&[^ \\u00a0\\u202f]]");
         assertThat(IntStream.range(0, 0xf0100)

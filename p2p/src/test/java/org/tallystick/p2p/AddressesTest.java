@@ -126,6 +126,7 @@ class AddressesTest extends TransportTestBase {
     }
 
     @Test
+    @Tag("slow")
     void anAddressLearnedFromAPeerOutlivesAnOutage() throws Exception {
         TestNode hub = start(2, transport());
         TestNode other = start(3, transport(hub));

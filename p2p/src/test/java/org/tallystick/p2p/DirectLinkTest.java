@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.spi.transport.MessageKind;
@@ -11,6 +12,7 @@ import org.tallystick.testkit.net.TestNode;
 
 /** A member of one ledger passes TCP on between two honest ports, to get the link of all their ledgers into its hands. */
 @Timeout(60)
+@Tag("slow")
 class DirectLinkTest extends SharedPortTestBase {
     /** A man in the middle keeps a link alive with a byte now and then. Here silence just does not count. */
     private static NettyTransport withLongTimeouts() {

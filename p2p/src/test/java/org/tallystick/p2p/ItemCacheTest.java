@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.transport.Topic;
@@ -16,6 +17,7 @@ class ItemCacheTest {
     private final ItemCache cache = new ItemCache(100, 1_000, 70, SALT, new ByteBudget(1 << 20).share());
 
     @Test
+    @Tag("slow")
     void theLatestItemsAreRememberedAndNoOthers() {
         Random random = new Random(7);
         Map<Hash, Long> latest = new LinkedHashMap<>();

@@ -14,6 +14,7 @@ import org.tallystick.testkit.net.TestNode;
 
 /** A node that is a member of many ledgers takes all that each of them may hold, which leaves nothing of a budget. */
 @Timeout(60)
+@Tag("slow")
 class LedgerMemoryTest extends SharedPortTestBase {
     private static final int HOSTILE = 9;
     private static final Duration HOUR = Duration.ofHours(1);
@@ -48,7 +49,6 @@ class LedgerMemoryTest extends SharedPortTestBase {
     }
 
     @Test
-    @Tag("slow")
     void whatItDoesNotReadGivesWayToTheFramesOfAnotherLedger() throws Exception {
         PeerPort port = portWith(TransportLimits.DEFAULT.withQueues(1 << 20, 1 << 20, 1 << 20));
         TestNode calm = join(port, 0, 1);

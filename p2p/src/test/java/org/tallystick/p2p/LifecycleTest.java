@@ -178,6 +178,7 @@ class LifecycleTest extends TransportTestBase {
     }
 
     @Test
+    @Tag("slow")
     void theSecondKindOfSocketsWorksAsWell() {
         TestNode node1 = start(1, transport().withoutNative());
         TestNode node2 = start(2, transport(node1).withoutNative());

@@ -11,6 +11,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
@@ -18,6 +19,7 @@ import org.tallystick.testkit.net.TestNode;
 
 /** Only the private key proves an id, in each handshake; what an earlier connection left behind does not. */
 @Timeout(60)
+@Tag("slow")
 class ResumptionTest extends TransportTestBase {
     private final SSLContext other =
             RawPeer.contextOf(SelfSignedCertificate.toJca(key(2)), SelfSignedCertificate.of(key(2)));

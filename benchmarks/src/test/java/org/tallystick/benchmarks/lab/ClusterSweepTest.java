@@ -12,11 +12,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.benchmarks.Json;
 import picocli.CommandLine;
 
+@Tag("slow")
 class ClusterSweepTest {
     private static final double PEAK = 4_000;
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.benchmarks.Bench;
@@ -22,6 +23,7 @@ class SimplexCommandTest {
     private Path directory;
 
     @Test
+    @Tag("slow")
     void oneCommandGivesTheTableTheCsvFileAndTheCharts() throws IOException {
         assertThat(simplex("--validators=4")).isEqualTo(ExitStatus.PASSED);
 

@@ -30,6 +30,7 @@ import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimCrypto;
 
 /** Four validators and an observer, whose contract ends with Errors: on all of them, or on one. */
+@Tag("slow")
 class ContractFaultClusterTest {
     private static final long SECOND = 1_000_000_000L;
 
@@ -96,7 +97,6 @@ class ContractFaultClusterTest {
     }
 
     @Test
-    @Tag("slow")
     void onlyAnErrorInACertifiedBlockStopsANodeAndItContinuesOnceItCanExecuteIt() {
         boolean[] broken = {true};
         SimCluster cluster = cluster((machine, fault) -> machine == 2 && broken[0]);

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,6 +143,7 @@ class DocumentsTest {
     }
 
     @Test
+    @Tag("slow")
     void theTestsThatGuardPromisesExist() throws Exception {
         List<Path> sources = new ArrayList<>();
         for (String module : MODULES_WITH_GUARDS) {
@@ -171,6 +173,7 @@ class DocumentsTest {
 
     @Test
     @Timeout(60)
+    @Tag("slow")
     void theReadmeExampleRunsAndResumesItsLedgerOnTheSecondRun() throws Exception {
         assertThat(run("org.tallystick.examples.quickstart.Quickstart")).contains("Block 1 is final");
         assertThat(run("org.tallystick.examples.quickstart.Quickstart")).contains("Block 2 is final");

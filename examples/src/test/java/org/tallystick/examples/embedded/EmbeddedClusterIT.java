@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.tallystick.testkit.store.InMemoryStorage;
 import org.tallystick.testkit.store.StorageFaults;
 
 @Timeout(120)
+@Tag("smoke")
 class EmbeddedClusterIT {
     @TempDir
     private Path directory;

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application that is a named module, with the libraries and the test kit on the module path. */
 @Timeout(180)
+@Tag("smoke")
 class ModulePathIT {
     private static final String QUICKSTART = "org/tallystick/examples/quickstart/";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.examples.towns.TwoTowns.euros;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Proven;
@@ -12,6 +13,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.ForeignLedger;
 
+@Tag("slow")
 class TownContractsTest {
     @Test
     void aTownHonoursAGuaranteedTicketOnce() throws ContractRevert {

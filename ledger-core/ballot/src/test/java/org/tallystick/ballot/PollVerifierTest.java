@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,6 +138,7 @@ class PollVerifierTest {
                 "\"alpha\" | \"\\u0061lpha\"",
                 "\"blank_proof\" | \"other\""
             })
+    @Tag("slow")
     void aBallotHasOnlyOneJson(String from, String to) throws IOException {
         record.setup().cast(record.json(record.ballot(0, 0)).replace(from, to));
 

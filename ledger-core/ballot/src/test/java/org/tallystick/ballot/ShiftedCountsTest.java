@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,7 @@ import org.tallystick.model.Bytes;
 
 /** One trustee, with its own share and one code, turns three to one for yes into three to one for no. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ShiftedCountsTest {
     private static final int CHEAT = 1;
     private static final List<Integer> TRUSTEES = List.of(CHEAT, 2, 3);

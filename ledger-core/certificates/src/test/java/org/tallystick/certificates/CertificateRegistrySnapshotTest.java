@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.certificates.CertificateVerdict.Shown;
 import org.tallystick.certificates.CertificateVerdict.Status;
@@ -16,6 +17,7 @@ import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
 import org.tallystick.contracts.certificate.Certificates;
 import org.tallystick.testkit.ContractTestHarness;
 
+@Tag("slow")
 class CertificateRegistrySnapshotTest {
     private final IssuerKey key = Delft.key(1);
     private final IssuedCertificate certificate = Delft.issuer(key).issue(0, Delft.request());

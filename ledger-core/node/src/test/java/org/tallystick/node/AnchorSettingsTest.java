@@ -25,6 +25,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 
+@Tag("slow")
 class AnchorSettingsTest {
     @TempDir
     private static Path directory;
@@ -97,7 +98,6 @@ class AnchorSettingsTest {
                 "ANCHOR_MINUTES | 0 | a year apart",
                 "ANCHOR_RENEW_DAYS | soon | not a number"
             })
-    @Tag("slow")
     void aWrongValueIsNamedWithoutItsSecrets(Setting setting, String value, String reason) {
         assertThatThrownBy(() -> settings(Map.of(setting, value)).addServiceTo(Ledger.builder()))
                 .isInstanceOf(SettingException.class)

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ import org.tallystick.testkit.store.InMemoryStorage;
  * Every later version must open what an earlier one wrote. Each file in {@code kept} has the genesis, store, backup and a proof
  * of one version. They never change; {@link #main} adds one for a release.
  */
+@Tag("slow")
 class RecordedLedgersTest {
     private static final Identity IDENTITY = Identity.of(key(1), Optional.of(key(2)));
     private static final PrivateKey OWNER = key(3);

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.GenesisFile;
@@ -31,6 +32,7 @@ import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.TenantRegistry;
 
 /** Admissions that fail, and so must leave nothing behind. {@link NodeHostTest} has those that succeed. */
+@Tag("slow")
 class TenantAdmissionTest {
     @TempDir
     private static Path directory;

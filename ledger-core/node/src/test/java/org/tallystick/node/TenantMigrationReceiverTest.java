@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 
 /** A host, and a sender with its keys that keeps to no rule. The tenants are suspended, so no ledger opens. */
 @Timeout(300)
+@Tag("slow")
 class TenantMigrationReceiverTest {
     @TempDir
     private static Path directory;

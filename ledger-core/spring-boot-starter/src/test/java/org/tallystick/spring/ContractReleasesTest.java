@@ -46,6 +46,7 @@ import org.tallystick.testkit.store.InMemoryStorage;
 
 /** What becomes of a contract bean that the ledger does not have, or has in another form. */
 @Timeout(240)
+@Tag("slow")
 class ContractReleasesTest {
     private static final String SOURCE = """
         import org.tallystick.contract.*;
@@ -99,7 +100,6 @@ class ContractReleasesTest {
     }
 
     @Test
-    @Tag("slow")
     void aDevelopmentLedgerFollowsTheEditedClassOrSaysWhatIsMissing() throws Exception {
         developmentHostWith(SOURCE).run(context -> assertThat(context).hasNotFailed());
         developmentHostWith("// A comment moves the lines.\n" + SOURCE)

@@ -21,6 +21,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -51,6 +52,7 @@ import org.tallystick.spring.ListenerPositions.Cursor;
 /** The starter with Spring Boot's own pool, migrations and JPA, on a new database of PostgreSQL for each test. */
 @Timeout(240)
 @EnabledIf(value = "isInstalled", disabledReason = "needs the programs of PostgreSQL")
+@Tag("smoke")
 class SpringOnPostgresIT {
     private static final AtomicInteger DATABASES = new AtomicInteger();
     private static final Cursor FIRST = Cursor.startOf(1);

@@ -185,6 +185,7 @@ class StarterTest {
         gateway.lisen=x:1 | There is no setting tallystick.gateway.lisen; remove it, or write tallystick.gateway.listen.
         development=false | join a ledger, or set tallystick.development=true for one of your own.
         """)
+    @Tag("slow")
     void aWrongPropertyEndsInOneSentence(String property, String sentence) {
         host().withPropertyValues("tallystick." + property)
                 .run(context -> assertThat(new LedgerFailureAnalyzer()

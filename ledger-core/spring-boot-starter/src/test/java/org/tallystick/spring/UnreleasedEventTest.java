@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.AccountClient;
@@ -12,6 +13,7 @@ import org.tallystick.api.Ledger;
 
 /** An application that is deployed with the next version of a contract, before the governors have decided on it. */
 @Timeout(240)
+@Tag("slow")
 class UnreleasedEventTest {
     static final class Tuner {
         final List<DraftBell.Tuned> heard = new CopyOnWriteArrayList<>();

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.group.Group.Element;
 import org.tallystick.contract.group.Group.Scalar;
@@ -129,6 +130,7 @@ class GroupTest {
     }
 
     @Test
+    @Tag("slow")
     void arbitraryBytesAreAnElementExactlyIfTheTextbookSaysSo() {
         int elements = 0;
         for (int i = 0; i < 40; i++) {

@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLongArray;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
@@ -105,6 +106,7 @@ class StateCacheTest {
 
     /** A read after a block became final never returns a stale value, even under concurrency. */
     @Test
+    @Tag("slow")
     void readsNeverReturnStaleValues() throws Exception {
         int keys = 40;
         Map<Hash, byte[]> stored = new ConcurrentHashMap<>();

@@ -8,11 +8,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.model.Hash;
 
+@Tag("slow")
 class HashIndexTest {
     /** As someone can find who tries 2^18 times for each, and knows how the table is made but not the salt. */
     @ParameterizedTest

@@ -6,9 +6,11 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Hash;
 
+@Tag("slow")
 class SignatureCacheTest {
     /** Hashes of which many want the same slot, some of those at the end of the table. */
     private static Hash hash(int number) {

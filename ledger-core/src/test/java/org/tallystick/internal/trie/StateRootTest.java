@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Hash;
 
 class StateRootTest {
     @Test
+    @Tag("slow")
     void rootOfLeavesInOrderIsThatOfTheTrie() {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);

@@ -23,6 +23,7 @@ import org.tallystick.testkit.node.NoTransport;
 import org.tallystick.testkit.node.SequencerEngine;
 import org.tallystick.testkit.store.InMemoryStorage;
 
+@Tag("slow")
 class LedgerHostTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long MEMORY = 64 << 20;
@@ -70,7 +71,6 @@ class LedgerHostTest {
     }
 
     @Test
-    @Tag("slow")
     void closingATenantLeavesTheOthersRunning() {
         Ledger first = tenant("first").open();
         Ledger second = tenant("second").open();

@@ -61,6 +61,7 @@ class Ed25519BatchTest {
     }
 
     @Test
+    @Tag("slow")
     void keysThatCameBeforeDoNotChangeVerdicts() {
         List<SignatureCheck> checks = checks(300, 300);
         Ed25519Verifier verifier = new Ed25519Verifier(random);

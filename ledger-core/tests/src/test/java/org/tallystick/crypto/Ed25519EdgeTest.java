@@ -140,6 +140,7 @@ class Ed25519EdgeTest {
     }
 
     @Test
+    @Tag("slow")
     void randomBytesAndLengthsNeverVerifyNorThrow() {
         Random random = new Random(25);
         for (int round = 0; round < 200; round++) {

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
@@ -21,6 +22,7 @@ import org.tallystick.testkit.CanonicalForm;
 import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.MockSigner;
 
+@Tag("slow")
 class EconomyTest {
     private static final AccountId A = AccountId.fromHex("01".repeat(32));
     private static final AccountId B = AccountId.fromHex("02".repeat(32));

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.SubmitResult;
@@ -24,6 +25,7 @@ import org.tallystick.model.Transaction;
 import org.tallystick.testkit.node.SoloLedger;
 
 /** The test harness and a real single-validator node produce the same receipts and states, and reject the same transactions. */
+@Tag("slow")
 class HarnessParityTest {
     private static final int CALLS = 400;
 

@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
@@ -27,6 +28,7 @@ import org.tallystick.p2p.NettyTransport;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /** The kit's client at the gateway of a ledger with fees. */
+@Tag("slow")
 class ClientFeesTest {
     private static final Amount FIRST_BALANCE = Amount.of(1_000_000);
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.DossierContract.Adopt;
 import org.tallystick.application.DossierContract.AsPrivate;
@@ -52,6 +53,7 @@ import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.SchemaWording;
 
 /** The contract against callers that send whatever its schema allows. */
+@Tag("slow")
 class DossierContractTest {
     private static final String TOWN = "town";
     private static final Hash ID = Sha256.hash(Bytes.utf8("dossier"));

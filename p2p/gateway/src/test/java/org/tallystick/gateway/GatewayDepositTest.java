@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
@@ -23,6 +24,7 @@ import org.tallystick.testkit.store.InMemoryAttachments;
 import tools.jackson.databind.JsonNode;
 
 /** Deposits over HTTP, at a node that holds the class. */
+@Tag("slow")
 class GatewayDepositTest extends GatewayFixture {
     private static final String PATH = "/v1/deposits/grants/Bill";
     private static final String BILL = part("name", "Saartje") + part("scan", "scanned");

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.PrivateKey;
@@ -26,6 +27,7 @@ import org.tallystick.projection.Town;
 import tools.jackson.databind.JsonNode;
 
 /** A client that lets the gateway encode its calls, on a ledger with fees. */
+@Tag("slow")
 class GatewayFeesTest extends GatewayFixture {
     private static final AccountId RICH = Town.id(MUNICIPALITY);
 

@@ -15,11 +15,13 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.gateway.internal.response.ChainPosition;
 import org.tallystick.projection.Town;
 
 /** Requests in the forms that proxies, load balancers and browsers give them. */
+@Tag("slow")
 class GatewayProxyTest extends GatewayFixture {
     private int port;
 

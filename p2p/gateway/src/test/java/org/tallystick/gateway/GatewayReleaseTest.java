@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.LedgerGovernance;
@@ -41,6 +42,7 @@ import org.tallystick.proof.Proof;
 import tools.jackson.databind.JsonNode;
 
 /** Releases over HTTP, and what is read after them. The node's application has only version 1 of {@link Pets}. */
+@Tag("slow")
 class GatewayReleaseTest extends GatewayFixture {
     private static final ContractId PETS = new ContractId("pets");
 

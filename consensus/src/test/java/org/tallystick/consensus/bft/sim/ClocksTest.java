@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,6 +146,7 @@ class ClocksTest {
     }
 
     @Test
+    @Tag("slow")
     void callsContinueWhenAllClocksWereAheadForLong() {
         make(Parameters.DEFAULT);
         start();

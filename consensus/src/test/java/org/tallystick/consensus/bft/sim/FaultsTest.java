@@ -76,6 +76,7 @@ class FaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void afterAnOutageOfAnyKindTheLedgerContinuesWithoutThoseWhoDiedInIt() {
         for (SimOutage.Kind kind : SimOutage.Kind.values()) {
             long number = kind == SimOutage.Kind.PARTED ? 0 : 12 * SECOND;

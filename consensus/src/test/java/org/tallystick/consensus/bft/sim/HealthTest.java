@@ -8,6 +8,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,7 @@ class HealthTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
+    @Tag("slow")
     void noNodeIsStalledOnceItHasTheFirstBlock(long seed) {
         SimCluster.Shape shape = new SimCluster.Shape(4, 1, 0, List.of(), Parameters.DEFAULT, "bft");
         cluster = new SimCluster(shape, SimCrypto.MOCK, SimRuns.nodes(), seed);
@@ -170,6 +172,7 @@ class HealthTest {
     }
 
     @Test
+    @Tag("slow")
     void aQuorumThatLeavesRightAfterABlockIsMissedImmediately() {
         open(0);
         workload.start();

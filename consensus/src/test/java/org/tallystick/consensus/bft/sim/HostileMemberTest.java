@@ -45,6 +45,7 @@ import org.tallystick.testkit.sim.SimFlood;
 import org.tallystick.testkit.sim.SimGovernors;
 
 /** One of four organisations floods all nodes of a closed network. Times are simulated, so they hold on any machine. */
+@Tag("slow")
 class HostileMemberTest {
     private static final long SECOND = 1_000_000_000L;
     private static final Duration A_WHILE = Duration.ofSeconds(20);
@@ -122,7 +123,6 @@ class HostileMemberTest {
     }
 
     @Test
-    @Tag("slow")
     void honestCallsKeepTheirRateAndTheirSpeedDuringAFlood() {
         honest.forEach(member -> member.start(30, SECOND));
         cluster.run(2 * SECOND);
@@ -141,7 +141,6 @@ class HostileMemberTest {
     }
 
     @Test
-    @Tag("slow")
     void aDecisionToLimitTheFlooderIsFinalWithinTwoSecondsAndEndsTheFlood() {
         hostile.start(1_500, 3 * SECOND);
         cluster.run(SECOND);
@@ -190,7 +189,6 @@ class HostileMemberTest {
     }
 
     @Test
-    @Tag("slow")
     void aStopOfTheFloodersOwnOfficerIsFinalWithinTwoSeconds() {
         hostile.start(2_000, 2 * SECOND);
         cluster.run(SECOND);

@@ -41,6 +41,7 @@ import org.tallystick.testkit.sim.SimWorkload;
 
 /** The validators and parameters of a running ledger change, while all is well and while it is not. */
 @Timeout(300)
+@Tag("slow")
 class MembershipTest {
     private static final long SECOND = 1_000_000_000L;
 
@@ -223,7 +224,6 @@ class MembershipTest {
     }
 
     @Test
-    @Tag("slow")
     void whoWasAwayDuringTheChangeFindsItsWayBack() {
         open(4, 1, 4);
         runOn(5);
@@ -334,7 +334,6 @@ class MembershipTest {
 
     @Test
     @LongRun
-    @Tag("slow")
     void changesGoThroughWhileNodesCrashAndLinksBreak() {
         for (long seed = 1; seed <= Integer.getInteger("sim.membership", RunLength.of(1, 6)); seed++) {
             open(4, 2, 100 + seed);

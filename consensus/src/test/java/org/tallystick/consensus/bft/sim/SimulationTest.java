@@ -166,6 +166,7 @@ class SimulationTest {
     /** Each of these has shown a fault once; as text, since what a seed gives changes with every new kind of fault. */
     @Test
     @LongRun
+    @Tag("slow")
     void theScenariosOfPastFaultsStayGood() {
         List<String> scenarios = List.of(
                 MANY_STOPS_AND_DISORDER,
@@ -299,6 +300,7 @@ class SimulationTest {
 
     /** Were this to pass unnoticed, the checks would be worth nothing: more validators betray than the protocol bears. */
     @Test
+    @Tag("slow")
     void moreByzantineValidatorsThanAllowedAreNoticed() {
         List<String> found = new ArrayList<>();
         for (long seed = 1; seed <= 200 && found.isEmpty(); seed++) {

@@ -37,6 +37,7 @@ import org.tallystick.testkit.sim.SimFees;
 import org.tallystick.testkit.sim.SimFlood;
 
 /** Floods on an open network with fees. Times are simulated, so they hold on any machine. */
+@Tag("slow")
 class UnpaidFloodTest {
     private static final long SECOND = 1_000_000_000L;
     private static final int FUNDED = 12;
@@ -108,7 +109,6 @@ class UnpaidFloodTest {
     }
 
     @Test
-    @Tag("slow")
     void aFloodWithoutFundsCostsNoVerificationAndDelaysNoPayingCall() {
         paying.start(100, SECOND);
         cluster.run(2 * SECOND);
@@ -163,7 +163,6 @@ class UnpaidFloodTest {
     }
 
     @Test
-    @Tag("slow")
     void underAPaidFloodThePriceRisesAndAHigherTipIsNeverBusy() {
         SimFlood crowd = new SimFlood(cluster, 1, FUNDED - 1).at(1);
         crowd.start(2_000, 2 * SECOND);

@@ -56,12 +56,14 @@ class ForkSimulationTest {
 
     /** Regression: a read error became a call's outcome, so the node rejected a valid block and mined on a fork. */
     @Test
+    @Tag("slow")
     void aMinerWithACorruptDiskStops() {
         assertThat(play(200_443, new PowSimEngine()).violations()).isEmpty();
     }
 
     /** Clients had their receipts from an authority that kept its seals to itself; the others were not done yet. */
     @Test
+    @Tag("slow")
     void aFaultyAuthorityMayBeTheFirstToHoldABlockFinal() {
         assertThat(play(705_404, new PoaSimEngine()).violations()).isEmpty();
         assertThat(play(715_139, new PoaSimEngine()).violations()).isEmpty();

@@ -12,10 +12,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("architecture")
 class TownArchitectureTest {
     private static final Path SOURCES = Path.of("src/main/java/org/tallystick/examples/municipality");
     private static final Path TOWN_PAGES = Path.of("src/main/resources/org/tallystick/examples/municipality/pages");

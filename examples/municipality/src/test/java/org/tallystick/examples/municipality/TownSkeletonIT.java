@@ -3,6 +3,7 @@ package org.tallystick.examples.municipality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.codec.AccountCodec;
@@ -17,6 +18,7 @@ import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 
 @Timeout(300)
+@Tag("smoke")
 class TownSkeletonIT {
     private final DemoTown town = SharedTown.get();
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
@@ -31,6 +32,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 
+@Tag("slow")
 class AmendmentCheckTest extends WorkFixture {
     private void assertRejected(Reason reason, Consumer<DraftTerms> change) {
         assertReverts(reason, () -> amend(agreement, draft().with(change)));

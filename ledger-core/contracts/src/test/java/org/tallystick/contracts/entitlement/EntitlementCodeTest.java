@@ -2,11 +2,13 @@ package org.tallystick.contracts.entitlement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Contract;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;
 
+@Tag("slow")
 class EntitlementCodeTest {
     @Test
     void aNodeConstructsItFromItsCodeWithTheSettingsOfTheRelease() {

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.StatementRejected;
@@ -125,6 +126,7 @@ class PointOfSaleRulesTest extends EntitlementFixture {
     }
 
     @Test
+    @Tag("slow")
     void aPaperListIsEnteredWithinItsDaysAlsoAfterTheEnd() throws Exception {
         AccountId coupon = coupon("coupon", 100);
         harness.advance(Duration.ofDays(302));

@@ -42,6 +42,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractTestHarness;
 
+@Tag("slow")
 class PollTablesTest {
     private static final Office OFFICE = new Office("officer", "delft");
     private static final String LETTERS = "ABCDEFGH";
@@ -83,7 +84,6 @@ class PollTablesTest {
     }
 
     @Test
-    @Tag("slow")
     void pollsComeInPagesAndThoseThatAreOverAreNotUnfinished() throws Exception {
         for (int number = 0; number <= Poll.MAX_PAGE; number++) {
             propose(number);

@@ -3,6 +3,7 @@ package org.tallystick.contracts.poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;
@@ -21,6 +22,7 @@ class PollTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeAcceptsItsCode() {
         assertThat(LoadedCode.load(CodePackager.of(new Poll())).id()).isEqualTo(new Poll().id());
     }

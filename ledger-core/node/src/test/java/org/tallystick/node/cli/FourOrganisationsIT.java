@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class FourOrganisationsIT extends Terminal {
     private void decide(String change) throws Exception {
         until("a", "status", "The node is finalizing transactions");

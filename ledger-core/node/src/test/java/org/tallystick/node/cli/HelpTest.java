@@ -6,9 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.node.Setting;
 
+@Tag("slow")
 class HelpTest extends Terminal {
     @Test
     void theNameOfAFileToCheckOrRecordDoesNotPassForSuccessByHelp() {

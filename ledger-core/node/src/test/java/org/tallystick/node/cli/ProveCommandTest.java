@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.tallystick.node.cluster.LocalCluster;
 
 /** What {@code prove} writes is read back with {@code check-proof}. */
 @Timeout(300)
+@Tag("slow")
 class ProveCommandTest {
     @TempDir
     private static Path directory;

@@ -30,6 +30,7 @@ class CodeCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void trap5TheIdentityOfAnObjectCannotBeSeen() {
         assertRejectedAsMarked("Identity");
     }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.example.approvals.Till;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.approvals.ApprovalsContract.Order;
@@ -48,6 +49,7 @@ class OrderRepositoryTest {
     }
 
     @Test
+    @Tag("slow")
     void aFullOfficeRegainsCapacityWhenOrdersExpire() throws ContractRevert {
         StaffedOffice town = new StaffedOffice();
         for (int i = 0; i < ApprovalsContract.MAX_OPEN_OF_OFFICE / ApprovalsContract.MAX_OPEN_OF_PERSON; i++) {

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
@@ -260,6 +261,7 @@ class FeesContractTest {
     }
 
     @Test
+    @Tag("slow")
     void theSupplyIsConservedToTheUnit() throws ContractRevert {
         long seed = 33;
         Random random = new Random(seed);

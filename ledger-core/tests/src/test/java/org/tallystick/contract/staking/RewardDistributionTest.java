@@ -5,6 +5,7 @@ import static org.tallystick.contract.staking.StakedChain.STAKE;
 import static org.tallystick.contract.staking.StakedChain.TERMS;
 import static org.tallystick.contract.staking.StakedChain.id;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.staking.StakingRecords.Claim;
 import org.tallystick.contract.staking.StakingRecords.Overview;
@@ -59,6 +60,7 @@ class RewardDistributionTest {
     }
 
     @Test
+    @Tag("slow")
     void hugeRewardsOnOneShareDoNotOverflow() {
         StakedChain alone = new StakedChain(TERMS, STAKE);
         alone.unbond(0, 0, STAKE - 1);

@@ -124,6 +124,7 @@ class RoundRulesTest {
     }
 
     @Test
+    @Tag("slow")
     void theLargestRoundFitsAQuarterOfTheResourceLimit() {
         int seats = StakingTerms.MAX_VALIDATORS;
         StakedChain large = new StakedChain(

@@ -18,6 +18,7 @@ import org.example.invoices.Invoices.InvoiceId;
 import org.example.invoices.Invoices.Open;
 import org.example.invoices.Invoices.Paid;
 import org.example.invoices.Invoices.Region;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +44,7 @@ class FieldIndexTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
+    @Tag("slow")
     void listsAreThoseOfTheModelAfterEveryKindOfChange(long seed) throws ContractRevert {
         Random random = new Random(seed);
         for (int step = 1; step <= 300; step++) {

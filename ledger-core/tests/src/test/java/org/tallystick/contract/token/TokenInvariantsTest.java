@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.model.AccountId;
@@ -19,6 +20,7 @@ import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.TokenCalls;
 
 /** Under any calls, the token contract agrees with a model of unbounded numbers, and its balances add up. */
+@Tag("slow")
 class TokenInvariantsTest {
     private static final int SEEDS = RunLength.of(5, 40);
     private static final int CALLS = 300;

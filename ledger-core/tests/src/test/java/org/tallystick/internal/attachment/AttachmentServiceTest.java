@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Projection;
 import org.tallystick.codec.MalformedException;
@@ -347,6 +348,7 @@ class AttachmentServiceTest {
     }
 
     @Test
+    @Tag("slow")
     void theHourStartsOnlyWhenTheRestoredLedgerTakesCalls() throws Exception {
         restoreALedgerThatMakesNoBlocks();
         time.pass(Duration.ofMinutes(61));
@@ -367,6 +369,7 @@ class AttachmentServiceTest {
     }
 
     @Test
+    @Tag("slow")
     void theHourOfFilesWithoutAnEntryStartsOnlyThenToo() throws Exception {
         loseTheEntryOfAnOldFile();
         link.isStalled = true;

@@ -135,6 +135,7 @@ class SealedFilesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void aFailureAtAnyStepLosesNothingAndTheErasureCompletes(boolean restarts) throws IOException {
         for (int steps = 0; steps < 14; steps++) {
             disk = new InMemoryAttachments();

@@ -99,6 +99,7 @@ class StateHistoryTest {
     }
 
     @Test
+    @Tag("slow")
     void archiveKnowsEveryStateThereWas() {
         Random random = new Random(1);
         for (int restart = 1; restart <= 6; restart++) {
@@ -161,6 +162,7 @@ class StateHistoryTest {
     }
 
     @Test
+    @Tag("slow")
     void nodeThatStopsKeepingRemovesAllAndLaterStartsOver() {
         Random random = new Random(3);
         open(Retention.ARCHIVE);

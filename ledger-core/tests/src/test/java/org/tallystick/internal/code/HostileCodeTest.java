@@ -61,6 +61,7 @@ class HostileCodeTest {
                 "intoMap",
                 "intoGroups"
             })
+    @Tag("slow")
     void comparingLongTextsIsChargedByTheirSize(String name) {
         assertStopped(name, "steps");
     }

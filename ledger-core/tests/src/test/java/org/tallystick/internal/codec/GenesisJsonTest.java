@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -223,6 +224,7 @@ class GenesisJsonTest {
     }
 
     @Test
+    @Tag("slow")
     void genesisWhoseTextCouldNotBeReadAgainIsNotPrinted() {
         Generators make = new Generators(9);
         List<GenesisAccount> accounts = new ArrayList<>();

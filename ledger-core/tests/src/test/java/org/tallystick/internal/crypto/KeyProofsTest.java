@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.KeyProofCodec;
@@ -61,6 +62,7 @@ class KeyProofsTest {
     }
 
     @Test
+    @Tag("slow")
     void anyChangedByteIsRejected() {
         StateTree tree = tree(40);
         List<Hash> keys = new ArrayList<>(content.keySet());

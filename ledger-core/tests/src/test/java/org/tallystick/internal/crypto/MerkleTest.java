@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
@@ -120,6 +121,7 @@ class MerkleTest {
     }
 
     @Test
+    @Tag("slow")
     void noInclusionProofHoldsForAnythingElse() {
         Random random = new Random(11);
         for (int round = 0; round < 3_000; round++) {
@@ -143,6 +145,7 @@ class MerkleTest {
     }
 
     @Test
+    @Tag("slow")
     void noConsistencyProofHoldsForAnythingElse() {
         Random random = new Random(12);
         for (int round = 0; round < 3_000; round++) {

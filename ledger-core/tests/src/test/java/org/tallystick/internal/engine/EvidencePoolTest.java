@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.CanonicalWriter;
@@ -143,6 +144,7 @@ class EvidencePoolTest {
     }
 
     @Test
+    @Tag("slow")
     void aFloodOfGossipIsBoundedAndCostsNothingElse() {
         Bytes large = Bytes.wrap(new byte[Evidence.MAX_MESSAGE]);
         for (int i = 0; i < 1_000; i++) {
@@ -305,6 +307,7 @@ class EvidencePoolTest {
     }
 
     @Test
+    @Tag("slow")
     void proofsThatBurnNoStakeGiveWayToOneThatDoes() {
         openWithStake();
         for (int i = 0; i < EvidencePool.MAX_SIZE; i++) {

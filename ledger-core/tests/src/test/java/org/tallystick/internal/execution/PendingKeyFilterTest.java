@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.contract.registry.Versions;
@@ -24,6 +25,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.EpochInfo;
 import org.tallystick.testkit.Generators;
 
+@Tag("slow")
 class PendingKeyFilterTest {
     private static final int KEYS = 4_000;
     private static final BlockHeader HEADER = new Generators(1).header();

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
@@ -256,6 +257,7 @@ class MempoolTest {
     }
 
     @Test
+    @Tag("slow")
     void readyIsAlwaysWhatCouldBeOrdered() {
         for (long seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);

@@ -26,6 +26,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -349,6 +350,7 @@ class CodeUploadTest {
 
     @Test
     @Timeout(20)
+    @Tag("slow")
     void settingsThatGrowExponentiallyDoNotHoldUpAReview() throws Exception {
         SortedMap<String, Bytes> classes = new TreeMap<>();
         for (Class<?> type : Overgrown.class.getNestMembers()) {

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.AccountClient;
@@ -334,6 +335,7 @@ class QuotaTest {
     }
 
     @Test
+    @Tag("slow")
     void reservedCapacityIsBoundedAndThenTheOrganisationPays() {
         network.decide(new SetQuota("assen", quota(0, 0)));
         List<Hash> commitments = new ArrayList<>();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.codec.MalformedException;
@@ -20,6 +21,7 @@ import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 
 /** Every value has one encoding, whatever the schema. */
+@Tag("slow")
 class ValueCodecTest {
     /** For more: {@code -Dtallystick.encodings=2000000}. */
     private static final int ENCODINGS = Integer.getInteger("tallystick.encodings", RunLength.of(8_000, 60_000));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.FinalChain;
@@ -78,6 +79,7 @@ class SnapshotServerTest {
 
     /** Three large certificates stand for thousands of epochs with many validators. */
     @Test
+    @Tag("slow")
     void aProofThatFitsNoMessageIsNotOffered() {
         Bytes certificate = Bytes.wrap(new byte[MessageKind.SYNC_RESPONSE.maxBytes() / 3]);
         for (long epoch = 1; epoch <= 3; epoch++) {

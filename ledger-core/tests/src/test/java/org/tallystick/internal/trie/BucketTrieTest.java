@@ -175,6 +175,7 @@ class BucketTrieTest {
     /** Blocks fork, are given up, and become final several at once; whichever is built on has the root of its content. */
     @Test
     @LongRun
+    @Tag("slow")
     void everyForkHasTheRootOfThePlainTrieWhicheverBecomesFinal() {
         for (long seed = 0; seed < FORKING_SEEDS; seed++) {
             close();

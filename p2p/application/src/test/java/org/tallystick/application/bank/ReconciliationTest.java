@@ -12,6 +12,7 @@ import static org.tallystick.application.internal.files.SampleFiles.fuzz;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.bank.Reconciliation.Finding;
@@ -130,6 +131,7 @@ class ReconciliationTest {
     }
 
     @Test
+    @Tag("slow")
     void survivesCorruptStatements() {
         byte[] file =
                 document(statement(entry("-12.50", "R", FILE, A, B), RETURN)).getBytes(UTF_8);

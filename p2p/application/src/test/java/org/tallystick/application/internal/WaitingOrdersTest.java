@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.tallystick.model.Hash;
 
 /** What can happen between the preparation of an erasure and the end of its call-off period. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class WaitingOrdersTest {
     private final Set<Hash> unclosable = ConcurrentHashMap.newKeySet();
     private final OrderKind erasing = OrderKind.of("erase", "officer")

@@ -140,6 +140,7 @@ class ListSheetTest {
     }
 
     @Test
+    @Tag("slow")
     void survivesCorruptLists() {
         fuzz("sep=;\nNaam;BSN\n\"A;\";1-feb-15\n12,50;00-00-2015".getBytes(UTF_8), 1_000, file -> {
             for (Line line : ListSheet.read(file).get(0).lines()) {

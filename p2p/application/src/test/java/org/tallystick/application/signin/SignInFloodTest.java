@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Application;
@@ -29,6 +30,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.AccessToken;
 
 /** An attacker with many keys sends forged codes, which the provider is slow to reject. */
+@Tag("slow")
 class SignInFloodTest {
     private static final int KEYS = 24;
     private static final int SLOTS_PER_ADDRESS = 8;

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Kit;
@@ -34,6 +35,7 @@ import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
+@Tag("slow")
 class CareBillingTest {
     private final HarnessCare harness = new HarnessCare();
     private final HarnessCase first = harness.closed(0, 20);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.contract.members.MembersContract;
@@ -18,6 +19,7 @@ import org.tallystick.examples.municipality.care.CareStep.CloseCase;
 import org.tallystick.examples.municipality.care.CareStep.HandCaseOver;
 import org.tallystick.examples.municipality.demo.CareDesk;
 
+@Tag("slow")
 class HandoversTest {
     private final HarnessCare first = new HarnessCare();
     private final HarnessCare second = new HarnessCare(first.region, "ooievaar");

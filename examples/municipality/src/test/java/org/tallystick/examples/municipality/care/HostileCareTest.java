@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Signed;
 import org.tallystick.contracts.agreement.CareRecords.CareConsent;
@@ -48,6 +49,7 @@ class HostileCareTest {
     }
 
     @Test
+    @Tag("slow")
     void aCaseThatTheInsurerRejectsIsNamedAndHoldsUpNoOther() {
         HarnessCare other = new HarnessCare(harness.region, "ooievaar");
         halfUsed(other, 0);

@@ -16,6 +16,7 @@ import org.tallystick.examples.municipality.demo.story.InvoiceCheck;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Category;
 import org.tallystick.examples.municipality.invoices.UblWriter.Profile;
 
+@Tag("slow")
 class UblWriterTest {
     private static String xml(InvoiceDocument document) {
         return new String(UblWriter.write(document, Profile.PEPPOL), UTF_8);
@@ -40,7 +41,6 @@ class UblWriterTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
     void eachVatCategoryPassesBothRuleSetsWithoutAWarning(Category category) {
         assertThat(faults(SampleInvoices.document(Optional.empty(), category, "Inhuur", "AB123456")))
                 .isEmpty();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class NotaryDailyQuotaTest {
@@ -47,6 +48,7 @@ class NotaryDailyQuotaTest {
     }
 
     @Test
+    @Tag("slow")
     void theNextDayStartsAgainButAClockThatIsSetBackDoesNot() {
         takeAllFromManyNetworks(MONDAY);
 

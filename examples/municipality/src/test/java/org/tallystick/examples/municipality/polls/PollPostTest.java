@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Operation;
@@ -28,6 +29,7 @@ import org.tallystick.examples.municipality.polls.PollOperations.Printed;
 import org.tallystick.examples.municipality.polls.PollOperations.ReprintPollLetter;
 import org.tallystick.examples.municipality.polls.PollOperations.ShowPollLetters;
 
+@Tag("slow")
 class PollPostTest {
     @TempDir
     Path folder;

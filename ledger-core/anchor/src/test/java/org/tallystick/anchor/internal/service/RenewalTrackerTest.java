@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.anchor.Witness;
@@ -18,6 +19,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Renewal, as the task of a witness carries it out. */
+@Tag("slow")
 class RenewalTrackerTest {
     private static final Duration DAY = Duration.ofDays(1);
     private static final Duration YEAR = Duration.ofDays(365);

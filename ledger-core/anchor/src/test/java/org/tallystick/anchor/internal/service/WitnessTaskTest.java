@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,7 @@ class WitnessTaskTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"HONEST", "SLOW"})
+    @Tag("slow")
     void anAuthorityThatFailsOrLiesShowsInHealthAndLosesNoAnchorOverARestart(Behaviour fault) throws Exception {
         FakeTimeStampAuthority authority = new FakeTimeStampAuthority("Stamps", "seed", ledger::now, Duration.ofDays(730));
         Anchors.Anchor anchor = ledger.last();

@@ -6,6 +6,7 @@ import static org.tallystick.application.internal.files.SampleFiles.assertReject
 import static org.tallystick.application.internal.files.SampleFiles.numbered;
 import static org.tallystick.application.internal.files.SampleFiles.textWithOneHashCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.application.UnreadableFileException;
@@ -55,6 +56,7 @@ class StatusReportReaderTest {
 
     @Test
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("slow")
     void referencesWithOneHashCodeSlowNoReading() throws UnreadableFileException {
         String transfers = numbered(
                 20_000, number -> transfer("RJCT", "<OrgnlInstrId>" + textWithOneHashCode(number) + "</OrgnlInstrId>"));

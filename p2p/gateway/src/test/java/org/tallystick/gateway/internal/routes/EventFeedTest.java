@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,6 +113,7 @@ class EventFeedTest {
     }
 
     @Test
+    @Tag("slow")
     void aFilterThatMatchesNothingReadsFewLargeBlocksInOneTurn(@TempDir Path directory) {
         try (Ledger busy = Town.node(directory).open()) {
             IntStream.range(0, 100)
