@@ -1,4 +1,4 @@
-# For scripts that need other programs; they set root first. Gives the functions tools, java_25, vault_program, anvil_program,
+# Helpers for scripts that need external tools; set root first. Defines the functions tools, java_25, vault_program, anvil_program,
 # kubernetes_programs, sshd_program, belenios_program and acceptance_tools.
 # shellcheck shell=sh disable=SC2086,SC2154
 for bin in /usr/lib/postgresql/*/bin; do PATH=$PATH:$bin; done
@@ -10,7 +10,7 @@ if [ -d "$root/../shared/vectors" ]; then
     export TALLYSTICK_VECTORS
 fi
 
-# Installs the missing ones of some programs, all with one call of apt-get: tools COMMAND:DEBIAN_PACKAGE...
+# Installs any missing tools with one call of apt-get: tools COMMAND:DEBIAN_PACKAGE...
 # A library is named by its directory, in place of a command.
 tools() {
     packages='' unpacked=''
@@ -147,7 +147,7 @@ belenios_program() {
     chmod +x "$root/target/tools/usr/bin/belenios-tool"
 }
 
-# Installs all that the acceptance tier starts.
+# Installs every tool that the acceptance tests need.
 acceptance_tools() {
     tools softhsm2-util:softhsm2 pkcs11-tool:opensc \
         chromium-headless-shell:chromium-headless-shell \

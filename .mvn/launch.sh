@@ -21,7 +21,7 @@ require_command() {
         give_up "There is no $1 command; install a JDK, 17 or later, and Maven, 3.8 or later."
 }
 
-# Java does not start with two garbage collectors, and Maven, nodes and loads name their own. So this takes the option
+# The JVM rejects two garbage collectors, and Maven, nodes and load generators select their own. This removes the option
 # that names one out of some variables of the environment. It leaves it in collector, which is otherwise empty.
 take_collector() {
     option='-XX:\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC'
@@ -89,7 +89,7 @@ if ! is_up_to_date; then
     require_command mvn
     mkdir -p "$root/target"
     (
-        # Of several programs that start at once, one builds and the others wait.
+        # If several launchers start concurrently, one builds and the others wait.
         if command -v flock >/dev/null 2>&1; then flock 9; fi
         is_up_to_date || build
     ) 9>"$root/target/launch.lock" || exit

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The one command for measurements: sh benchmarks/bench.sh --help
+# Runs the benchmarks: sh benchmarks/bench.sh --help
 # Builds what has changed, and starts Java with the flags that suit the subcommand. BENCH_JVM replaces those flags.
 # shellcheck disable=SC2086 # flags are split into words
 set -eu
@@ -51,7 +51,7 @@ terminal=false
 if [ -t 2 ] && [ -z "${NO_COLOR:-}" ] && [ "${TERM:-dumb}" != dumb ]; then
     terminal=true
 fi
-compiler=$(sed -n "s/^compiler='\(.*\)'$/\1/p" "$root/ledger-core/node/launch.sh") # the program's settings
+compiler=$(sed -n "s/^compiler='\(.*\)'$/\1/p" "$root/ledger-core/node/launch.sh") # the standalone node's JIT settings
 shared_archive=
 node_flags=
 log_level=off
@@ -62,7 +62,7 @@ case "${1:-} ${2:-}" in
     prepare_fast_start
     if [ -d "$fast" ]; then classpath="$fast/*"; fi
     if [ -f "$archive" ]; then shared_archive=-XX:SharedArchiveFile=$archive; fi
-    # The nodes and the load get the compiler settings of the program, unless BENCH_JVM is set.
+    # The nodes and the load generator use the standalone node's JIT settings, unless BENCH_JVM is set.
     if [ -z "${BENCH_JVM:-}" ]; then node_flags=-Dtallystick.node.flags=$compiler; fi
     flags="-Xmx512m -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=error:stderr $compiler"
     log_level=warn

@@ -51,7 +51,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- The engines as simulations know them, for the lab. -->
+        <!-- The engines' simulation adapters, for the lab. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -76,7 +76,7 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Everything that is not listed here is refused. -->
+            <!-- Dependencies that are not listed here are banned. -->
             <id>allowed-dependencies</id>
             <goals>
               <goal>enforce</goal>

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Founds a ledger of four organisations and uses it: sh examples/four-nodes.sh. FourNodes.java tells more.
+# Creates a network of four organisations and uses it: sh examples/four-nodes.sh. See FourNodes.java.
 set -eu
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 module=examples

@@ -1,5 +1,5 @@
 #!/bin/sh
-# A city pass of one town is honoured in the next: sh examples/two-towns.sh. TwoTowns.java tells more.
+# A city pass of one town is honoured in the next: sh examples/two-towns.sh. See TwoTowns.java.
 set -eu
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 module=examples

@@ -11,7 +11,7 @@
 
   <artifactId>tallystick-ledger-core</artifactId>
   <name>Tallystick: core</name>
-  <description>What an application imports: the domain, the extension points, and the node behind them.</description>
+  <description>The embeddable blockchain library: domain model, extension points and node.</description>
 
   <properties>
     <test.tuning>${test.optimising}</test.tuning>
@@ -66,7 +66,7 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Everything that is not listed here is refused. -->
+            <!-- Dependencies that are not listed here are banned. -->
             <id>allowed-dependencies</id>
             <goals>
               <goal>enforce</goal>

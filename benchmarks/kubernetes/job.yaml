@@ -1,4 +1,4 @@
-# One measured run: pod 0 is the load, and each other pod a validator. See ledger-core/docs/extend/real-networks.md.
+# One measured run: pod 0 is the load generator, and each other pod a validator. See ledger-core/docs/extend/real-networks.md.
 apiVersion: batch/v1
 kind: Job
 metadata: {name: tallystick-bench}
@@ -6,8 +6,8 @@ spec:
   completionMode: Indexed
   completions: 5 # VALIDATORS + 1
   parallelism: 5 # the same
-  successPolicy: {rules: [{succeededIndexes: "0"}]} # the end of the load ends the others
-  backoffLimit: 0 # a run that has lost a pod is no measurement
+  successPolicy: {rules: [{succeededIndexes: "0"}]} # the job ends when the load generator exits
+  backoffLimit: 0 # a run that loses a pod is invalid
   activeDeadlineSeconds: 3600
   template:
     metadata: {labels: {app: tallystick-bench}}
@@ -31,7 +31,7 @@ spec:
             - {name: VALIDATORS, value: "4"}
             - {name: JOB_NAME, value: tallystick-bench}
             - {name: KEY_FILE, value: /keys/key}
-          resources: {requests: {cpu: "2", memory: 1Gi}, limits: {memory: 2Gi}} # a limit of cpu would add pauses
+          resources: {requests: {cpu: "2", memory: 1Gi}, limits: {memory: 2Gi}} # a CPU limit would cause throttling
           securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           volumeMounts:
             - {name: scratch, mountPath: /scratch}

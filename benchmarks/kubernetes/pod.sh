@@ -1,6 +1,6 @@
 #!/bin/sh
 # What each pod of job.yaml runs. Pod 0 runs "lab cluster" with this script's arguments, and prints its JSON. The others are its
-# hosts, and wait for it with sshd. One key, in $KEY_FILE, proves both sides; it gives nothing but a shell in these pods.
+# hosts, and wait for it with sshd. One key, in $KEY_FILE, authenticates both sides; it grants only a shell in these pods.
 set -eu
 umask 077
 cd "$HOME"

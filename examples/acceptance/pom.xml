@@ -12,12 +12,12 @@
 
   <artifactId>tallystick-acceptance</artifactId>
   <name>Tallystick: acceptance tests</name>
-  <description>Tests in a browser, and with the programs that users point at a gateway.</description>
+  <description>Acceptance tests with a browser and with third-party gateway clients.</description>
 
   <properties>
     <lint.of.module>,-classfile</lint.of.module>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- This module is the last, and has the machine to itself. A browser test mostly waits for one process at a time. -->
+    <!-- This module is built last and runs alone. A browser test mostly waits for one process at a time. -->
     <test.processes>2</test.processes>
     <test.tuning>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=../municipality/compiler.directives</test.tuning>
   </properties>

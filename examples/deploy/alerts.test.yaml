@@ -1,4 +1,4 @@
-# promtool test rules alerts.test.yaml: all is well for ten minutes, then nothing is.
+# promtool test rules alerts.test.yaml: the metrics are healthy for ten minutes, then the alerts fire.
 rule_files: [alerts.yaml]
 tests:
   - interval: 1m

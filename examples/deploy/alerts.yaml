@@ -5,7 +5,7 @@ groups:
         expr: up{job="tallystick"} == 0
         for: 2m
         labels: {severity: page}
-        annotations: {summary: "The node does not answer", runbook: "operating.md#a-node-is-down"}
+        annotations: {summary: "The node does not respond", runbook: "operating.md#a-node-is-down"}
       - alert: TallystickValidatorOffline
         expr: tallystick_validator_online == 0
         for: 5m
@@ -30,7 +30,7 @@ groups:
         expr: tallystick_store_damaged_records > 0
         for: 5m
         labels: {severity: ticket}
-        annotations: {summary: "The store has damage that peers did not mend", runbook: "operating.md#a-disk-is-full"}
+        annotations: {summary: "The store has corruption that was not repaired from peers", runbook: "operating.md#a-disk-is-full"}
       - alert: TallystickVersionMissing
         expr: tallystick_versions_missing > 0 or tallystick_health{state=~"Version.*"} == 1
         for: 1m
@@ -47,17 +47,17 @@ groups:
         labels: {severity: ticket}
         annotations: {summary: "The gateway's certificate has not been renewed", runbook: "operating.md#the-tls-certificate-expires"}
       - alert: TallystickQuotaNearlyUsed
-        # A quota of zero is a decision of the governors, and no reason for an alert.
+        # A quota of zero is set deliberately by governance, so it raises no alert.
         expr: tallystick_quota_daily_used_bytes / (tallystick_quota_daily_bytes > 0) > 0.9
           or tallystick_quota_state_used_bytes / (tallystick_quota_state_bytes > 0) > 0.9
         for: 5m
         labels: {severity: ticket}
-        annotations: {summary: "Organisation {{ $labels.organisation }} has used nine tenths of a quota", runbook: "operating.md#a-quota-runs-out"}
+        annotations: {summary: "Organisation {{ $labels.organisation }} has used 90% of a quota", runbook: "operating.md#a-quota-runs-out"}
       - alert: TallystickDatabaseBehind
         expr: tallystick_projection_lag_seconds > 60
         for: 5m
         labels: {severity: ticket}
-        annotations: {summary: "The lists are out of date", runbook: "operating.md#the-database-is-behind"}
+        annotations: {summary: "The SQL projection is behind", runbook: "operating.md#the-database-is-behind"}
       - alert: TallystickAttachmentsBehind
         expr: tallystick_attachments_open_orders > 0 or tallystick_attachments_missing > 0
           or tallystick_attachments_missing_elsewhere > 0 or tallystick_attachments_failing > 0
@@ -68,13 +68,13 @@ groups:
         expr: tallystick_decisions_waiting > 0
         for: 1m
         labels: {severity: ticket}
-        annotations: {summary: "Decisions that can still be opposed: {{ $value }}", runbook: "operating.md#a-proposal-or-an-erasure-is-pending"}
+        annotations: {summary: "Approved proposals that can still be opposed: {{ $value }}", runbook: "operating.md#a-proposal-or-an-erasure-is-pending"}
       - alert: TallystickErasurePending
         expr: tallystick_attachments_pending_orders > 0
         for: 1m
         labels: {severity: ticket}
-        annotations: {summary: "Erasure orders of {{ $labels.organisation }} that can still be called off: {{ $value }}", runbook: "operating.md#a-proposal-or-an-erasure-is-pending"}
+        annotations: {summary: "Erasure orders of {{ $labels.organisation }} that can still be cancelled: {{ $value }}", runbook: "operating.md#a-proposal-or-an-erasure-is-pending"}
       - alert: TallystickTermShortened
         expr: time() - (tallystick_attachments_shortened_timestamp_seconds > 0) < 86400
         labels: {severity: ticket}
-        annotations: {summary: "Attachments of {{ $labels.organisation }} have got a shorter term or call-off period", runbook: "operating.md#a-proposal-or-an-erasure-is-pending"}
+        annotations: {summary: "Attachments of {{ $labels.organisation }} now have a shorter retention or cancellation period", runbook: "operating.md#a-proposal-or-an-erasure-is-pending"}

@@ -1,4 +1,4 @@
-# Four organisations on one machine, for a trial: docker compose up -d; docker compose exec assen tallystick status
+# Four organisations on one machine, for evaluation: docker compose up -d; docker compose exec assen tallystick status
 x-container: &container
   image: tallystick
   pull_policy: never
@@ -16,7 +16,7 @@ x-node: &node
   volumes: ["trial:/data"]
 
 services:
-  # In earnest each organisation does this on its own machine, and no volume has the keys of two.
+  # In production each organisation does this on its own machine, and no volume has the keys of two.
   founding:
     <<: *container
     volumes: ["trial:/data"]

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Builds the image without an engine or a registry, and runs a node in its file system: read-only, not as root, without a
-# network, and only if Java accepts the archive of classes. Needs root on Debian.
+# network, and only if Java accepts the CDS archive. Needs root on Debian.
 set -eu
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/../.." && pwd)
 . "$root/.ci/tools.sh"

@@ -1,4 +1,4 @@
-# One organisation's hosts of many ledgers. Apply it in a namespace of its own; ledger-core/docs/run/deploy.md has the commands.
+# One organisation's multi-tenant hosts. Apply it in a dedicated namespace; ledger-core/docs/run/deploy.md has the commands.
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: hosts}
@@ -26,7 +26,7 @@ metadata: {name: hosts}
 spec:
   serviceName: hosts
   podManagementPolicy: Parallel
-  persistentVolumeClaimRetentionPolicy: {whenScaled: Retain, whenDeleted: Retain} # a volume has votes
+  persistentVolumeClaimRetentionPolicy: {whenScaled: Retain, whenDeleted: Retain} # volumes store consensus votes
   selector: {matchLabels: {app: hosts}}
   template:
     metadata: {labels: {app: hosts}}
@@ -84,7 +84,7 @@ kind: Service
 metadata: {name: hosts, labels: {app: hosts}}
 spec:
   clusterIP: None
-  publishNotReadyAddresses: true # tenants meet their peers while others still open
+  publishNotReadyAddresses: true # tenants connect to their peers while others are still starting
   selector: {app: hosts}
   ports: [{name: peers, port: 30303}, {name: moves, port: 30304}, {name: https, port: 8443}]
 ---
@@ -93,7 +93,7 @@ kind: Service
 metadata: {name: hosts-public}
 spec:
   type: LoadBalancer
-  externalTrafficPolicy: Local # each client has a share by its own address
+  externalTrafficPolicy: Local # rate limits apply per client address
   selector: {app: hosts}
   ports: [{name: https, port: 8443}]
 ---
@@ -119,7 +119,7 @@ spec:
     - ports: [{port: 8443}]
       from:
         - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}
-        - ipBlock: {cidr: 198.51.100.0/24} # change: the people who use the pages
+        - ipBlock: {cidr: 198.51.100.0/24} # change: the users of the web UI
   egress:
     - ports: [{port: 30303}, {port: 53, protocol: UDP}, {port: 53}]
     - ports: [{port: 30304}, {port: 8443}]
@@ -127,7 +127,7 @@ spec:
     - ports: [{port: 5432}]
       to: [{podSelector: {matchLabels: {app: lists}}}]
 ---
-# The lists of all pods, with a schema for each tenant. The hosts write them again if this volume is lost.
+# The SQL projection of all pods, with one schema per tenant. The hosts rebuild it if this volume is lost.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: lists}

@@ -1,4 +1,4 @@
-# One organisation's node. Apply it in a namespace of its own; ledger-core/docs/run/deploy.md says what to change first.
+# One organisation's node. Apply it in a dedicated namespace; ledger-core/docs/run/deploy.md says what to change first.
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: tallystick}
@@ -19,7 +19,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: tallystick}
 spec:
-  replicas: 1 # never more: two nodes with one voting key contradict each other
+  replicas: 1 # never more: two nodes with one voting key would double-sign
   serviceName: tallystick
   podManagementPolicy: Parallel
   selector: {matchLabels: {app: tallystick}}
@@ -62,7 +62,7 @@ kind: Service
 metadata: {name: tallystick, labels: {app: tallystick}}
 spec:
   clusterIP: None
-  publishNotReadyAddresses: true # the page and the metrics matter most when the node is not ready
+  publishNotReadyAddresses: true # the block explorer and metrics matter most when the node is not ready
   selector: {app: tallystick}
   ports: [{name: https, port: 8443}]
 ---
@@ -72,7 +72,7 @@ metadata: {name: tallystick-public}
 spec:
   type: LoadBalancer
   externalTrafficPolicy: Local # the policy below needs the peers' own addresses
-  publishNotReadyAddresses: true # a node becomes ready only by meeting its peers
+  publishNotReadyAddresses: true # a node becomes ready only after connecting to its peers
   selector: {app: tallystick}
   ports: [{name: peers, port: 30303}, {name: https, port: 8443}]
 ---
@@ -97,7 +97,7 @@ spec:
     - ports: [{port: 8443}]
       from: [{podSelector: {}}, {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]
     - ports: [{port: 8443}]
-      from: [{ipBlock: {cidr: 198.51.100.0/24}}] # the people who use the page
+      from: [{ipBlock: {cidr: 198.51.100.0/24}}] # the users of the block explorer
   egress:
     - ports: [{port: 30303}, {port: 53, protocol: UDP}, {port: 53}]
     - ports: [{port: 5432}]

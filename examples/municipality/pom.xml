@@ -87,7 +87,7 @@
       <version>2.2.1</version>
       <scope>runtime</scope>
     </dependency>
-    <!-- The official checks of invoices, for the story and the tests. The service needs none of them.
+    <!-- The official invoice validators, for the scenario and the tests. The service needs none of them.
          Saxon (MPL-2.0) runs the rules. Of the other jars (Apache-2.0) only schemas and style sheets are read. -->
     <dependency>
       <groupId>net.sf.saxon</groupId>

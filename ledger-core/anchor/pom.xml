@@ -12,7 +12,7 @@
 
   <artifactId>tallystick-anchor</artifactId>
   <name>Tallystick: anchor</name>
-  <description>Proof of existence: a notary, and checkpoints that witnesses outside the ledger have fixed in time.</description>
+  <description>Proof of existence: a notary, and checkpoints anchored with external time-stamping services.</description>
 
   <dependencies>
     <dependency>
@@ -47,7 +47,7 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Everything that is not listed here is refused. -->
+            <!-- Dependencies that are not listed here are banned. -->
             <id>allowed-dependencies</id>
             <goals>
               <goal>enforce</goal>

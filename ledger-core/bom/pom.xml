@@ -10,7 +10,7 @@
   <packaging>pom</packaging>
 
   <name>Tallystick: BOM</name>
-  <description>The versions of Tallystick's modules, and of the libraries that it needs in just these.</description>
+  <description>Bill of materials: the versions of Tallystick's modules and of the libraries that it pins.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -145,7 +145,7 @@
     <pluginManagement>
       <plugins>
         <plugin>
-          <!-- Nothing to format here; so that the command for the whole project finds it. -->
+          <!-- Nothing to format here; declared so that the project-wide command resolves the plugin. -->
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>${spotless.plugin.version}</version>

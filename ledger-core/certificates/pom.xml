@@ -12,7 +12,7 @@
 
   <artifactId>tallystick-certificates</artifactId>
   <name>Tallystick: certificates</name>
-  <description>Issues, presents and checks certificates, as a printed code and as SD-JWT VC.</description>
+  <description>Issues, presents and verifies certificates, as a printed code and as SD-JWT VC.</description>
 
   <dependencies>
     <dependency>
@@ -47,7 +47,7 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Everything that is not listed here is refused. -->
+            <!-- Dependencies that are not listed here are banned. -->
             <id>allowed-dependencies</id>
             <goals>
               <goal>enforce</goal>

@@ -12,7 +12,7 @@
 
   <artifactId>tallystick-contracts</artifactId>
   <name>Tallystick: contracts</name>
-  <description>Contracts for reuse that are not built into every ledger.</description>
+  <description>Reusable smart contracts that are not built into every ledger.</description>
 
   <dependencies>
     <dependency>

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Installs the built program in a new directory, in a form that starts faster. DIRECTORY/tallystick then runs it.
-#   sh install.sh DIRECTORY    needs Linux, zip and unzip; JAVA_HOME chooses the Java that the program will use
+# Installs the built CLI in a new directory, optimised for fast startup. Run it as DIRECTORY/tallystick.
+#   sh install.sh DIRECTORY    needs Linux, zip and unzip; JAVA_HOME chooses the Java that the CLI will use
 set -eu
 umask 022
 
@@ -13,7 +13,7 @@ module=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 case $#:${1:-} in 1:[!-]*) ;; *) fail 'Usage: sh install.sh DIRECTORY' ;; esac
 java=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java") || fail 'There is no java command; install Java 17 or later.'
 { command -v zip && command -v unzip; } >/dev/null || fail 'Install zip and unzip first.'
-[ -f "$module/target/node.jar" ] || fail "The program is not built yet. Run: $module/tallystick --help"
+[ -f "$module/target/node.jar" ] || fail "The CLI is not built yet. Run: $module/tallystick --help"
 home=$(realpath -m -s -- "$1")
 java=$(realpath -s -- "$java")
 case $home$java in *[!A-Za-z0-9/._+-]*) fail "Use only letters, digits and ._+- in $home and $java" ;; esac
@@ -32,7 +32,7 @@ trap 'exit 1' HUP INT TERM
 mkdir -m 700 "$work"
 cd "$work"
 
-# Java archives no class of a signed jar, and checks its signature at each start without asking who has signed.
+# Java archives no class of a signed jar, and checks its signature at each start without checking the signer.
 remove_signature() {
     unzip -l "$1" 'META-INF/*.SF' >/dev/null 2>&1 || return 0
     zip -q -d "$1" 'META-INF/*.SF' 'META-INF/*.[DR]SA'
@@ -74,7 +74,7 @@ list_classes() {
     {
         env -i "$home/tallystick" status --wait --timeout 300 &&
             env -i "$home/tallystick" call token Issue symbol=EUR "to=$(printf %064d 1)" amount=1
-    } >answers 2>&1 || fail "The installed program does not run: $(cat log answers)"
+    } >answers 2>&1 || fail "The installed CLI does not run: $(cat log answers)"
     kill "$node"
     wait "$node" || true
     node=
@@ -91,7 +91,7 @@ install -m 644 "$module/launch.sh" "$home"
 for jar in "$home"/lib/*; do remove_signature "$jar"; done
 unpack_native_libraries
 
-# An archive holds only for the same order and times of the jars. A wildcard has no order, and the layers of an image round times.
+# A CDS archive depends on the jars' order and timestamps. A wildcard has no order, and image layers round timestamps.
 touch -t 202601010000 "$home"/lib/*
 classpath=$(printf '%s:' "$home"/lib/*)
 classpath=${classpath%:}

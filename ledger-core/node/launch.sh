@@ -1,4 +1,4 @@
-# Starts the program, given java and classpath. JAVA_OPTS adds options of the JVM.
+# Starts the CLI, given java and classpath. JAVA_OPTS adds JVM options.
 # TALLYSTICK_CLASSPATH adds the jars of an application, as in /opt/town/*.
 # shellcheck shell=sh disable=SC2086,SC2154
 
@@ -20,7 +20,7 @@ for word in "$@"; do
     previous=$word
 done
 
-# With less inlining the optimising compiler is through much sooner. benchmarks/bench.sh reads this line.
+# With less inlining the optimising compiler finishes much sooner. benchmarks/bench.sh reads this line.
 compiler='-XX:MaxInlineLevel=3 -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0'
 
 # Java does not start with two collectors, and in a container the commands have the environment of the node.
@@ -30,12 +30,12 @@ case "${JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTION
 esac
 
 if [ "$subcommand" = run ]; then
-    # A node recovers from a full heap by itself. Platforms set the option to crash in JAVA_TOOL_OPTIONS.
+    # A node recovers from heap exhaustion automatically. Platforms set the option to crash in JAVA_TOOL_OPTIONS.
     tuning="$compiler -XX:MaxRAMPercentage=50 -XX:-CrashOnOutOfMemoryError"
     trap '' HUP USR1 USR2 # also while Java starts
     export _JAVA_SR_SIGNUM=26 # Java 17 crashes on a SIGUSR2 from outside, so it gets SIGVTALRM for its own use
 elif [ "$subcommand" = verify-poll ]; then
-    # It computes for seconds or minutes, which repays the optimising compiler. Less inlining saves a fifth of the processor time.
+    # It computes for seconds or minutes, which repays the optimising compiler. Less inlining saves a fifth of the CPU time.
     tuning="-XX:InlineSmallCode=400 -XX:FreqInlineSize=100 $collector -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
 else
     tuning="-XX:TieredStopAtLevel=1 $collector -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
@@ -46,7 +46,7 @@ fi
 { [ -r . ] && [ -x . ]; } || tuning="$tuning -XX:-UsePerfData"
 
 # Standard output is for the result alone, so the JVM's own messages go to standard error.
-# An exit at a full heap has the code of a wrong passphrase, after which systemd gives up. So not even JAVA_OPTS can ask for it.
+# Exiting on OutOfMemoryError uses the exit code of a wrong passphrase, which systemd does not retry. So JAVA_OPTS cannot enable it.
 # From Java 24 on, the JVM warns that protobuf uses sun.misc.Unsafe. A property allows it, since Java 17 rejects the option.
 set -f
 exec "$java" $tuning -XX:+DisplayVMOutputToStderr -Xlog:disable -Xlog:all=warning:stderr \

@@ -12,7 +12,7 @@
 
   <artifactId>tallystick-node</artifactId>
   <name>Tallystick: node</name>
-  <description>A node as a program, and the settings that it shares with the Spring Boot starter.</description>
+  <description>The standalone node and CLI, and the settings shared with the Spring Boot starter.</description>
 
   <dependencies>
     <dependency>
@@ -92,7 +92,7 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Everything that is not listed here is refused. -->
+            <!-- Dependencies that are not listed here are banned. -->
             <id>allowed-dependencies</id>
             <goals>
               <goal>enforce</goal>

@@ -12,7 +12,7 @@
 
   <artifactId>tallystick-signers</artifactId>
   <name>Tallystick: signers</name>
-  <description>Signers whose keys stay in a device or a vault.</description>
+  <description>Signers whose keys stay in an HSM or Vault.</description>
 
   <dependencies>
     <dependency>
@@ -20,7 +20,7 @@
       <artifactId>tallystick-ledger-core</artifactId>
     </dependency>
     <dependency>
-      <!-- Only for hosts with a PKCS #11 device. -->
+      <!-- Only for hosts with a PKCS #11 HSM. -->
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
       <optional>true</optional>
@@ -44,7 +44,7 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Everything that is not listed here is refused. -->
+            <!-- Dependencies that are not listed here are banned. -->
             <id>allowed-dependencies</id>
             <goals>
               <goal>enforce</goal>

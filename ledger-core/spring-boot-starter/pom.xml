@@ -12,7 +12,7 @@
 
   <artifactId>tallystick-spring-boot-starter</artifactId>
   <name>Tallystick: Spring Boot starter</name>
-  <description>A node as a bean of Spring Boot 3.5 or 4, with listeners, lists, meters and health.</description>
+  <description>Spring Boot 3.5 and 4 auto-configuration for a node, with listeners, SQL projection, metrics and health.</description>
 
   <properties>
     <test.processes>2</test.processes>
@@ -25,7 +25,7 @@
     <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-node</artifactId>
-      <!-- With H2 on the class path, Spring Boot would make a database that the host did not ask for. -->
+      <!-- With H2 on the class path, Spring Boot would create a database that the host did not ask for. -->
       <exclusions>
         <exclusion>
           <groupId>com.h2database</groupId>

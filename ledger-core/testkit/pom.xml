@@ -15,7 +15,7 @@
   <description>Tests contracts, engines, stores and transports, alone and in simulated clusters.</description>
 
   <properties>
-    <!-- What only this project's tests use shows internal types and those of optional libraries. -->
+    <!-- Project-internal fixtures expose internal types and those of optional libraries. -->
     <lint.of.module>,-exports</lint.of.module>
   </properties>
 
@@ -61,7 +61,7 @@
 
   <profiles>
     <profile>
-      <!-- Only these types of the kit are promised; see ledger-core/docs/reference/compatibility.md. -->
+      <!-- Only these types of the test kit are stable API; see ledger-core/docs/reference/compatibility.md. -->
       <id>api-check</id>
       <activation>
         <property>

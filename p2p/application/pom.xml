@@ -12,7 +12,7 @@
 
   <artifactId>tallystick-application</artifactId>
   <name>Tallystick: application</name>
-  <description>What every application with pages needs.</description>
+  <description>The application kit: shared components for applications with a web UI.</description>
 
   <dependencies>
     <dependency>
@@ -89,7 +89,7 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Everything that is not listed here is refused. -->
+            <!-- Dependencies that are not listed here are banned. -->
             <id>allowed-dependencies</id>
             <goals>
               <goal>enforce</goal>

@@ -12,7 +12,7 @@
 
   <artifactId>tallystick-gateway</artifactId>
   <name>Tallystick: gateway</name>
-  <description>HTTP, JSON and event streams for a node, with a JavaScript client and a web page.</description>
+  <description>HTTP, JSON and event streams for a node, with a JavaScript client and a block explorer.</description>
 
   <properties>
     <test.processes>2</test.processes>
@@ -91,7 +91,7 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Everything that is not listed here is refused. -->
+            <!-- Dependencies that are not listed here are banned. -->
             <id>allowed-dependencies</id>
             <goals>
               <goal>enforce</goal>

@@ -12,7 +12,7 @@
 
   <artifactId>tallystick-projection</artifactId>
   <name>Tallystick: projection</name>
-  <description>The contracts' tables and events in the host's SQL database.</description>
+  <description>Projects smart contract tables and events into the host's SQL database.</description>
 
   <properties>
     <test.processes>2</test.processes>
@@ -85,7 +85,7 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Everything that is not listed here is refused. -->
+            <!-- Dependencies that are not listed here are banned. -->
             <id>allowed-dependencies</id>
             <goals>
               <goal>enforce</goal>

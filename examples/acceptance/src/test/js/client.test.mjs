@@ -191,15 +191,15 @@ test('a call whose answer is lost happens once', async () => {
   let submissions = 0;
   const { receipt } = await withLyingGateway(
     async (url, askHonestly) => {
-      const answer = await askHonestly();
+      const response = await askHonestly();
       if (!url.endsWith('/transactions')) {
-        return answer;
+        return response;
       }
       submissions++;
       if (submissions === 1) {
         throw new TypeError('connection reset');
       }
-      return submissions === 2 ? Response.json({ message: 'from a proxy' }, { status: 502 }) : answer;
+      return submissions === 2 ? Response.json({ message: 'from a proxy' }, { status: 502 }) : response;
     },
     () => client.call('token', 'Issue', { symbol: 'ONCE', to: family.account, amount: 1 }),
   );

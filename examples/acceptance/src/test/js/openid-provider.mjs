@@ -87,8 +87,8 @@ console.log(issuer);
 const input = createInterface({ input: process.stdin }).on('close', () => process.exit());
 const [registration] = await once(input, 'line');
 const provider = new Provider(issuer, configuration(JSON.parse(registration)));
-const answer = provider.callback();
+const reply = provider.callback();
 server.on('request', (request, response) =>
-  request.url?.startsWith('/interaction/') ? interact(provider, request, response) : answer(request, response),
+  request.url?.startsWith('/interaction/') ? interact(provider, request, response) : reply(request, response),
 );
 console.log('ready');

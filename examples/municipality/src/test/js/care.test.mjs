@@ -87,11 +87,11 @@ test('a visit waits through a lost connection and an ended sign-in, and then goe
 });
 
 test('a refused visit stays with its reason, and holds up no other', async () => {
-  const refusal = { reason: 'TwoCarers', status: 422 };
+  const rejection = { reason: 'TwoCarers', status: 422 };
   const outbox = visitOutbox(
     memoryStorage(),
     'karin ',
-    async ({ visit }) => visit.id === ONE && Promise.reject(refusal),
+    async ({ visit }) => visit.id === ONE && Promise.reject(rejection),
   );
   outbox.save('first', { family: 'case', visit: VISIT });
   outbox.save('second', { family: 'case', visit: { ...VISIT, id: TWO } });

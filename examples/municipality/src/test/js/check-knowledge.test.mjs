@@ -5,7 +5,7 @@ import test from 'node:test';
 import { readCheckpoint, writeCheckpoint } from '#gateway/js/client/genesis.js';
 import { rowKey } from '#gateway/js/client/records.js';
 import { readGenesis, toHex, verifyProof } from '#gateway/tallystick.js';
-import * as madeUp from '../../../../../p2p/gateway/src/test/js/made-up-ledger.mjs';
+import * as fakeLedger from '../../../../../p2p/gateway/src/test/js/fake-ledger.mjs';
 import { readCatalogue } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/catalogue.js';
 import { readKnowledge } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/knowledge.js';
 import { SCHEMA } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/schema.js';
@@ -71,7 +71,7 @@ test('the browser takes newer knowledge, and keeps it whatever the server sends 
 });
 
 test('a file without the earlier epochs makes no way for older knowledge, or for replaced validators', async () => {
-  const { FIRST_EPOCH, newBlock, newEpoch, proofContent, step, valueClaim, withChecksum } = madeUp;
+  const { FIRST_EPOCH, newBlock, newEpoch, proofContent, step, valueClaim, withChecksum } = fakeLedger;
   const second = newEpoch(1, ['Gouda']);
   const change = step(newBlock(FIRST_EPOCH, 5, { next: second }));
   const head = Buffer.from(rowKey(SCHEMA, 'head', null), 'hex').toString();
@@ -80,7 +80,7 @@ test('a file without the earlier epochs makes no way for older knowledge, or for
   const fileAt = (epoch, height, steps) =>
     Uint8Array.from(withChecksum(proofContent(newBlock(epoch, height), { steps, claims })));
 
-  const renew = newBrowser({ genesis: await readGenesis(madeUp.GENESIS) });
+  const renew = newBrowser({ genesis: await readGenesis(fakeLedger.GENESIS) });
   const present = fileAt(second, 20, [change]);
   for (const withdrawn of [fileAt(second, 10, [change]), fileAt(FIRST_EPOCH, 99, [])]) {
     await renew(present);

@@ -78,7 +78,7 @@ async function heldBy(form, { point, privateKey }) {
 }
 
 test('an answer holds only for its challenge, and only with the key of the holder', async () => {
-  const [holder, stranger] = await Promise.all([newHolderKey(), newHolderKey()]);
+  const [holder, thirdParty] = await Promise.all([newHolderKey(), newHolderKey()]);
   for (const form of FORMS) {
     const certificate = await heldBy(form, holder);
     const answerOf = async (/** @type {CryptoKey} */ privateKey) =>
@@ -86,7 +86,7 @@ test('an answer holds only for its challenge, and only with the key of the holde
     const answer = await answerOf(holder.privateKey);
     assert.equal(await answer.answers(CHALLENGE, 5), true);
     assert.equal(await answer.answers({ ...CHALLENGE, nonce: 'second' }, 5), false);
-    assert.equal(await (await answerOf(stranger.privateKey)).answers(CHALLENGE, 5), false);
+    assert.equal(await (await answerOf(thirdParty.privateKey)).answers(CHALLENGE, 5), false);
     assert.equal(await readCertificate(await answer.present(NAMES, ['adult'])).answers(CHALLENGE, 5), false);
   }
 });

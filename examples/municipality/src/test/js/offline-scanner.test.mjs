@@ -27,8 +27,8 @@ async function newTill() {
   });
   await scanner.renewLists();
   /** @type {(card: string, unbooked?: Sale[]) => Promise<number | undefined>} */
-  const mostFor = async (card, unbooked = []) => (await scanner.scan(card, undefined, unbooked)).offlineUnits;
-  return { world, scanner, mostFor };
+  const maxUnitsFor = async (card, unbooked = []) => (await scanner.scan(card, undefined, unbooked)).offlineUnits;
+  return { world, scanner, maxUnitsFor };
 }
 
 /**
@@ -50,27 +50,27 @@ function unbookedSale(card, cents, reason) {
 }
 
 test('a card that is not on the list is unknown', async () => {
-  const { mostFor } = await newTill();
-  await assert.rejects(mostFor('c3'.repeat(32)), { reason: 'NotOnOfflineList' });
+  const { maxUnitsFor } = await newTill();
+  await assert.rejects(maxUnitsFor('c3'.repeat(32)), { reason: 'NotOnOfflineList' });
 });
 
 test('one sale is worth at most 25 euros, in cents or in whole visits', async () => {
-  const { mostFor } = await newTill();
-  assert.deepEqual([await mostFor(SHOPPER), await mostFor(SWIMMER)], [2_500, 5]);
+  const { maxUnitsFor } = await newTill();
+  assert.deepEqual([await maxUnitsFor(SHOPPER), await maxUnitsFor(SWIMMER)], [2_500, 5]);
 });
 
 test('all sales that wait or were refused are worth at most 250 euros', async () => {
-  const { mostFor } = await newTill();
+  const { maxUnitsFor } = await newTill();
   const unbooked = [unbookedSale('one', 20_000), unbookedSale('two', 4_600, 'Blocked')];
 
-  assert.equal(await mostFor(SHOPPER, unbooked), 400);
-  await assert.rejects(mostFor(SWIMMER, unbooked), { reason: 'OfflineLimit' });
+  assert.equal(await maxUnitsFor(SHOPPER, unbooked), 400);
+  await assert.rejects(maxUnitsFor(SWIMMER, unbooked), { reason: 'OfflineLimit' });
 });
 
-test('a card cannot pay again while its sale waits, but can after a refusal', async () => {
-  const { mostFor } = await newTill();
-  await assert.rejects(mostFor(SHOPPER, [unbookedSale(SHOPPER, 100)]), { reason: 'SaleStillWaits' });
-  assert.equal(await mostFor(SHOPPER, [unbookedSale(SHOPPER, 100, 'TooSmall')]), 2_500);
+test('a card cannot pay again while its sale waits, but can after a rejection', async () => {
+  const { maxUnitsFor } = await newTill();
+  await assert.rejects(maxUnitsFor(SHOPPER, [unbookedSale(SHOPPER, 100)]), { reason: 'SaleStillWaits' });
+  assert.equal(await maxUnitsFor(SHOPPER, [unbookedSale(SHOPPER, 100, 'TooSmall')]), 2_500);
 });
 
 test('an offline code pays nothing with a wrong signature, or in another measure', async () => {
@@ -95,20 +95,20 @@ test('the lists are renewed after five minutes', async () => {
 });
 
 test('lists that cannot be renewed count for 45 minutes', async () => {
-  const { world, scanner, mostFor } = await newTill();
+  const { world, scanner, maxUnitsFor } = await newTill();
   world.isOnline = false;
   world.now += 45 * MINUTE - 1;
   await scanner.renewLists();
-  assert.equal(await mostFor(SHOPPER), 2_500);
+  assert.equal(await maxUnitsFor(SHOPPER), 2_500);
 
   world.now += 1;
-  await assert.rejects(mostFor(SHOPPER), { reason: 'OfflineLimit' });
+  await assert.rejects(maxUnitsFor(SHOPPER), { reason: 'OfflineLimit' });
 });
 
 test('lists from before the clock was set back do not count, and are renewed', async () => {
-  const { world, scanner, mostFor } = await newTill();
+  const { world, scanner, maxUnitsFor } = await newTill();
   world.now -= 60 * MINUTE;
-  await assert.rejects(mostFor(SHOPPER), { reason: 'OfflineLimit' });
+  await assert.rejects(maxUnitsFor(SHOPPER), { reason: 'OfflineLimit' });
   await scanner.renewLists();
-  assert.equal(await mostFor(SHOPPER), 2_500);
+  assert.equal(await maxUnitsFor(SHOPPER), 2_500);
 });

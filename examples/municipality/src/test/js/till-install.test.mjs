@@ -77,14 +77,14 @@ function startWorker(fetch, match, setTimeout = () => {}) {
   runInNewContext(sourceOf(`${APP}offline.js`), { addEventListener, fetch, Response, setTimeout, caches: { match } });
   return (request) => {
     /** @type {Promise<Response> | undefined} */
-    let answer;
+    let reply;
     onFetch({
       request,
       respondWith: (/** @type {Promise<Response>} */ response) => {
-        answer = response;
+        reply = response;
       },
     });
-    return answer;
+    return reply;
   };
 }
 
@@ -95,7 +95,7 @@ function startWorker(fetch, match, setTimeout = () => {}) {
  * @param {Response} [copy]
  * @returns {Promise<Response> | undefined} undefined if the worker leaves the request to the browser
  */
-function askWorker(method, fetch, copy) {
+function fetchViaWorker(method, fetch, copy) {
   return startWorker(fetch, () => copy)({ method });
 }
 
@@ -123,16 +123,16 @@ test('the browser remembers all modules of the till, with room for those of anot
 test('the service worker answers with the copy only while the gateway cannot be reached', async () => {
   const copy = new Response('copy');
   const fresh = new Response('fresh');
-  const refusal = new Response('', { status: 403 });
+  const rejection = new Response('', { status: 403 });
   const fromProxy = new Response('', { status: 502 });
 
-  assert.equal(await askWorker('GET', async () => fresh, copy), fresh);
-  assert.equal(await askWorker('GET', async () => refusal, copy), refusal);
-  assert.equal(await askWorker('GET', async () => fromProxy, copy), copy);
-  assert.equal(await askWorker('GET', async () => fromProxy), fromProxy);
-  assert.equal(await askWorker('GET', () => Promise.reject(new TypeError('offline')), copy), copy);
+  assert.equal(await fetchViaWorker('GET', async () => fresh, copy), fresh);
+  assert.equal(await fetchViaWorker('GET', async () => rejection, copy), rejection);
+  assert.equal(await fetchViaWorker('GET', async () => fromProxy, copy), copy);
+  assert.equal(await fetchViaWorker('GET', async () => fromProxy), fromProxy);
+  assert.equal(await fetchViaWorker('GET', () => Promise.reject(new TypeError('offline')), copy), copy);
   assert.equal(
-    askWorker('POST', async () => fresh, copy),
+    fetchViaWorker('POST', async () => fresh, copy),
     undefined,
   );
 });
@@ -150,8 +150,8 @@ test('the service worker waits for a slow gateway, but only once for a silent on
     (timer) => timers.push(timer),
   );
   const get = () => worker({ method: 'GET' });
-  const soFar = (/** @type {unknown} */ answer) => Promise.race([answer, settle('waiting')]);
-  const endPatience = () => timers.splice(0).forEach((timer) => timer());
+  const soFar = (/** @type {unknown} */ reply) => Promise.race([reply, settle('waiting')]);
+  const fireTimeouts = () => timers.splice(0).forEach((timer) => timer());
 
   const [first, second] = [get(), get()];
   asked[0](fresh);
@@ -160,10 +160,10 @@ test('the service worker waits for a slow gateway, but only once for a silent on
   await settle();
   asked[1](fresh);
   assert.equal(await soFar(second), fresh);
-  endPatience();
+  fireTimeouts();
   assert.equal(await soFar(third), 'waiting');
 
-  endPatience();
+  fireTimeouts();
   assert.equal(await soFar(third), copy);
   assert.equal(await soFar(get()), copy);
 

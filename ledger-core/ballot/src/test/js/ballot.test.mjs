@@ -7,7 +7,7 @@ import { deriveCredential } from '#ballot/codes.js';
 import { compactHash, readElection } from '#ballot/election.js';
 import { Element, GENERATOR, ORDER, mod, toPaddedHex } from '#ballot/group.js';
 import { makeBallot } from '#ballot/maker.js';
-import { CODE, PRIVATE_KEY, UUID, electionOf, question } from './made-up-election.mjs';
+import { CODE, PRIVATE_KEY, UUID, electionOf, question } from './fake-election.mjs';
 
 const PUBLISHED = `${process.env.TALLYSTICK_VECTORS}/belenios`;
 

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { deriveCredential, parseVoterCode } from '#ballot/codes.js';
 import { readElection } from '#ballot/election.js';
 import { IDENTITY } from '#ballot/group.js';
-import { CODE, UUID, electionBytes, question } from './made-up-election.mjs';
+import { CODE, UUID, electionBytes, question } from './fake-election.mjs';
 
 const QUESTIONS = [question(2, 1, 1)];
 

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { deriveCredential } from '#ballot/codes.js';
 import { Relays } from '#ballot/relays.js';
 import { LedgerError } from '#gateway/tallystick.js';
-import { CODE, UUID, electionBytes, question } from './made-up-election.mjs';
+import { CODE, UUID, electionBytes, question } from './fake-election.mjs';
 
 /** @import { TestContext } from 'node:test' */
 
@@ -26,23 +26,23 @@ const refusing = (/** @type {string} */ reason) => ({ row: () => ({}), answer: (
 
 /**
  * @param {TestContext} t
- * @param {FakeRelay[]} madeUp each has its place as its URL
+ * @param {FakeRelay[]} fakes each has its place as its URL
  */
-function relaysOf(t, ...madeUp) {
+function relaysOf(t, ...fakes) {
   /** @type {string[]} */
   const requests = [];
   t.mock.method(globalThis, 'fetch', async (/** @type {string} */ url, /** @type {RequestInit} */ { body }) => {
     requests.push(`${url} ${body}`);
-    const answer = await madeUp[parseInt(url)].answer?.();
-    // A real Response could take longer than these relays' patience.
-    const chunks = [Buffer.from(JSON.stringify(answer ?? null))];
+    const response = await fakes[parseInt(url)].answer?.();
+    // A real Response could take longer than these relays' timeouts.
+    const chunks = [Buffer.from(JSON.stringify(response ?? null))];
     return { body: { getReader: () => ({ read: async () => ({ value: chunks.pop() }), cancel() {} }) } };
   });
   /** @type {any} */
   const connectTo = async (/** @type {string} */ url, /** @type {any} */ { acceptRecoveries = [] }) => ({
     async proveRow(/** @type {string} */ _, /** @type {string} */ table, /** @type {unknown} */ key) {
       requests.push(`${url} ${table}`);
-      const { height = 5, row, recoveries = [] } = madeUp[Number(url)];
+      const { height = 5, row, recoveries = [] } = fakes[Number(url)];
       if (!recoveries.every((id) => acceptRecoveries.includes(id))) {
         throw new LedgerError('RECOVERY_NOT_ACCEPTED');
       }
@@ -51,8 +51,8 @@ function relaysOf(t, ...madeUp) {
     },
   });
   // A relay that answers does so without a timer, so it is in time however slow the machine is.
-  const ways = { patience: { answer: 1, retry: 0 }, connectTo };
-  return { relays: new Relays(Object.keys(madeUp), { chainId: '' }, ways), requests };
+  const ways = { timeouts: { answer: 1, retry: 0 }, connectTo };
+  return { relays: new Relays(Object.keys(fakes), { chainId: '' }, ways), requests };
 }
 
 test('one good answer is enough, and its relay is asked first from then on', async (t) => {
@@ -78,10 +78,10 @@ test('an old proof hides neither an election nor a vote', async (t) => {
     elections: { json: electionBytes([question(2, 1, 1)]).toString('hex') },
     voters: VOTED,
   };
-  const madeUp = [{ height: 4, row: () => ({}) }, { row: (/** @type {string} */ table) => rows[table] }];
-  assert.equal((await relaysOf(t, ...madeUp).relays.provePoll(UUID))?.election?.uuid, UUID);
-  assert.equal((await relaysOf(t, ...madeUp).relays.proveVoter(POLL, 'aa')).vote?.tracker, 'A'.repeat(43));
-  await assert.rejects(relaysOf(t, madeUp[0]).relays.proveVoter(POLL, 'aa'), { reason: 'BAD_PROOF' });
+  const fakes = [{ height: 4, row: () => ({}) }, { row: (/** @type {string} */ table) => rows[table] }];
+  assert.equal((await relaysOf(t, ...fakes).relays.provePoll(UUID))?.election?.uuid, UUID);
+  assert.equal((await relaysOf(t, ...fakes).relays.proveVoter(POLL, 'aa')).vote?.tracker, 'A'.repeat(43));
+  await assert.rejects(relaysOf(t, fakes[0]).relays.proveVoter(POLL, 'aa'), { reason: 'BAD_PROOF' });
 });
 
 test('a typed code finds its poll, although one relay hides it and lists nonsense', async (t) => {
@@ -145,8 +145,8 @@ test('a ballot goes on, in the same bytes, past a silent relay, one that drops i
   );
 });
 
-test('a refusal is passed on only if all relays that answer agree; no word is taken for success', async (t) => {
-  const cast = (/** @type {FakeRelay[]} */ ...madeUp) => relaysOf(t, ...madeUp).relays.cast(UUID, BALLOT);
+test('a rejection is passed on only if all relays that answer agree; no word is taken for success', async (t) => {
+  const cast = (/** @type {FakeRelay[]} */ ...fakes) => relaysOf(t, ...fakes).relays.cast(UUID, BALLOT);
   await assert.rejects(cast(refusing('CLOSED'), { answer: never }, refusing('CLOSED')), { reason: 'CLOSED' });
   await assert.rejects(cast(refusing('CLOSED'), refusing('BUSY')), { reason: 'UNCONFIRMED' });
   await assert.rejects(cast(refusing('ALREADY_USED')), { reason: 'UNCONFIRMED' });

@@ -4,7 +4,7 @@ import test from 'node:test';
 import { hashOfSteps } from '#gateway/tallystick.js';
 import { isWaitingOrder, write } from '#kit/operations.js';
 import { isChangeOf, withoutBookkeeping } from '#kit/oversight/calls.js';
-import { SERVER_TIME, madeUpClient } from './made-up-client.mjs';
+import { SERVER_TIME, fakeClient } from './fake-client.mjs';
 
 const ORDER = 'aa'.repeat(32);
 const STEPS = ['01', '02'].map((call) => ({ calls: [{ contract: 'token', call }] }));
@@ -13,7 +13,7 @@ const HASH = await hashOfSteps(STEPS);
 /** A server that answers a write with a draft, and gives its steps one by one. */
 function drafting(steps = STEPS, changes = {}) {
   const summary = { order: ORDER, state: 'DRAFT', office: { scope: 'Assen' }, kind: 'pay', hash: HASH, steps: 2 };
-  return madeUpClient({
+  return fakeClient({
     Close: () => ({ total: 5, order: { draftOrder: ORDER } }),
     ShowOrder: () => ({ summary: { ...summary, expiresAt: SERVER_TIME, ...changes }, number: '9007199254740993' }),
     OrderCalls: ({ from }) => ({ steps: steps.slice(from, from + 1) }),

@@ -6,12 +6,12 @@ import { session } from '#gateway/parts.js';
 import { verifyStatement } from '#gateway/tallystick.js';
 import { readOrRecall } from '#kit/operations.js';
 import { sendWrite } from '#kit/requests.js';
-import { SERVER_TIME, TYPES, fail, madeUpClient } from './made-up-client.mjs';
+import { SERVER_TIME, TYPES, fail, fakeClient } from './fake-client.mjs';
 
 const NO_PAUSES = [0, 0];
 
 test("a write is signed over its operation and its salted body, and ends by the server's clock", async () => {
-  const client = await madeUpClient({ Rename: () => 7 });
+  const client = await fakeClient({ Rename: () => 7 });
   assert.equal(await sendWrite(client, 'Rename', { name: 'Zoë' }), 7);
   const { body, salt, number, validUntil, signatures } = client.sent[0].fields;
   const request = createHash('sha256').update(salt, 'hex').update(body).digest('hex');
@@ -25,7 +25,7 @@ test("a write is signed over its operation and its salted body, and ends by the 
 
 test('a write without an answer is the same request when the reader tries again, and a new one after that', async () => {
   let isDown = true;
-  const client = await madeUpClient({ Pay: () => isDown && fail('UNREACHABLE') });
+  const client = await fakeClient({ Pay: () => isDown && fail('UNREACHABLE') });
   await assert.rejects(sendWrite(client, 'Pay', { cents: 5 }, NO_PAUSES), { reason: 'OutcomeUnknown' });
   isDown = false;
   await sendWrite(client, 'Pay', { cents: 5 }, NO_PAUSES);
@@ -37,14 +37,14 @@ test('a write without an answer is the same request when the reader tries again,
   );
 });
 
-test("a proxy's or gateway's refusal of a repetition leaves the outcome unknown, and the request the same", async () => {
+test("a proxy's or gateway's rejection of a repetition leaves the outcome unknown, and the request the same", async () => {
   const answers = [
     () => fail('UNREACHABLE', 502),
     () => fail('PROXY_REJECTED', 404),
     () => fail('UNKNOWN_READER', 401),
     () => 'paid',
   ];
-  const client = await madeUpClient({ Pay: () => answers.shift()?.() });
+  const client = await fakeClient({ Pay: () => answers.shift()?.() });
   await assert.rejects(sendWrite(client, 'Pay', {}, NO_PAUSES), { reason: 'OutcomeUnknown' });
   await assert.rejects(sendWrite(client, 'Pay', {}, NO_PAUSES), { reason: 'OutcomeUnknown' });
   assert.equal(await sendWrite(client, 'Pay', {}, NO_PAUSES), 'paid');
@@ -53,7 +53,7 @@ test("a proxy's or gateway's refusal of a repetition leaves the outcome unknown,
 
 test('writes that get no answer at the same time each stay the same request', async () => {
   let isDown = true;
-  const client = await madeUpClient({ Pay: () => isDown && fail('UNREACHABLE') });
+  const client = await fakeClient({ Pay: () => isDown && fail('UNREACHABLE') });
   const payBoth = () => Promise.allSettled([5, 7].map((cents) => sendWrite(client, 'Pay', { cents }, NO_PAUSES)));
   await payBoth();
   isDown = false;
@@ -61,17 +61,17 @@ test('writes that get no answer at the same time each stay the same request', as
   assert.equal(new Set(client.sent.map(({ fields }) => fields.number)).size, 2);
 });
 
-test('a refusal is not sent again', async () => {
-  const client = await madeUpClient({ Pay: () => fail('WrongPin', 422) });
+test('a rejection is not sent again', async () => {
+  const client = await fakeClient({ Pay: () => fail('WrongPin', 422) });
   await assert.rejects(sendWrite(client, 'Pay', {}, NO_PAUSES), { reason: 'WrongPin' });
   assert.equal(client.sent.length, 1);
-  const shutOut = await madeUpClient({ Pay: () => fail('PROXY_REJECTED', 413) });
+  const shutOut = await fakeClient({ Pay: () => fail('PROXY_REJECTED', 413) });
   await assert.rejects(sendWrite(shutOut, 'Pay', {}, NO_PAUSES), { reason: 'PROXY_REJECTED' });
 });
 
-test('a stored answer stands in for a server that is away, and not after a refusal', async () => {
+test('a stored answer stands in for a server that is away, and not after a rejection', async () => {
   const answers = [() => 'open', () => fail('UNREACHABLE'), () => fail('NotAllowed', 422), () => fail('UNREACHABLE')];
-  session.client = await madeUpClient({ Shop: () => answers.shift()?.() });
+  session.client = await fakeClient({ Shop: () => answers.shift()?.() });
   assert.equal(await readOrRecall('Shop'), 'open');
   assert.equal(await readOrRecall('Shop'), 'open');
   await assert.rejects(readOrRecall('Shop'), { reason: 'NotAllowed' });
@@ -79,7 +79,7 @@ test('a stored answer stands in for a server that is away, and not after a refus
 });
 
 test("after a write that came too late, the next one goes by the server's clock again", async (context) => {
-  const client = await madeUpClient({ Late: () => fail('RequestExpired', 422), Pay: () => true });
+  const client = await fakeClient({ Late: () => fail('RequestExpired', 422), Pay: () => true });
   await sendWrite(client, 'Pay', {});
   const anHourLater = Date.now() + 3_600_000;
   context.mock.method(Date, 'now', () => anHourLater);

@@ -1,7 +1,7 @@
 // What can be checked of the sign-in without a browser. SignInIT has the rest.
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { answerIn, backAddress, journey, wishToSignIn } from '#kit/sign-in/tab.js';
+import { responseIn, backAddress, journey, wishToSignIn } from '#kit/sign-in/tab.js';
 
 const stored = new Map();
 Object.defineProperty(globalThis, 'sessionStorage', {
@@ -10,7 +10,7 @@ Object.defineProperty(globalThis, 'sessionStorage', {
 
 /** @param {string} rest of the address */
 function answerAt(rest) {
-  return answerIn(new URL(`https://town.example/app/kit/sign-in.html${rest}`));
+  return responseIn(new URL(`https://town.example/app/kit/sign-in.html${rest}`));
 }
 
 test('an answer stands in the query or in the fragment', () => {

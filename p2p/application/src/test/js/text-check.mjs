@@ -12,7 +12,7 @@ const CALL = /\bt\(\s*'([^']+)'\s*(,?)/g;
 /** The server names these keys, so no module does. */
 const SHARED_KEY = /^(reason|note|orderKind|operation|dossier|field)\./;
 
-const REFUSAL = /\b(?:refuse|ensure)\([^;]*?'([A-Z]\w+)',?\s*\)/g;
+const REJECTION = /\b(?:refuse|ensure)\([^;]*?'([A-Z]\w+)',?\s*\)/g;
 
 /**
  * @param {string} folder
@@ -96,7 +96,7 @@ export async function textProblems(pages, kit) {
   }
   const ofKit = kit ? await loadTexts(join(kit, 'en.js')) : {};
   for (const { file, source } of modules) {
-    for (const [, reason] of source.matchAll(REFUSAL)) {
+    for (const [, reason] of source.matchAll(REJECTION)) {
       if (!shared.has(`reason.${reason}`) && !ofKit[`reason.${reason}`]) {
         problems.push(`${relative(pages, file)}: reason.${reason} has no text`);
       }

@@ -44,7 +44,7 @@ test('a placeholder names its format, which follows the language of the text', (
   assert.equal(own.in('nl')('text', { cents: 125000, until: '2027-03-05' }), '€\u00a01.250,00, 5 maart 2027');
 });
 
-test('the reasons of any folder explain a refusal', () => {
+test('the reasons of any folder explain a rejection', () => {
   assert.equal(wordsFor('reason', 'WrongPin', { triesLeft: 2 }), '2 tries are left.');
   assert.equal(wordsFor('reason', 'constructor'), undefined);
 });

@@ -36,13 +36,13 @@ async function summaryOf(verifying) {
 
 /**
  * A client whose gateway answers each request with the same bytes.
- * @param {Uint8Array} answer
+ * @param {Uint8Array} response
  * @returns {any}
  */
-function clientThatGets(answer) {
+function clientThatGets(response) {
   /** @type {string[]} */
   const asked = [];
-  const bytes = async (/** @type {string} */ path) => asked.push(path) && answer;
+  const bytes = async (/** @type {string} */ path) => asked.push(path) && response;
   return { genesis, trust: trustOf(RENEWED), asked, bytes };
 }
 
@@ -92,8 +92,8 @@ test('a kept proof gets its renewals, and the gateway learns only the height', a
 });
 
 test('a gateway cannot give nothing, a false anchor, or another one in place of a kept one', async () => {
-  for (const answer of [Buffer.of(), bytesOf(CASES, 'another root')]) {
-    await assert.rejects(addAnchor(clientThatGets(answer), PROOF), { reason: 'BAD_PROOF' });
+  for (const response of [Buffer.of(), bytesOf(CASES, 'another root')]) {
+    await assert.rejects(addAnchor(clientThatGets(response), PROOF), { reason: 'BAD_PROOF' });
   }
   const kept = Buffer.concat([PROOF, bytesOf(CASES, 'another root')]);
   await assert.rejects(addAnchor(clientThatGets(bytesOf(CASES, PLAIN)), kept), { reason: 'OTHER_ANCHOR' });

@@ -49,12 +49,12 @@ async function honestAnswer(form) {
 
 /**
  * @param {object} fields
- * @param {(form: FormData) => Promise<any>} answer
+ * @param {(form: FormData) => Promise<any>} response
  * @returns {Promise<any>}
  */
-function claim(fields, answer = honestAnswer) {
+function claim(fields, response = honestAnswer) {
   /** @type {any} */
-  const connection = { json: (/** @type {string} */ _path, /** @type {FormData} */ form) => answer(form) };
+  const connection = { json: (/** @type {string} */ _path, /** @type {FormData} */ form) => response(form) };
   return withDeposits(connection, SCHEMA, KEY_A.account, 'Claim', snapshot(fields, 'Claim', { files: true }));
 }
 
@@ -84,9 +84,9 @@ test('a gateway cannot swap data, salts or terms', async () => {
   ];
   for (const change of otherTerms) {
     const lie = async (/** @type {FormData} */ form) => {
-      const answer = await honestAnswer(form);
-      Object.assign(answer.attachment.deposit.terms, change);
-      return answer;
+      const response = await honestAnswer(form);
+      Object.assign(response.attachment.deposit.terms, change);
+      return response;
     };
     await assert.rejects(claim(fields, lie), { reason: 'WRONG_DEPOSIT' }, JSON.stringify(change));
   }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { Lanes, chooseValidUntil } from '#gateway/js/client/submission.js';
 import { LedgerError, connect, encodeCall, safeText, stateRoot, toHex, verifyProof } from '#gateway/tallystick.js';
-import * as madeUp from './made-up-ledger.mjs';
+import * as fakeLedger from './fake-ledger.mjs';
 import { KEY_A, KEY_B, TIME, VECTORS, builtInSchema, hashOfBytes } from './vectors.mjs';
 
 /** @import { TestContext } from 'node:test' */
@@ -59,9 +59,9 @@ async function clientWith(context, ...responses) {
  * @param {TestContext} context
  */
 function skipPauses(context) {
-  const longestPauseMillis = 1_500;
+  const maxBackoffMillis = 1_500;
   context.mock.method(globalThis, 'setTimeout', (/** @type {() => void} */ callback, /** @type {number} */ millis) => {
-    if (millis <= longestPauseMillis) {
+    if (millis <= maxBackoffMillis) {
       setImmediate(callback);
     }
   });
@@ -233,7 +233,7 @@ const MINUTE = 60_000;
  * @param {TestContext} context
  */
 function gatewayWithClock(context) {
-  const gateway = { time: GATEWAY_TIME, shownTime: () => new Date(gateway.time).toISOString(), refusals: 0 };
+  const gateway = { time: GATEWAY_TIME, shownTime: () => new Date(gateway.time).toISOString(), rejections: 0 };
   context.mock.method(globalThis, 'fetch', async (/** @type {string} */ address, /** @type {RequestInit} */ init) => {
     const { pathname } = new URL(address);
     if (pathname === '/health/live') {
@@ -241,7 +241,7 @@ function gatewayWithClock(context) {
     }
     const left = Number(new Headers(init.headers).get('authorization')?.split('.')[1]) - gateway.time;
     if (left <= 0 || left > 10 * MINUTE) {
-      gateway.refusals++;
+      gateway.rejections++;
       return problem(401, left <= 0 ? 'EXPIRED' : 'VALID_TOO_LONG');
     }
     return Response.json(FIXED_ANSWERS[pathname] ?? { height: '1' });
@@ -299,10 +299,10 @@ test('a gateway that refuses its own time is asked twice, and one that shows no 
   gateway.time += 60 * MINUTE;
   gateway.shownTime = () => 'soon';
   await assert.rejects(client.get('/v1/status'), { reason: 'EXPIRED' });
-  assert.deepEqual([gateway.refusals, client.now()], [1, GATEWAY_TIME]);
+  assert.deepEqual([gateway.rejections, client.now()], [1, GATEWAY_TIME]);
   gateway.shownTime = () => new Date(GATEWAY_TIME).toISOString();
   await assert.rejects(client.get('/v1/status'), { reason: 'EXPIRED' });
-  assert.equal(gateway.refusals, 3);
+  assert.equal(gateway.rejections, 3);
 });
 
 test('an endless answer is given up', async (context) => {
@@ -324,8 +324,8 @@ test('messages may arrive in any pieces', async (context) => {
   const pieces = new ReadableStream({
     start: (stream) => bytes.forEach((byte) => stream.enqueue(Uint8Array.of(byte))),
   });
-  const answer = new Response(pieces, { headers: { 'content-type': 'text/event-stream' } });
-  const stream = (await clientWith(context, answer)).client.stream('blocks');
+  const response = new Response(pieces, { headers: { 'content-type': 'text/event-stream' } });
+  const stream = (await clientWith(context, response)).client.stream('blocks');
   assert.deepEqual((await stream.next()).value, { data: 'é', position: '5' });
   assert.deepEqual((await stream.next()).value, { data: 'b', position: '6' });
   await stream.return(undefined);
@@ -377,8 +377,8 @@ test('an endless message ends a stream', async (context) => {
   const endless = new ReadableStream({
     pull: (stream) => (++megabytes > 100 ? stream.close() : stream.enqueue(megabyte)),
   });
-  const answer = new Response(endless, { headers: { 'content-type': 'text/event-stream' } });
-  const { client } = await clientWith(context, answer, problem(409, 'LOST_HISTORY'));
+  const response = new Response(endless, { headers: { 'content-type': 'text/event-stream' } });
+  const { client } = await clientWith(context, response, problem(409, 'LOST_HISTORY'));
   await assert.rejects(client.stream('blocks').next(), { reason: 'TOO_LARGE' });
 });
 
@@ -421,24 +421,24 @@ test('no filter of a list or a stream is lost, whatever object holds it', async 
 /**
  * Connects to a gateway that proves a schema of the contract `pay`, in which a `Transfer` has some fields.
  * @param {TestContext} context
- * @param {{fields: string[], epoch: typeof madeUp.FIRST_EPOCH, steps: Buffer[]}} served read at each request
+ * @param {{fields: string[], epoch: typeof fakeLedger.FIRST_EPOCH, steps: Buffer[]}} served read at each request
  * @param {string[]} [acceptRecoveries]
  */
 function clientOfSchema(context, served, acceptRecoveries) {
   context.mock.method(globalThis, 'fetch', async (/** @type {string} */ address) => {
     const shown = { contract: 'pay', version: 1 };
     if (!address.includes('/proofs/')) {
-      return Response.json({ encoded: madeUp.GENESIS.toString('hex'), contracts: [shown] });
+      return Response.json({ encoded: fakeLedger.GENESIS.toString('hex'), contracts: [shown] });
     }
     const Transfer = served.fields.map((name) => ({ name, type: 'int' }));
     const schema = JSON.stringify({ ...shown, calls: [{ name: 'Transfer' }], types: { Transfer } });
     const onlyLeaf = '010000';
     const root = await stateRoot('', Buffer.from('spay'), Buffer.from(schema), Buffer.from(onlyLeaf, 'hex'));
-    const block = madeUp.newBlock(served.epoch, 9, { stateRoot: Buffer.from(root, 'hex') });
-    const claims = [madeUp.valueClaim('spay', schema, onlyLeaf, '')];
-    return new Response(madeUp.withChecksum(madeUp.proofContent(block, { steps: served.steps, claims })));
+    const block = fakeLedger.newBlock(served.epoch, 9, { stateRoot: Buffer.from(root, 'hex') });
+    const claims = [fakeLedger.valueClaim('spay', schema, onlyLeaf, '')];
+    return new Response(fakeLedger.withChecksum(fakeLedger.proofContent(block, { steps: served.steps, claims })));
   });
-  return connect(URL_OF_GATEWAY, { chainId: madeUp.CHAIN_ID.toString('hex'), acceptRecoveries });
+  return connect(URL_OF_GATEWAY, { chainId: fakeLedger.CHAIN_ID.toString('hex'), acceptRecoveries });
 }
 
 /** @param {import('#gateway/tallystick.js').Client} client */
@@ -447,7 +447,7 @@ async function encodedTransfer(client) {
 }
 
 test('a checkpoint withdraws the schemas that replaced validators have proven', async (context) => {
-  const { FIRST_EPOCH, newBlock, newEpoch, proofContent, step, withChecksum } = madeUp;
+  const { FIRST_EPOCH, newBlock, newEpoch, proofContent, step, withChecksum } = fakeLedger;
   const served = { fields: ['invoice', 'amount'], epoch: FIRST_EPOCH, steps: [] };
   const client = await clientOfSchema(context, served);
   assert.match(await encodedTransfer(client), /8000000980000001$/);
@@ -463,8 +463,8 @@ test('a checkpoint withdraws the schemas that replaced validators have proven', 
 });
 
 test('a schema ends with the acceptance of the recovery on which it rests', async (context) => {
-  const epoch = madeUp.newEpoch(1, ['Gouda']);
-  const { id, bytes } = madeUp.recoveryStep(5, epoch, madeUp.GOVERNORS);
+  const epoch = fakeLedger.newEpoch(1, ['Gouda']);
+  const { id, bytes } = fakeLedger.recoveryStep(5, epoch, fakeLedger.GOVERNORS);
   const client = await clientOfSchema(context, { fields: ['invoice', 'amount'], epoch, steps: [bytes] }, [id]);
   await encodedTransfer(client);
   client.trust.acceptRecoveries = [];

@@ -54,10 +54,10 @@ test("random keys, signatures and damaged ones agree with Node's", async () => {
     assert.equal(toHex(await signWithSeed(seed, message)), toHex(signature), input);
     assert.equal(await verifySignature(publicKey, signature, message), true, input);
 
-    const damaged = [publicKey, signature, message][round % 3];
-    damaged[randomInt(damaged.length)] ^= 1 << randomInt(8);
+    const corrupt = [publicKey, signature, message][round % 3];
+    corrupt[randomInt(corrupt.length)] ^= 1 << randomInt(8);
     const expected = verify(null, message, { key: encodedKey, format: 'der', type: 'spki' }, signature);
-    assert.equal(await verifySignature(publicKey, signature, message), expected, `${input}, ${toHex(damaged)}`);
+    assert.equal(await verifySignature(publicKey, signature, message), expected, `${input}, ${toHex(corrupt)}`);
   }
 });
 

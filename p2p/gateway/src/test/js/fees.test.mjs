@@ -64,9 +64,10 @@ test('a sponsor decides by the bytes that it signs', async () => {
 test('only true agrees to a fee, not what a dismissed dialog gives', async () => {
   const connection = /** @type {never} */ ({ json: async () => ({ quote: QUOTE }) });
   const draft = { sender: KEY_A.account, contract: 'token', call: Uint8Array.of(1), resourceLimit: '9', signatures: 1 };
-  const answer = (/** @type {any} */ result) => agreeOnFee(connection, ECONOMY, { confirm: async () => result }, draft);
+  const response = (/** @type {any} */ result) =>
+    agreeOnFee(connection, ECONOMY, { confirm: async () => result }, draft);
   for (const result of [undefined, null, 'cancel', { isConfirmed: false }]) {
-    await assert.rejects(answer(result), { reason: 'FEE_DECLINED' });
+    await assert.rejects(response(result), { reason: 'FEE_DECLINED' });
   }
-  assert.ok((await answer(true)).fee);
+  assert.ok((await response(true)).fee);
 });

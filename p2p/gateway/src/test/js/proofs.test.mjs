@@ -17,7 +17,7 @@ import {
   transactionClaim,
   valueClaim,
   withChecksum,
-} from './made-up-ledger.mjs';
+} from './fake-ledger.mjs';
 import { KEY_A, KEY_PROOFS, TIME, VECTORS } from './vectors.mjs';
 
 /** @import { Trust } from '#gateway/tallystick.js' */
@@ -142,8 +142,8 @@ test('a proof that is cut short or goes on is rejected, also with a right checks
     await assertBadProof(content.subarray(0, length), /end/);
   }
   await assertBadProof(PROOF_OF_EACH_KIND.subarray(0, -1), /end/);
-  await assertBadProof(Buffer.concat([content, Buffer.of(0)]), /bytes are left/);
-  await assert.rejects(verifyProof(genesis, withChecksum(content).subarray(0, -1)), /damaged/);
+  await assertBadProof(Buffer.concat([content, Buffer.of(0)]), /trailing bytes/);
+  await assert.rejects(verifyProof(genesis, withChecksum(content).subarray(0, -1)), /corrupt/);
 });
 
 test('no byte of a proof can change', async () => {
@@ -172,7 +172,7 @@ test('a block needs the finalize votes of three of four validators', async () =>
 test('a certificate cannot name a signer beyond the validators', async () => {
   const proof = certificate(FIRST_BLOCK, [...FIRST_EPOCH.validators, newMember('Fifth')]);
   const withoutFifthSignature = proof.subarray(0, -(2 + 64));
-  await assertBadProof(proofContent(FIRST_BLOCK, { proof: withoutFifthSignature }), /no validator/);
+  await assertBadProof(proofContent(FIRST_BLOCK, { proof: withoutFifthSignature }), /not a validator/);
 });
 
 test('validators count only if the epoch before has named them', async () => {
@@ -237,6 +237,6 @@ test('a recovery needs enough governors, and is followed only when its id is acc
 
   const impostor = { ...newMember('South'), key: south.key };
   await assertBadProof(proofOver(recoveryStep(5, SECOND_EPOCH, [north, north])), /too few/, trust);
-  await assertBadProof(proofOver(recoveryStep(5, SECOND_EPOCH, [north, assen])), /no recovery key/, trust);
+  await assertBadProof(proofOver(recoveryStep(5, SECOND_EPOCH, [north, assen])), /not a recovery key/, trust);
   await assertBadProof(proofOver(recoveryStep(5, SECOND_EPOCH, [north, impostor])), /is wrong/, trust);
 });

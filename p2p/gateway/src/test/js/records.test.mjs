@@ -30,10 +30,10 @@ function proofOf(space, key) {
 }
 
 test('an event that the version in force has dropped is read with the schema of its block', async () => {
-  const inForce = async () => SECOND;
+  const active = async () => SECOND;
 
-  assert.deepEqual((await decodeRecord(PAID, [inForce, async () => FIRST])).value, { cents: 30_000 });
-  assert.equal((await decodeRecord(PAID, [inForce, async () => undefined])).encoded, toHex(PAID.data));
+  assert.deepEqual((await decodeRecord(PAID, [active, async () => FIRST])).value, { cents: 30_000 });
+  assert.equal((await decodeRecord(PAID, [active, async () => undefined])).encoded, toHex(PAID.data));
   await decodeRecord(PAID, [async () => FIRST, () => assert.fail('a proof that is not needed')]);
 });
 

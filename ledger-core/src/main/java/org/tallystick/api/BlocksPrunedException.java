@@ -10,7 +10,8 @@ public final class BlocksPrunedException extends LedgerException {
 
     /** Creates the exception for a block below the first retained block. */
     public BlocksPrunedException(long height, long firstRetained) {
-        super("block " + height + " is not retained on this node; subscribe from " + firstRetained + " on, or use a node that has it");
+        super("block " + height + " is not retained on this node; subscribe from " + firstRetained
+                + " on, or use a node that has it");
         this.firstRetained = firstRetained;
     }
 

@@ -119,8 +119,9 @@ public sealed interface Health {
                 return "Its operator has not consented to the code " + code.orElseThrow()
                         + ". Review it, then accept that hash (LedgerGovernance.acceptCode); no restart is needed.";
             }
-            return problem.map(why -> "Its code " + code.orElseThrow() + " cannot be loaded here: " + why
-                            + ". Notify the governors; if other nodes run it, restart this node with their Tallystick version.")
+            return problem.map(
+                            why -> "Its code " + code.orElseThrow() + " cannot be loaded here: " + why
+                                    + ". Notify the governors; if other nodes run it, restart this node with their Tallystick version.")
                     .orElse("Restart this node with a newer Tallystick version.");
         }
     }
@@ -276,8 +277,9 @@ public sealed interface Health {
         record RecoveryPending(RecoveryNotice recovery) implements StallReport {
             @Override
             public String suggestion() {
-                return "A peer offers the " + recovery.describe() + ". Ask the current governors for its id, since former governors can also sign a recovery."
- + " If they confirm it, accept it on this node.";
+                return "A peer offers the " + recovery.describe()
+                        + ". Ask the current governors for its id, since former governors can also sign a recovery."
+                        + " If they confirm it, accept it on this node.";
             }
         }
 
@@ -326,8 +328,9 @@ public sealed interface Health {
         record OutOfMemory(String reason) implements StallReport {
             @Override
             public String suggestion() {
-                return "The node ran out of memory, and is being reopened: " + reason + ". If this recurs, give it a larger heap, and look for a contract with unbounded,"
- + " caller-controlled allocation.";
+                return "The node ran out of memory, and is being reopened: " + reason
+                        + ". If this recurs, give it a larger heap, and look for a contract with unbounded,"
+                        + " caller-controlled allocation.";
             }
         }
 
@@ -372,7 +375,8 @@ public sealed interface Health {
             @Override
             public String suggestion() {
                 return "Calls are pending, but no new block is final (" + detail + "). Check the clocks and load of the"
-                        + " validators" + (silent.isEmpty() ? "." : ", starting with: " + String.join(", ", silent) + ".");
+                        + " validators"
+                        + (silent.isEmpty() ? "." : ", starting with: " + String.join(", ", silent) + ".");
             }
         }
     }

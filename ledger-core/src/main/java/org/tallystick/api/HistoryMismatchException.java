@@ -11,7 +11,8 @@ public final class HistoryMismatchException extends LedgerException {
 
     /** Creates the exception for the height at which the node has a different block. */
     public HistoryMismatchException(long height) {
-        super("history mismatch: block " + height + " on this node differs from the one the subscriber has seen; discard the data derived from"
- + " the lost blocks, and subscribe again from the start");
+        super("history mismatch: block " + height
+                + " on this node differs from the one the subscriber has seen; discard the data derived from"
+                + " the lost blocks, and subscribe again from the start");
     }
 }

@@ -93,11 +93,10 @@ public interface Ledger extends AutoCloseable {
      */
     default LedgerAttachments attachments() {
         return service(LedgerAttachments.class)
-                .orElseThrow(
-                        () -> new LedgerException(
-                                "this node is closed, or has no store for attachments; see LedgerBuilder.attachments. To"
- + " deposit, it must also be a custodian; otherwise send the call through a custodian's node"
- + " or its HTTP gateway"));
+                .orElseThrow(() -> new LedgerException(
+                        "this node is closed, or has no store for attachments; see LedgerBuilder.attachments. To"
+                                + " deposit, it must also be a custodian; otherwise send the call through a custodian's node"
+                                + " or its HTTP gateway"));
     }
 
     /** Returns this node's first service of the given type. */
@@ -132,7 +131,8 @@ public interface Ledger extends AutoCloseable {
      * @param report receives each call's result, sequentially; may block
      * @throws IllegalArgumentException if this node has no contract with the query
      */
-    Keeper keeper(AccountClient account, Duration every, Keeper.DueQueryFactory dueQuery, Consumer<CallResult<?>> report);
+    Keeper keeper(
+            AccountClient account, Duration every, Keeper.DueQueryFactory dueQuery, Consumer<CallResult<?>> report);
 
     /** Returns the governance API: proposals, previews and recovery. */
     LedgerGovernance governance();

@@ -192,7 +192,8 @@ public final class LedgerBuilder {
                 Names.require(name, "an organisation's name");
             }
             if (!custodianFor.contains(name) && custodianFor.size() == AttachmentRecords.MAX_CONSENTS - 1) {
-                throw new IllegalArgumentException("a node can be custodian for at most " + custodianFor.size() + " others, or for *");
+                throw new IllegalArgumentException(
+                        "a node can be custodian for at most " + custodianFor.size() + " others, or for *");
             }
             custodianFor.add(name);
         }

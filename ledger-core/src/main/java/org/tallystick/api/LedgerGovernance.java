@@ -89,10 +89,12 @@ public interface LedgerGovernance {
      * @param code one version each of one or more contracts; nothing is uploaded unless all pass the check
      * @param additionalCalls calls placed first in the same proposal; they execute before the new versions take effect
      */
-    CompletableFuture<OpenedRelease> release(AccountClient governor, List<ContractCode> code, Call<?>... additionalCalls);
+    CompletableFuture<OpenedRelease> release(
+            AccountClient governor, List<ContractCode> code, Call<?>... additionalCalls);
 
     /** {@link #release(AccountClient, List, Call...)} of {@linkplain #codeOf one contract's code}. */
-    default CompletableFuture<OpenedRelease> release(AccountClient governor, Contract<?> contract, Call<?>... additionalCalls) {
+    default CompletableFuture<OpenedRelease> release(
+            AccountClient governor, Contract<?> contract, Call<?>... additionalCalls) {
         return release(governor, List.of(codeOf(contract)), additionalCalls);
     }
 

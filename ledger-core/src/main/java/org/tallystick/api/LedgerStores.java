@@ -21,8 +21,8 @@ public final class LedgerStores {
      * @throws LedgerException if the file is unreadable, corrupt or from another ledger, or the storage is not empty
      */
     public static void restore(Path file, Storage storage, Genesis genesis) {
-        HostEnvironment.open(() ->
-                DedicatedThread.call("restore", () -> BackupService.restore(file, storage, GenesisCodec.chainId(genesis))));
+        HostEnvironment.open(() -> DedicatedThread.call(
+                "restore", () -> BackupService.restore(file, storage, GenesisCodec.chainId(genesis))));
     }
 
     /**
@@ -32,6 +32,7 @@ public final class LedgerStores {
      * @throws org.tallystick.spi.storage.StorageException when the store cannot be read, or a node has it open
      */
     public static StoreReport verify(Storage storage, Genesis genesis, boolean full) {
-        return HostEnvironment.open(() -> DedicatedThread.call("verify", () -> NodeFactory.verify(storage, genesis, full)));
+        return HostEnvironment.open(
+                () -> DedicatedThread.call("verify", () -> NodeFactory.verify(storage, genesis, full)));
     }
 }

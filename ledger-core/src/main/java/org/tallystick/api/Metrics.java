@@ -121,8 +121,13 @@ public record Metrics(
                 health.warningsOf(Health.ClockDifference.class).stream()
                         .mapToLong(clock -> clock.ahead().toSeconds())
                         .sum()));
-        eachValidator(all, "validator_online", "1 when the validator is participating", validator -> validator.online() ? 1 : 0);
-        eachValidator(all, "validator_proposed_total", "Final blocks proposed by the validator", Participation::proposed);
+        eachValidator(
+                all,
+                "validator_online",
+                "1 when the validator is participating",
+                validator -> validator.online() ? 1 : 0);
+        eachValidator(
+                all, "validator_proposed_total", "Final blocks proposed by the validator", Participation::proposed);
         eachValidator(all, "validator_signed_total", "Certificates that the validator signed", Participation::signed);
         histogram(all, "verification", "Time to verify a batch of signatures", verification);
         histogram(all, "execution", "Time to execute a block", execution);
@@ -179,7 +184,8 @@ public record Metrics(
     }
 
     private void eachValidator(List<Series> all, String name, String help, ToLongFunction<Participation> extractor) {
-        validators.forEach(of -> all.add(seriesOf(name, help, Map.of("validator", of.name()), extractor.applyAsLong(of))));
+        validators.forEach(
+                of -> all.add(seriesOf(name, help, Map.of("validator", of.name()), extractor.applyAsLong(of))));
     }
 
     private static Series seriesOf(String name, String help, long value) {
@@ -213,7 +219,9 @@ public record Metrics(
                 usage.oldestUnnamed().toSeconds()));
         all.add(seriesOf("attachments_missing", "Attachments still to be fetched", usage.missing()));
         all.add(seriesOf(
-                "attachments_missing_elsewhere", "Copies that other custodians failed to provide", usage.missingElsewhere()));
+                "attachments_missing_elsewhere",
+                "Copies that other custodians failed to provide",
+                usage.missingElsewhere()));
         all.add(seriesOf(
                 "attachments_failing",
                 "1 while the node cannot store, erase or confirm",

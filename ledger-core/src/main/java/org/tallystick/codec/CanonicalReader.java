@@ -76,7 +76,8 @@ public final class CanonicalReader {
     public void version(String what, int known) throws MalformedException {
         int version = u8(remaining() == 0 ? what + " version" : what); // build the message only on error
         if (version != known) {
-            throw new MalformedException(what + " version " + version + " is not supported; the current version is " + known);
+            throw new MalformedException(
+                    what + " version " + version + " is not supported; the current version is " + known);
         }
     }
 

@@ -41,7 +41,8 @@ public final class HeaderCodec {
     public static BlockHeader read(CanonicalReader in) throws MalformedException {
         int version = in.u16("header version");
         if (version != VERSION) {
-            throw new MalformedException("header version " + version + " is not supported; the current version is " + VERSION);
+            throw new MalformedException(
+                    "header version " + version + " is not supported; the current version is " + VERSION);
         }
         return new BlockHeader(
                 in.hash("chain id"),

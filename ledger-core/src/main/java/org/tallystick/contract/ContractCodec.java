@@ -151,7 +151,8 @@ public final class ContractCodec {
     private void requireHandlers(RecordContract contract, Class<?> kind) {
         for (Class<?> type : declared(contract.getClass()).toList()) {
             if (kind.isAssignableFrom(type) && type.isRecord() && !resultCodecs.containsKey(type)) {
-                throw new IllegalArgumentException(type.getSimpleName() + " has no handler in the contract's constructor");
+                throw new IllegalArgumentException(
+                        type.getSimpleName() + " has no handler in the contract's constructor");
             }
         }
     }

@@ -74,8 +74,8 @@ final class CopiedRecord {
             return (R) copy.resultCodec.decode(encodedResult);
         } catch (MalformedException e) {
             throw new IllegalArgumentException(
-                    "version " + callee.version() + " of " + callee.id()
-                            + " and its caller have incompatible values: " + e.getMessage(),
+                    "version " + callee.version() + " of " + callee.id() + " and its caller have incompatible values: "
+                            + e.getMessage(),
                     e);
         } catch (ContractRevert revert) {
             throw revert.withReason(revert.reason().flatMap(reason -> copyOf(reason, revert.values(), query)));

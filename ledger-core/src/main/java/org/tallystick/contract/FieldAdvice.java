@@ -4,9 +4,10 @@ import java.lang.reflect.Type;
 
 /** Suggests replacements for unsupported field types. */
 final class FieldAdvice {
-    private static final String SUPPORTED_TYPES = "supported types are long, int, boolean, String, Bytes, Amount, Decimal, Instant,"
-            + " LocalDate, YearMonth, Duration, Hash, AccountId, PublicKey, TransactionSignature, enums, records,"
-            + " sealed interfaces of records, Optional and List of these";
+    private static final String SUPPORTED_TYPES =
+            "supported types are long, int, boolean, String, Bytes, Amount, Decimal, Instant,"
+                    + " LocalDate, YearMonth, Duration, Hash, AccountId, PublicKey, TransactionSignature, enums, records,"
+                    + " sealed interfaces of records, Optional and List of these";
 
     private FieldAdvice() {}
 

@@ -258,8 +258,9 @@ final class RecordClasses implements Binding {
         collectLabels(type.getSimpleName(), type);
         RecordType made = new RecordType(full, fields);
         if (!made.equals(records.getOrDefault(full, made))) {
-            throw new IllegalArgumentException(use.path() + " has a " + full + " whose fields differ from another use; declare a separate record for each, without type"
- + " parameters");
+            throw new IllegalArgumentException(use.path() + " has a " + full
+                    + " whose fields differ from another use; declare a separate record for each, without type"
+                    + " parameters");
         }
         records.put(full, made);
         return made;

@@ -193,8 +193,9 @@ public final class KeyFile {
 
     private static void checkName(String name) {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("a key name must be 1 to 64 lower-case letters, digits, dots, dashes or underscores and"
- + " start with a letter or a digit, not \"" + name + "\"");
+            throw new IllegalArgumentException(
+                    "a key name must be 1 to 64 lower-case letters, digits, dots, dashes or underscores and"
+                            + " start with a letter or a digit, not \"" + name + "\"");
         }
     }
 

@@ -55,7 +55,8 @@ public record Governance(List<Governor> governors, int threshold, int recoveryTh
                 throw new IllegalArgumentException("governors must ascend by account, without duplicates");
             }
             if (!keys.add(governor.recoveryKey())) {
-                throw new IllegalArgumentException("governor " + governor.name() + " has the same recovery key as another governor");
+                throw new IllegalArgumentException(
+                        "governor " + governor.name() + " has the same recovery key as another governor");
             }
         }
         Names.requireDistinct(governors.stream().map(Governor::name).toList(), "governors");
@@ -74,9 +75,8 @@ public record Governance(List<Governor> governors, int threshold, int recoveryTh
     public static void requireProposalCapacity(Parameters parameters) {
         if (parameters.maxTransactionBytes() < MIN_PROPOSAL_BYTES
                 || parameters.maxResourceLimit() < MIN_PROPOSAL_RESOURCES) {
-            throw new IllegalArgumentException(
-                    "transactions would be too small for governors to propose a change; " + MIN_PROPOSAL_BYTES
-                            + " bytes and " + MIN_PROPOSAL_RESOURCES + " resource units must be allowed");
+            throw new IllegalArgumentException("transactions would be too small for governors to propose a change; "
+                    + MIN_PROPOSAL_BYTES + " bytes and " + MIN_PROPOSAL_RESOURCES + " resource units must be allowed");
         }
     }
 

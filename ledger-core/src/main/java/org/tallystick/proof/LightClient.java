@@ -184,8 +184,9 @@ public final class LightClient {
             require(
                     accepted.contains(recovery.id()),
                     Reason.RECOVERY_NOT_ACCEPTED,
-                    "the proof depends on the " + recovery.describe() + "; former governors can also sign a recovery, so accept it only if the current governors"
- + " confirm its id");
+                    "the proof depends on the " + recovery.describe()
+                            + "; former governors can also sign a recovery, so accept it only if the current governors"
+                            + " confirm its id");
         }
         return new Verified(
                 proof,
@@ -224,7 +225,8 @@ public final class LightClient {
     }
 
     /** Checks that the block is final and belongs to this ledger and epoch; returns its hash. */
-    private Hash checkAttested(BlockHeader header, Bytes certificate, LedgerConfig config) throws InvalidProofException {
+    private Hash checkAttested(BlockHeader header, Bytes certificate, LedgerConfig config)
+            throws InvalidProofException {
         Hash hash = HeaderCodec.hash(header);
         checkBelongs(header, config);
         require(

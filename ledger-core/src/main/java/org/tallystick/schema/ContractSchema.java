@@ -10,8 +10,8 @@ import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.schema.IndexedField;
-import org.tallystick.internal.schema.SchemaUnion;
 import org.tallystick.internal.schema.LabelRenderer;
+import org.tallystick.internal.schema.SchemaUnion;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Outcome;
 

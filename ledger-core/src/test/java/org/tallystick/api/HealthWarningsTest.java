@@ -26,9 +26,10 @@ class HealthWarningsTest {
     void theDescriptionHasEachWarningWithItsRemedy() {
         assertThat(running().describe()).isEqualTo("The node is finalizing transactions.");
         assertThat(running(OFFLINE, DAMAGE).describe())
-                .isEqualTo("The node is finalizing transactions. Validators are offline: delft, gouda. Start or reconnect them; if one"
- + " is running, check its health status. The store has 3 corrupt records. Check the disk, and"
- + " repair the store.");
+                .isEqualTo(
+                        "The node is finalizing transactions. Validators are offline: delft, gouda. Start or reconnect them; if one"
+                                + " is running, check its health status. The store has 3 corrupt records. Check the disk, and"
+                                + " repair the store.");
     }
 
     @Test

@@ -110,7 +110,8 @@ final class AddressBook {
      * largest owner loses first, starting with addresses that were never reached.
      */
     private boolean evictFor(int more, Optional<NodeId> owner) {
-        List<Entry> learned = all().stream().filter(entry -> !entry.isConfigured()).toList();
+        List<Entry> learned =
+                all().stream().filter(entry -> !entry.isConfigured()).toList();
         int excess = learned.size() + more - maxLearned;
         if (excess <= 0) {
             return true;

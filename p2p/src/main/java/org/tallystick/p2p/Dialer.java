@@ -219,11 +219,12 @@ final class Dialer {
     private void scheduleRetry(DialTarget target, boolean persistent) {
         target.cancelRetry();
         target.relaxed = !persistent && target.searches.stream().noneMatch(search -> search.isUrgent(target.address));
-        target.retry = io.schedule(persistent || target.relaxed ? backoff.slow() : backoff.backoff(target.failures), () -> {
-            target.retry = null;
-            if (target.searches.stream().anyMatch(search -> search.wants(target.address))) {
-                dial(target);
-            }
-        });
+        target.retry =
+                io.schedule(persistent || target.relaxed ? backoff.slow() : backoff.backoff(target.failures), () -> {
+                    target.retry = null;
+                    if (target.searches.stream().anyMatch(search -> search.wants(target.address))) {
+                        dial(target);
+                    }
+                });
     }
 }

@@ -56,7 +56,8 @@ final class FetchTracker {
     boolean tryStart(Hash id, PeerChannel peer) {
         Fetch fetch = byId.get(id);
         boolean hasCapacity = fetch == null ? tryEvict() : byId.size() <= max;
-        if (inFlightByPeer.getOrDefault(peer, 0) >= (hasCapacity ? maxPerPeer : Math.max(1, maxPerPeer / GUARANTEED_PART))) {
+        if (inFlightByPeer.getOrDefault(peer, 0)
+                >= (hasCapacity ? maxPerPeer : Math.max(1, maxPerPeer / GUARANTEED_PART))) {
             return false;
         }
         if (fetch == null) {

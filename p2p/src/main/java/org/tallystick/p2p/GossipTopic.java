@@ -29,7 +29,8 @@ final class GossipTopic {
                 bounds.peers,
                 io.nextRandom(),
                 port.budgets().caches().share());
-        this.fetches = new FetchTracker(io, port.timings().request(), bounds.fetches, bounds.fetchesPerPeer, this::requestFromNext);
+        this.fetches = new FetchTracker(
+                io, port.timings().request(), bounds.fetches, bounds.fetchesPerPeer, this::requestFromNext);
     }
 
     /** Offers an item; true when there are announcements to be sent for it. */

@@ -295,8 +295,13 @@ final class LedgerPeers {
     private void penalizeEvasion(PeerChannel channel, DisconnectCause disconnectCause) {
         boolean isShortLived =
                 io.now() - channel.upSince() < port.timings().refusedRetry().toNanos();
-        if (isShortLived && channel.isThrottled() && (!disconnectCause.byUs() || disconnectCause.code() == DisconnectReason.REPLACED)) {
-            penalize(channel.peer(), PeerReputation.COMPLAINT, "the peer reconnects instead of waiting for flow-control credit");
+        if (isShortLived
+                && channel.isThrottled()
+                && (!disconnectCause.byUs() || disconnectCause.code() == DisconnectReason.REPLACED)) {
+            penalize(
+                    channel.peer(),
+                    PeerReputation.COMPLAINT,
+                    "the peer reconnects instead of waiting for flow-control credit");
         }
     }
 

@@ -99,7 +99,8 @@ public final class NettyTransport implements Transport {
 
     private void requireOwnPort(String method) {
         if (settings.shared().isPresent()) {
-            throw new IllegalStateException(method + " does not apply to a ledger on a shared port: call it on listen(..)");
+            throw new IllegalStateException(
+                    method + " does not apply to a ledger on a shared port: call it on listen(..)");
         }
     }
 

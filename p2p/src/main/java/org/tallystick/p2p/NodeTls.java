@@ -47,8 +47,7 @@ final class NodeTls {
         this.executor = task -> executor.execute(() -> runUnlessClosed(task));
         this.key = new KeyManager[] {new SingleKeyManager(portKey)};
         try {
-            newContext(new PortKeyTrustManager())
-                    .createSSLEngine(); // fail fast, rather than at the first peer
+            newContext(new PortKeyTrustManager()).createSSLEngine(); // fail fast, rather than at the first peer
         } catch (LinkageError e) { // the JDK looks for elliptic curves at the first provider that claims to have them
             throw new TransportException(
                     "the JDK's TLS cannot start with the security provider "

@@ -206,9 +206,7 @@ final class PeerChannel implements FrameAssembler.Sink {
     boolean offer(OutFrame frame) {
         SendQueue.Offer offer = outbox.offer(frame);
         if (offer == SendQueue.Offer.OVERFLOW) {
-            ledger.io()
-                    .execute(() ->
-                            end(DisconnectReason.TOO_SLOW, "the peer reads consensus messages too slowly"));
+            ledger.io().execute(() -> end(DisconnectReason.TOO_SLOW, "the peer reads consensus messages too slowly"));
         } else if (offer == SendQueue.Offer.SHARED_OVERFLOW) {
             ledger.memory().onOverflow(frame, this);
         } else if (offer == SendQueue.Offer.DEFERRED) {

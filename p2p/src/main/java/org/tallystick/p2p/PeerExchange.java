@@ -65,7 +65,8 @@ final class PeerExchange {
     void onPeers(PeerChannel from, ByteBuf body) throws ProtocolViolation {
         Wire.Peers message = Frames.read(Wire.Peers.parser(), body);
         if (message.getAddressesCount() > MAX_ADDRESSES) {
-            throw new ProtocolViolation(message.getAddressesCount() + " addresses in one message, above " + MAX_ADDRESSES);
+            throw new ProtocolViolation(
+                    message.getAddressesCount() + " addresses in one message, above " + MAX_ADDRESSES);
         }
         TokenBucket rate = rates.computeIfAbsent(
                 from, peer -> new TokenBucket(ADDRESSES_PER_SECOND, 4L * MAX_ADDRESSES, io.now()));

@@ -15,7 +15,8 @@ final class PeerReputation {
     /** For breaking the rules of framing, which no correct node does. */
     static final int VIOLATION = 40;
 
-    private static final int BAN_THRESHOLD = 95; // a hundred, less what halving takes from ten complaints within seconds
+    private static final int BAN_THRESHOLD =
+            95; // a hundred, less what halving takes from ten complaints within seconds
     private static final int MAX_NODES = 1024;
     private static final double HALF_LIFE_NANOS = 60e9;
 

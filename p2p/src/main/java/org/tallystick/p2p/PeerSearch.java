@@ -12,7 +12,8 @@ import org.tallystick.model.NodeId;
  * I/O thread only.
  */
 final class PeerSearch {
-    private static final String UNANSWERED = "no response: the peer does not host this ledger, or does not admit this node";
+    private static final String UNANSWERED =
+            "no response: the peer does not host this ledger, or does not admit this node";
     private static final int MAX_FAILURES = 20;
 
     private final PortContext port;
@@ -82,9 +83,8 @@ final class PeerSearch {
     /** Whether an address without a link is to be dialled. It may be the direct way to a node that is connected through a third party. */
     boolean wants(InetSocketAddress address) {
         AddressBook.Entry entry = book.get(address);
-        boolean isServed = isConnected(entry.node)
-                && peers.get(entry.node).link().isDirect()
-                && io.now() - entry.trustedUntil < 0;
+        boolean isServed =
+                isConnected(entry.node) && peers.get(entry.node).link().isDirect() && io.now() - entry.trustedUntil < 0;
         return !isServed && hasSlotFor(entry);
     }
 
@@ -159,8 +159,8 @@ final class PeerSearch {
             entry.rejections = hasLasted ? 1 : entry.rejections + 1;
             entry.cancelRetry();
             boolean isSlow = needsLongBackoff(disconnectCause);
-            entry.retry =
-                    io.schedule(isSlow ? dialer.backoff().slow() : dialer.backoff().backoff(entry.rejections), () -> {
+            entry.retry = io.schedule(
+                    isSlow ? dialer.backoff().slow() : dialer.backoff().backoff(entry.rejections), () -> {
                         entry.retry = null;
                         connect(entry);
                     });

@@ -83,7 +83,8 @@ final class PortSockets {
         String host = local.getAddress().getHostAddress();
         listenAddress = (host.contains(":") ? "[" + host + "]" : host) + ":" + local.getPort();
         String seen = local.getAddress().isAnyLocalAddress() ? "" : host;
-        InetSocketAddress advertised = settings.announced().orElse(InetSocketAddress.createUnresolved(seen, local.getPort()));
+        InetSocketAddress advertised =
+                settings.announced().orElse(InetSocketAddress.createUnresolved(seen, local.getPort()));
         io.execute(() -> {
             handshake.setAdvertisedAddress(advertised.getHostString(), advertised.getPort());
             server.config().setAutoRead(true); // only now, so that no peer is greeted without the address

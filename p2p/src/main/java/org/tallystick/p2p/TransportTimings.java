@@ -114,7 +114,17 @@ public record TransportTimings(
     /** Returns a copy with another dialling backoff. */
     public TransportTimings withRetry(Duration first, Duration last, Duration afterRejection) {
         return new TransportTimings(
-                connect, handshake, keepAlive, silence, writeStall, first, last, afterRejection, request, announce, ban);
+                connect,
+                handshake,
+                keepAlive,
+                silence,
+                writeStall,
+                first,
+                last,
+                afterRejection,
+                request,
+                announce,
+                ban);
     }
 
     /** Returns a copy with other gossip timings. */

@@ -194,7 +194,8 @@ class ChannelHandshakeTest {
     void ofTwoOffersConcurrentlyThatOfTheSmallerPortKeyCounts() {
         port.open(SECRET, only(PARTNER));
 
-        assertThat(responsesToCrossingOffer(portKey(/* isSmaller= */ true))).containsExactly("CLOSE DUPLICATE", "ACCEPT");
+        assertThat(responsesToCrossingOffer(portKey(/* isSmaller= */ true)))
+                .containsExactly("CLOSE DUPLICATE", "ACCEPT");
         assertThat(responsesToCrossingOffer(portKey(/* isSmaller= */ false))).isEmpty();
     }
 

@@ -33,8 +33,9 @@ class DirectLinkTest extends SharedPortTestBase {
     @Test
     void theAnnouncedAddressOfARouterCountsAsDirect() throws Exception {
         TcpRelay router = closing(new TcpRelay());
-        PeerPort listening = closing(
-                withLongTimeouts().announce("127.0.0.1", router.address().getPort()).openPort());
+        PeerPort listening = closing(withLongTimeouts()
+                .announce("127.0.0.1", router.address().getPort())
+                .openPort());
         router.to(addressOf(listening));
         PeerPort dialling = closing(withLongTimeouts().openPort());
         TcpRelay attacker = closing(new TcpRelay()).to(addressOf(listening));

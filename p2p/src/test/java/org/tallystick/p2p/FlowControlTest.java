@@ -43,8 +43,8 @@ class FlowControlTest {
         CompletableFuture<Integer> askedBeforeCredit = new CompletableFuture<>();
         try (SystemRuntime runtime = new SystemRuntime("pace", (thread, e) -> {})) {
             IoThread io = new IoThread("pace-io", runtime, true);
-            io.execute(
-                    () -> new LedgerThrottle(io, overdrawn).after(1_000, 0, () -> askedBeforeCredit.complete(asked.get())));
+            io.execute(() ->
+                    new LedgerThrottle(io, overdrawn).after(1_000, 0, () -> askedBeforeCredit.complete(asked.get())));
             int times = askedBeforeCredit.get();
             io.stop();
             io.join();

@@ -155,7 +155,8 @@ class GossipTest extends TransportTestBase {
             first.send(Frames.item(Topic.EVIDENCE, item(100 + i), CONTENT));
         }
 
-        assertThat(next.type() == FrameType.REQUEST ? ids(next) : requested(second)).containsExactly(item(1));
+        assertThat(next.type() == FrameType.REQUEST ? ids(next) : requested(second))
+                .containsExactly(item(1));
     }
 
     @Test

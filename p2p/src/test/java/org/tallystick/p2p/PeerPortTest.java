@@ -71,18 +71,17 @@ class PeerPortTest extends SharedPortTestBase {
 
     @Test
     void aLedgerIsFollowedToAnotherProcessBehindTheSameName() throws Exception {
-        PeerPort firstPod = closing(
-                NettyTransport.listen("127.0.0.31", 0).timings(NO_RETRY).openPort());
+        PeerPort firstPod =
+                closing(NettyTransport.listen("127.0.0.31", 0).timings(NO_RETRY).openPort());
         int number = addressOf(firstPod).getPort();
-        PeerPort secondPod = closing(NettyTransport.listen("127.0.0.32", number)
-                .timings(NO_RETRY)
-                .openPort());
+        PeerPort secondPod = closing(
+                NettyTransport.listen("127.0.0.32", number).timings(NO_RETRY).openPort());
         InetAddress[] pods = {
             addressOf(firstPod).getAddress(), addressOf(secondPod).getAddress()
         };
         SystemRuntime runtime = new SystemRuntime("peer", (thread, e) -> {});
-        PeerPort peer = closing(new PeerPort(
-                transport().timings(NO_RETRY).settings, host -> pods, "peer", runtime, runtime::close));
+        PeerPort peer = closing(
+                new PeerPort(transport().timings(NO_RETRY).settings, host -> pods, "peer", runtime, runtime::close));
         NettyTransport byName =
                 NettyTransport.on(peer).bootstrap(List.of(InetSocketAddress.createUnresolved("pods.example", number)));
         TestNode follower = start(1, item(1), 1, id -> true, byName);

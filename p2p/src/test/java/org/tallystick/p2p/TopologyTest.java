@@ -266,7 +266,10 @@ class TopologyTest extends TransportTestBase {
     void forgedAddressesDoNotCrowdOutConfiguredOnes() throws Exception {
         InetSocketAddress given = freeAddress();
         TestNode node = start(
-                1, withLongTimeouts().limits(TransportLimits.DEFAULT.withMaxPeers(2)).bootstrap(List.of(given)));
+                1,
+                withLongTimeouts()
+                        .limits(TransportLimits.DEFAULT.withMaxPeers(2))
+                        .bootstrap(List.of(given)));
         RawPeer attacker = peerOf(node, 2);
         ServerSocket silent = closing(new ServerSocket(0, 10, InetAddress.getLoopbackAddress()));
         attacker.send(

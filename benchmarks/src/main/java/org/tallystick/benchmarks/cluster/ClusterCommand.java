@@ -34,8 +34,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs a cluster of real nodes under load, and checks the result.",
             "Starts one process per node and sends signed token transfers or another workload. Then"
- + " verifies that all nodes agree, that every acknowledged write was committed exactly once,"
- + " and that state and reads are consistent with the writes.",
+                    + " verifies that all nodes agree, that every acknowledged write was committed exactly once,"
+                    + " and that state and reads are consistent with the writes.",
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -72,33 +72,30 @@ public final class ClusterCommand implements Callable<Integer> {
     @Option(
             names = "--network",
             paramLabel = "KIND",
-            description =
-                    "Either closed or open. An open network has fees and stake-elected validators, and its last"
- + " node joins after genesis. Default: ${DEFAULT-VALUE}.")
+            description = "Either closed or open. An open network has fees and stake-elected validators, and its last"
+                    + " node joins after genesis. Default: ${DEFAULT-VALUE}.")
     private String network = "closed";
 
     @Option(
             names = "--clients",
             paramLabel = "C",
             description = "Closed loop: each of C clients waits for a response before sending its next request."
- + " Default: 50, unless --rate is given.")
+                    + " Default: 50, unless --rate is given.")
     private int clients;
 
     @Option(
             names = "--rate",
             paramLabel = "R",
-            description =
-                    "Open loop: R requests per second, each timed from its scheduled start. Requests shed by a"
- + " busy node are counted separately and not retried.")
+            description = "Open loop: R requests per second, each timed from its scheduled start. Requests shed by a"
+                    + " busy node are counted separately and not retried.")
     private double rate;
 
     @Option(
             names = "--loads",
             paramLabel = "PART",
             split = ",",
-            description =
-                    "After the closed loop, run open loops at these fractions of its throughput, such as"
- + " 0.5,1,2, sequentially and each for --duration.")
+            description = "After the closed loop, run open loops at these fractions of its throughput, such as"
+                    + " 0.5,1,2, sequentially and each for --duration.")
     private List<Double> loads = List.of();
 
     @Mixin
@@ -129,16 +126,14 @@ public final class ClusterCommand implements Callable<Integer> {
     @Option(
             names = "--crypto",
             paramLabel = "WHO",
-            description =
-                    "Signature provider: portable, native (must be available), or auto (native where available"
- + " and faster). All give identical results. Default: auto.")
+            description = "Signature provider: portable, native (must be available), or auto (native where available"
+                    + " and faster). All give identical results. Default: auto.")
     private SignatureProvider crypto = SignatureProvider.AUTO;
 
     @Option(
             names = "--chaos",
-            description =
-                    "During the measurement, kill a random node with SIGKILL every few seconds and restart it;"
- + " occasionally kill enough nodes to lose quorum.")
+            description = "During the measurement, kill a random node with SIGKILL every few seconds and restart it;"
+                    + " occasionally kill enough nodes to lose quorum.")
     private boolean chaos;
 
     @Option(names = "--seed", paramLabel = "S", description = "Random seed for the load and for --chaos.")
@@ -149,24 +144,22 @@ public final class ClusterCommand implements Callable<Integer> {
 
     @Option(
             names = "--keep",
-            description =
-                    "Serve the block explorer and HTTP API on node1, for all users of this machine, and leave"
- + " the cluster running until Ctrl-C.")
+            description = "Serve the block explorer and HTTP API on node1, for all users of this machine, and leave"
+                    + " the cluster running until Ctrl-C.")
     private boolean keep;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description =
-                    "Data directory; an existing cluster is resumed. Default: a temporary directory, removed at"
- + " the end unless --keep is given.")
+            description = "Data directory; an existing cluster is resumed. Default: a temporary directory, removed at"
+                    + " the end unless --keep is given.")
     private Path data;
 
     @Option(
             names = "--delay",
             paramLabel = "NETWORK",
             description = "Run each node in a Linux network namespace with the simulator's latency profile NETWORK:"
- + " wan, lan, or uniform:MIN+EXTRA in nanoseconds.")
+                    + " wan, lan, or uniform:MIN+EXTRA in nanoseconds.")
     private String delay;
 
     @Mixin
@@ -213,7 +206,8 @@ public final class ClusterCommand implements Callable<Integer> {
 
     private int runRemotely(String command, ClusterOptions options, PrintWriter out, PrintWriter err) {
         if (options.data().isPresent() || options.keep()) {
-            throw new CommandLine.ParameterException(spec.commandLine(), "--load-on cannot be combined with --data or --keep");
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(), "--load-on cannot be combined with --data or --keep");
         }
         try {
             return RemoteLoadRunner.run(command, spec.commandLine().getParseResult(), options, out);

@@ -61,7 +61,9 @@ record ClusterOptions(
         require((clients == 0) != (rate == 0), "give either --clients or --rate");
         loads = List.copyOf(loads);
         require(loads.stream().allMatch(load -> load > 0 && load <= 10), "--loads must be above 0 and at most 10 each");
-        require(loads.isEmpty() || (clients > 0 && !chaos), "--loads requires --clients and cannot be combined with --chaos");
+        require(
+                loads.isEmpty() || (clients > 0 && !chaos),
+                "--loads requires --clients and cannot be combined with --chaos");
         require(accounts >= 2 && accounts <= 100_000, "--accounts must be from 2 to 100000");
         require(!open || engine == ClusterEngine.BFT, "--network open needs the engine bft");
         require(!open || accounts <= OpenNetwork.MAX_ACCOUNTS, "--network open takes at most 5000 accounts");

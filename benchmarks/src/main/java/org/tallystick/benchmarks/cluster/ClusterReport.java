@@ -175,7 +175,8 @@ record ClusterReport(
         lines.add(
                 verdict.passed()
                         ? format(
-                                "PASSED: %,d blocks, all nodes agree, no %s lost or duplicated", verdict.height(), write)
+                                "PASSED: %,d blocks, all nodes agree, no %s lost or duplicated",
+                                verdict.height(), write)
                         : format(
                                 "FAILED: %d problems; --json FILE lists them",
                                 verdict.problems().size()));

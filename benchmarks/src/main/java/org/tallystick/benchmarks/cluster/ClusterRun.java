@@ -23,16 +23,16 @@ import org.tallystick.benchmarks.cluster.load.Load;
 import org.tallystick.benchmarks.cluster.load.LoadAccount;
 import org.tallystick.benchmarks.cluster.load.Meter;
 import org.tallystick.benchmarks.cluster.load.OpenLoop;
-import org.tallystick.benchmarks.cluster.load.WorkloadInitializer;
-import org.tallystick.benchmarks.cluster.load.RequestHistory;
 import org.tallystick.benchmarks.cluster.load.RequestDispatcher;
 import org.tallystick.benchmarks.cluster.load.RequestFactory;
+import org.tallystick.benchmarks.cluster.load.RequestHistory;
 import org.tallystick.benchmarks.cluster.load.Slot;
+import org.tallystick.benchmarks.cluster.load.WorkloadInitializer;
 import org.tallystick.benchmarks.cluster.node.Cluster;
 import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.ClusterSetup;
-import org.tallystick.benchmarks.cluster.node.NodeHandle;
 import org.tallystick.benchmarks.cluster.node.ControlRequests;
+import org.tallystick.benchmarks.cluster.node.NodeHandle;
 import org.tallystick.benchmarks.cluster.node.NodeView;
 import org.tallystick.benchmarks.cluster.node.OpenNetwork;
 import org.tallystick.benchmarks.cluster.workload.Workload;
@@ -137,7 +137,8 @@ final class ClusterRun implements AutoCloseable {
     }
 
     private void callOnce(Slot slot, Call<?> call) throws ClusterException, InterruptedException {
-        WorkloadInitializer.run(dispatcher, factory, List.of(slot), List.<Call<?>>of(call).iterator(), START_TIMEOUT);
+        WorkloadInitializer.run(
+                dispatcher, factory, List.of(slot), List.<Call<?>>of(call).iterator(), START_TIMEOUT);
     }
 
     /** Slots with the sequence numbers that the ledger expects: lane 0 of every account, then lane 1, and so on. */

@@ -16,7 +16,7 @@ public final class HostOptions {
             names = "--hosts",
             paramLabel = "FILE",
             description = "Run the nodes on remote hosts. FILE has one line per host: its peer address and a remote"
- + " execution command, as in \"10.0.0.1 ssh alpha\".")
+                    + " execution command, as in \"10.0.0.1 ssh alpha\".")
     private Path hosts;
 
     @Option(

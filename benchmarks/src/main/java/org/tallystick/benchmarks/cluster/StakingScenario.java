@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.benchmarks.cluster.control.ControlCodec;
+import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.benchmarks.cluster.node.Cluster;
 import org.tallystick.benchmarks.cluster.node.ClusterException;
-import org.tallystick.benchmarks.cluster.node.NodeHandle;
 import org.tallystick.benchmarks.cluster.node.ControlRequests;
+import org.tallystick.benchmarks.cluster.node.NodeHandle;
 import org.tallystick.benchmarks.cluster.node.OpenNetwork;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.TransactionCodec;
@@ -68,8 +68,8 @@ record StakingScenario(OpenNetwork network, LocalCluster local, Cluster cluster)
         Summary summary = summary();
         while (!summary.settled()) {
             if (System.nanoTime() > end) {
-                throw new ClusterException(
-                        "the staking rounds did not finish within " + TIMEOUT.toSeconds() + " s; " + cluster.describe());
+                throw new ClusterException("the staking rounds did not finish within " + TIMEOUT.toSeconds() + " s; "
+                        + cluster.describe());
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
             summary = summary();

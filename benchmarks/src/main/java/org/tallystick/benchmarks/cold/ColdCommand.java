@@ -23,9 +23,9 @@ import picocli.CommandLine.Spec;
         description = {
             "Compares the first minute of a cluster with that of another commit.",
             "Builds the commit, then alternates between new clusters of it and of this checkout, with"
- + " identical JVM flags and no JIT tuning: 50 clients, one client, 800 clients, five calls"
- + " per second, and idle. Each round takes nine minutes. Each side uses its own CDS archive"
- + " and the native provider. The exit code is 1 if a target is missed."
+                    + " identical JVM flags and no JIT tuning: 50 clients, one client, 800 clients, five calls"
+                    + " per second, and idle. Each round takes nine minutes. Each side uses its own CDS archive"
+                    + " and the native provider. The exit code is 1 if a target is missed."
         })
 public final class ColdCommand implements Callable<Integer> {
     private static final int MAX_ROUNDS = 25;
@@ -41,8 +41,7 @@ public final class ColdCommand implements Callable<Integer> {
 
     @Option(
             names = "--tuned",
-            description =
-                    "Apply the standalone node's JIT settings to this checkout only. The flags then differ.")
+            description = "Apply the standalone node's JIT settings to this checkout only. The flags then differ.")
     private boolean tuned;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Write the result to FILE as one JSON object.")
@@ -60,7 +59,8 @@ public final class ColdCommand implements Callable<Integer> {
         ColdComparison comparison;
         try (TemporaryDirectory clones = new TemporaryDirectory()) {
             Path tree = Commits.checkOut(commit, clones.path().resolve("before"));
-            BenchmarkVariant later = tuned ? BenchmarkVariant.tuned(Checkout.root()) : BenchmarkVariant.plain(Checkout.root());
+            BenchmarkVariant later =
+                    tuned ? BenchmarkVariant.tuned(Checkout.root()) : BenchmarkVariant.plain(Checkout.root());
             comparison = ColdComparison.measure(BenchmarkVariant.plain(tree), later, rounds);
         }
         comparison.lines().forEach(spec.commandLine().getOut()::println);

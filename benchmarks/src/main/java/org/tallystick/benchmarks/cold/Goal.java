@@ -7,7 +7,8 @@ enum Goal {
     THROUGHPUT_RATIO(Scenario.DEFAULT, "throughput_tps", "50 clients, transfers/s", Direction.AT_LEAST, 2.5),
     FIRST_FINAL_RATIO(Scenario.DEFAULT, "first_final_ms", "first final transfer, ms", Direction.AT_MOST, 0.5),
     LONE_P50_RATIO(Scenario.LONE, "finality_ms.p50", "one client, p50 in ms", Direction.AT_MOST, 0.5),
-    BOUND_RATIO_60S(Scenario.CROWD, "bound.bare_provider_ratio", "800 clients, part of bound", Direction.AT_LEAST, 0.45),
+    BOUND_RATIO_60S(
+            Scenario.CROWD, "bound.bare_provider_ratio", "800 clients, part of bound", Direction.AT_LEAST, 0.45),
     TRICKLE_CPU_RATIO(Scenario.TRICKLE, "core_ms_per_tx", "5 calls/s, CPU ms a call", Direction.AT_MOST, 0.5),
     IDLE_CORE_PERCENT(Scenario.IDLE, "idle_core_percent", "idle node, % of a core", Direction.AT_MOST, 0.5);
 

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Plots the throughput of a new cluster during JVM warm-up.",
             "Runs 800 clients twice: with JVM defaults, and with the standalone node's JIT settings."
- + " Writes warm.svg and warm.json."
+                    + " Writes warm.svg and warm.json."
         })
 public final class WarmCommand implements Callable<Integer> {
     @Spec

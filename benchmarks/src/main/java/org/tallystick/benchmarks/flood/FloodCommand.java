@@ -53,7 +53,8 @@ public final class FloodCommand implements Callable<Integer> {
     @Option(
             names = "--peer-rate",
             paramLabel = "N",
-            description = "Unfunded transactions per second from peers, plus a tenth as many forged ones. Default: 5000.")
+            description =
+                    "Unfunded transactions per second from peers, plus a tenth as many forged ones. Default: 5000.")
     private int peerRate = 5_000;
 
     @Option(names = "--http-rate", paramLabel = "N", description = "Transactions per second over HTTP. Default: 400.")

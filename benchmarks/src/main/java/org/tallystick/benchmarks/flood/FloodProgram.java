@@ -110,7 +110,10 @@ public final class FloodProgram {
                     .build();
             TransactionSignature signature = new TransactionSignature(
                     named,
-                    TransactionCodec.sign(body, List.of(key)).signatures().get(0).signature());
+                    TransactionCodec.sign(body, List.of(key))
+                            .signatures()
+                            .get(0)
+                            .signature());
             String json = JsonText.compact(Map.of(
                     "body",
                     TransactionCodec.encodeBody(body).toHex(),
@@ -150,9 +153,7 @@ public final class FloodProgram {
                 try {
                     http = http == null ? new RawHttp(gateway, address) : http;
                     http.exchange(
-                            "POST /v1/transactions",
-                            "Accept: */*",
-                            nextOf(spam).json());
+                            "POST /v1/transactions", "Accept: */*", nextOf(spam).json());
                     return true;
                 } catch (IOException closed) {
                     discard(http);

@@ -106,7 +106,8 @@ final class GatewayAttacks {
         });
     }
 
-    private void repeatOnOneConnection(AttackStep step, int client, BooleanSupplier running) throws InterruptedException {
+    private void repeatOnOneConnection(AttackStep step, int client, BooleanSupplier running)
+            throws InterruptedException {
         try (RawHttp connection = new RawHttp(gateway, address)) {
             while (running.getAsBoolean()) {
                 step.apply(connection, client);

@@ -134,7 +134,8 @@ public final class GatewayBenchCommand implements Callable<Integer> {
             measureLag(postgres);
             comparison.measureBaseline(settling);
             for (int turn = 0; turn < ROUNDS; turn++) {
-                comparison.withDisturbance("with a projection into PostgreSQL", synchronizedProjection(postgres), settling);
+                comparison.withDisturbance(
+                        "with a projection into PostgreSQL", synchronizedProjection(postgres), settling);
             }
             Projection projection = synchronizedProjection(postgres);
             postgres.kill();

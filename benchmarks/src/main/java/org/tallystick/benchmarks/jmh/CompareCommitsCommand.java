@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Compares the microbenchmarks of two commits.",
             "Builds both and runs them alternately, three times each with one fork. Prints the change"
- + " in baseline ratios and allocated bytes. JMH's files are kept in"
- + " benchmarks/target/compare."
+                    + " in baseline ratios and allocated bytes. JMH's files are kept in"
+                    + " benchmarks/target/compare."
         },
         footerHeading = "%nExample:%n",
         footer = "  bench.sh compare HEAD~1 HEAD hashing")

@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs microbenchmarks with JMH.",
             "A benchmark whose name starts with \"raw\" measures a baseline: the hardware or an"
- + " underlying library. The report gives each score's ratio to its baselines. All results are"
- + " also written to benchmarks/target/jmh.json."
+                    + " underlying library. The report gives each score's ratio to its baselines. All results are"
+                    + " also written to benchmarks/target/jmh.json."
         },
         footerHeading = "%nExamples:%n",
         footer = {

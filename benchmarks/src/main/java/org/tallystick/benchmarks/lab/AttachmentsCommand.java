@@ -45,7 +45,9 @@ final class AttachmentsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SimEngine engine = Engines.named("bft");
-        LongStream.range(firstSeed, firstSeed + runs).parallel().forEach(seed -> recordResult(seed, simulate(seed, engine)));
+        LongStream.range(firstSeed, firstSeed + runs)
+                .parallel()
+                .forEach(seed -> recordResult(seed, simulate(seed, engine)));
         return ExitStatus.of(failed == 0);
     }
 
@@ -64,7 +66,8 @@ final class AttachmentsCommand implements Callable<Integer> {
         delivered += result.delivered();
         if (!result.violations().isEmpty()) {
             failed++;
-            printLine("failed: --seed %d --runs 1: %s", seed, result.violations().get(0));
+            printLine(
+                    "failed: --seed %d --runs 1: %s", seed, result.violations().get(0));
         }
         if (completed % RUNS_BETWEEN_REPORTS == 0 || completed == runs) {
             printLine(

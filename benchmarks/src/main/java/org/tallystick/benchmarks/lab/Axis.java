@@ -34,8 +34,7 @@ record Axis(double min, double max, boolean logarithmic) {
 
     /** Returns a value's relative position, clamped to the range 0 to 1. */
     double position(double value) {
-        double part =
-                logarithmic ? Math.log10(Math.max(value, min) / min) / Math.log10(max / min) : value / max;
+        double part = logarithmic ? Math.log10(Math.max(value, min) / min) / Math.log10(max / min) : value / max;
         return Math.min(1, Math.max(0, part));
     }
 

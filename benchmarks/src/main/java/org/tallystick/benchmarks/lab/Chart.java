@@ -159,8 +159,8 @@ public final class Chart {
 
     private void draw(StringBuilder svg, String name, List<Point> points, int index) {
         StringBuilder path = new StringBuilder();
-        points.forEach(
-                point -> path.append(String.format(Locale.ROOT, "%.1f,%.1f ", toPixelX(point.across()), toPixelY(point.up()))));
+        points.forEach(point ->
+                path.append(String.format(Locale.ROOT, "%.1f,%.1f ", toPixelX(point.across()), toPixelY(point.up()))));
         svg.append(String.format(
                 Locale.ROOT,
                 "<polyline fill=\"none\" stroke=\"%s\" stroke-width=\"2\"%s points=\"%s\"/>%n",

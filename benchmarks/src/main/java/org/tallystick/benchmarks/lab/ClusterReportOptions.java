@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.DurationParser;
+import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.cluster.workload.WorkloadKind;
 import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
 import picocli.CommandLine.Option;
@@ -18,9 +18,8 @@ import picocli.CommandLine.Option;
 final class ClusterReportOptions {
     @Option(
             names = "--report",
-            description =
-                    "Generate a report instead of a single run. The options from here to --duration apply to"
- + " it, and those above do not. Of these, a single run accepts only --warmup.")
+            description = "Generate a report instead of a single run. The options from here to --duration apply to"
+                    + " it, and those above do not. Of these, a single run accepts only --warmup.")
     private boolean report;
 
     @Option(

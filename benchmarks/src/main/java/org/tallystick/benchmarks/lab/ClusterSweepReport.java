@@ -15,9 +15,9 @@ final class ClusterSweepReport {
 
     private static final String LOADS_EXPLAINED =
             "The peak is the throughput of a closed loop. Each offered load is an open loop: requests"
- + " follow a fixed schedule and are timed from their scheduled start, which avoids"
- + " coordinated omission. A request that a busy node rejects counts as refused, and is not"
- + " retried. All loads of a line run sequentially on one cluster.";
+                    + " follow a fixed schedule and are timed from their scheduled start, which avoids"
+                    + " coordinated omission. A request that a busy node rejects counts as refused, and is not"
+                    + " retried. All loads of a line run sequentially on one cluster.";
 
     private static final String CURVES_EXPLAINED =
             "A curve of latency against throughput joins the open loops in the order of their loads; the single dots are the"
@@ -110,7 +110,11 @@ final class ClusterSweepReport {
             for (String percentile : closed ? List.of("p50") : List.of("p50", "p99")) {
                 String suffix = closed ? " p50, closed loop" : " " + percentile;
                 addPoint(chart, "writes" + suffix, result, ResultValues.number(result, "finality_ms", percentile));
-                addPoint(chart, "reads" + suffix, result, ResultValues.number(result, "reads", "latency_ms", percentile));
+                addPoint(
+                        chart,
+                        "reads" + suffix,
+                        result,
+                        ResultValues.number(result, "reads", "latency_ms", percentile));
             }
         }
         return chart;
@@ -143,14 +147,18 @@ final class ClusterSweepReport {
         String title = String.format(Locale.ROOT, "Peak, %.0f nodes", nodes);
         Chart chart = new Chart(title, "bytes of call data", "transfers per second");
         for (Map<String, Object> result : having("load", 0, group)) {
-            chart.add(engine(result), ResultValues.number(result, "payload"), ResultValues.number(result, "throughput_tps"));
+            chart.add(
+                    engine(result),
+                    ResultValues.number(result, "payload"),
+                    ResultValues.number(result, "throughput_tps"));
         }
         addSignatureLimits(chart, group);
         return chart;
     }
 
     private static Chart throughput(String titleSuffix, List<Map<String, Object>> group) {
-        Chart chart = new Chart("Throughput" + titleSuffix, "offered transfers per second", "final transfers per second")
+        Chart chart = new Chart(
+                        "Throughput" + titleSuffix, "offered transfers per second", "final transfers per second")
                 .logarithmic(hasSeveralEngines(group), false);
         for (Map<String, Object> result : group) {
             double offered = ResultValues.number(result, "rate");

@@ -14,9 +14,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.tallystick.benchmarks.DurationParser;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
-import org.tallystick.benchmarks.DurationParser;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         description = {
             "Compares engines over many simulated runs, and draws charts.",
             "Runs with existing results in --out are skipped. Shards can run on other machines, and"
- + " --merge collects them."
+                    + " --merge collects them."
         })
 final class CompareCommand implements Callable<Integer> {
     @Option(

@@ -29,7 +29,10 @@ import picocli.CommandLine.Option;
             "A scenario that fails is shrunk, and printed as a command that replays it. The exit status is then 1."
         })
 final class ExploreCommand implements Callable<Integer> {
-    @Option(names = "--engine", paramLabel = "ENGINE", description = "One of bft, poa and pow. Default: all, sequentially.")
+    @Option(
+            names = "--engine",
+            paramLabel = "ENGINE",
+            description = "One of bft, poa and pow. Default: all, sequentially.")
     private String engine;
 
     @Option(
@@ -98,7 +101,8 @@ final class ExploreCommand implements Callable<Integer> {
         Map<String, Object> metricsByEngine = new LinkedHashMap<>();
         boolean passed = true;
         for (SimEngine chosen : chosenEngines()) {
-            Explorer.Report report = Explorer.explore(plan(chosen), soFar -> printLine("%s: %s", chosen.name(), line(soFar)));
+            Explorer.Report report =
+                    Explorer.explore(plan(chosen), soFar -> printLine("%s: %s", chosen.name(), line(soFar)));
             print(chosen, report);
             passed &= report.findings().isEmpty();
             metricsByEngine.put(chosen.name(), metrics(report));
@@ -164,8 +168,7 @@ final class ExploreCommand implements Callable<Integer> {
     private void printFinding(Finding finding) {
         System.out.println("seed " + finding.seed() + " failed: " + finding.violation());
         if (!exceedsTolerance() && !stake) {
-            System.out.println(
-                    "  after " + finding.attempts() + " shrink attempts: " + finding.smallerViolation());
+            System.out.println("  after " + finding.attempts() + " shrink attempts: " + finding.smallerViolation());
         }
         System.out.println("  replay: " + replayCommand(finding));
     }

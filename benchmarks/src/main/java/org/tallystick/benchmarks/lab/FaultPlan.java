@@ -97,7 +97,8 @@ record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
             int copies = numberIsCount ? count(text) : 1;
             for (int copy = 0; copy < copies; copy++) {
                 int machine = strikesMachine ? takeVictim(text) : Math.max(0, nextVictim);
-                faults.add(new SimFault(fault, 0, startTime, end - startTime, machine, random.nextLong(FAULT_SEED_BOUND)));
+                faults.add(
+                        new SimFault(fault, 0, startTime, end - startTime, machine, random.nextLong(FAULT_SEED_BOUND)));
             }
         }
 

@@ -64,6 +64,13 @@ final class ManifestOptions {
 
     Manifest manifest() {
         return new Manifest(
-                engine, validators, network, faults, LoadSpec.parse(load), seed, DurationParser.parse(duration), viewTimeout);
+                engine,
+                validators,
+                network,
+                faults,
+                LoadSpec.parse(load),
+                seed,
+                DurationParser.parse(duration),
+                viewTimeout);
     }
 }

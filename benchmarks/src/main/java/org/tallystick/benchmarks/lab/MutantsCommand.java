@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Checks that the simulator finds known bugs.",
             "Compiles each bug into a copy of the sources, and simulates random scenarios until one"
- + " fails. Exits with 1 if a bug was not found."
+                    + " fails. Exits with 1 if a bug was not found."
         })
 public final class MutantsCommand implements Callable<Integer> {
     private static final int MAX_VIOLATION_CHARS = 100;

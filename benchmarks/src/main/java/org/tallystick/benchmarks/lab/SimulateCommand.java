@@ -22,10 +22,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "simulate",
         sortOptions = false,
-        description = {
-            "Runs one simulation and measures it.",
-            "Exits with 1 if safety or liveness is violated."
-        })
+        description = {"Runs one simulation and measures it.", "Exits with 1 if safety or liveness is violated."})
 final class SimulateCommand implements Callable<Integer> {
     @Mixin
     private ManifestOptions options;

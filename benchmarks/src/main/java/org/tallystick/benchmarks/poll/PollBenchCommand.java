@@ -32,8 +32,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Compares the verifier of polls with belenios-tool.",
             "Both verify one record, alternately. Each is timed as a whole process, including JVM"
- + " startup and JIT compilation. Passes if both accept the record and verify-poll uses at"
- + " most half the CPU time."
+                    + " startup and JIT compilation. Passes if both accept the record and verify-poll uses at"
+                    + " most half the CPU time."
         })
 public final class PollBenchCommand implements Callable<Integer> {
     private static final double MAX_RATIO = 0.5;
@@ -119,7 +119,9 @@ public final class PollBenchCommand implements Callable<Integer> {
             TimedRun our = launcher.run(directory, List.of(program, "verify-poll", copy.toString()));
             TimedRun their = launcher.run(directory, REFERENCE);
             if (our.status() != 0 || their.status() != 0) {
-                printLine("A verifier rejected the record.%nverify-poll:%n%s%nbelenios-tool:%n%s", our.output(), their.output());
+                printLine(
+                        "A verifier rejected the record.%nverify-poll:%n%s%nbelenios-tool:%n%s",
+                        our.output(), their.output());
                 return ExitStatus.FAILED;
             }
             ours[turn] = our.cpuSeconds();
@@ -141,7 +143,9 @@ public final class PollBenchCommand implements Callable<Integer> {
             results.put("cpu_ratio", ratio);
             Json.write(json, results);
         }
-        printLine("verify-poll uses %.2f of the CPU time of belenios-tool %s; the limit is %.2f.", ratio, version, MAX_RATIO);
+        printLine(
+                "verify-poll uses %.2f of the CPU time of belenios-tool %s; the limit is %.2f.",
+                ratio, version, MAX_RATIO);
         return ExitStatus.of(ratio <= MAX_RATIO);
     }
 }

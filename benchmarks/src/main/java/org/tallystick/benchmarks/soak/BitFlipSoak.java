@@ -140,7 +140,8 @@ final class BitFlipSoak implements Callable<Integer> {
     private void flip(int number, SplittableRandom random) throws Exception {
         Path original = cluster.storage(CORRUPTED_NODE).directory();
         List<Path> files = files(original);
-        long offset = random.nextLong(files.stream().mapToLong(BitFlipSoak::size).sum());
+        long offset =
+                random.nextLong(files.stream().mapToLong(BitFlipSoak::size).sum());
         int index = 0;
         while (offset >= size(files.get(index))) {
             offset -= size(files.get(index++));

@@ -78,7 +78,8 @@ final class CustodianProcess {
         String response = requestOnce(command);
         while (!response.startsWith(CustodianProgram.SUCCESS)) {
             if (System.nanoTime() - startTime > RESPONSE_TIMEOUT.toNanos()) {
-                throw new IllegalStateException("node " + number + " cannot " + command.split(" ")[0] + ": " + response);
+                throw new IllegalStateException(
+                        "node " + number + " cannot " + command.split(" ")[0] + ": " + response);
             }
             TimeUnit.NANOSECONDS.sleep(RETRY_INTERVAL.toNanos());
             response = requestOnce(command);

@@ -179,8 +179,9 @@ final class ErasureSoak implements Callable<Integer> {
         int batchesPerKill = batches / initialNodes().size();
         for (int batch = 1; batch <= batches; batch++) {
             boolean withKill = batch % batchesPerKill == 2;
-            String response =
-                    withKill ? requestAndKill("deposit", initialNodes()) : controller().request("deposit");
+            String response = withKill
+                    ? requestAndKill("deposit", initialNodes())
+                    : controller().request("deposit");
             divide(response.split(" "), batch);
         }
         printProgress("Deposited");

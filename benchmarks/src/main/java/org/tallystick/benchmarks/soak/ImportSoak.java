@@ -190,7 +190,8 @@ final class ImportSoak implements Callable<Integer> {
      *
      * @param transfers the number of transfers after that block
      */
-    private double follow(InMemoryChainTransport chain, long first, int transfers) throws InterruptedException, IOException {
+    private double follow(InMemoryChainTransport chain, long first, int transfers)
+            throws InterruptedException, IOException {
         Path own = Files.createTempDirectory(directory, "follower");
         RocksDbOptions options = RocksDbOptions.defaults().withWriteBufferBytes((long) writeBufferMib << 20);
         CountingStorage storage = new CountingStorage(RocksDbStorage.at(own, options));

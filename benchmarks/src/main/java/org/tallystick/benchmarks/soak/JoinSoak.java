@@ -230,7 +230,8 @@ final class JoinSoak implements Callable<Integer> {
         while (seconds < maxSeconds && !shouldStop.getAsBoolean()) {
             for (; sent < rate * seconds; sent++) {
                 synchronized (this) {
-                    call(clients.get((int) (sent % clients.size()))).whenComplete((result, fault) -> recordResult(result));
+                    call(clients.get((int) (sent % clients.size())))
+                            .whenComplete((result, fault) -> recordResult(result));
                 }
             }
             TimeUnit.MILLISECONDS.sleep(2);

@@ -112,7 +112,8 @@ final class KillSoak implements Callable<Integer> {
     }
 
     /** Starts the node, waits until it is up, lets it work for a time, and kills it. */
-    private static ProcessRun runAndKill(LocalCluster cluster, int round, int uptimeMillis) throws InterruptedException {
+    private static ProcessRun runAndKill(LocalCluster cluster, int round, int uptimeMillis)
+            throws InterruptedException {
         Set<Hash> receipts = ConcurrentHashMap.newKeySet();
         long startTime = System.nanoTime();
         AtomicLong startNanos = new AtomicLong(Long.MAX_VALUE);

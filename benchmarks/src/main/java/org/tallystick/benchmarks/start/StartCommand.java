@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
         description = {
             "Measures the start time and the idle memory of one node.",
             "Times a node from JVM launch until it is ready, both on first start, when it creates keys,"
- + " genesis and store, and on restart. An empty JVM is the baseline."
+                    + " genesis and store, and on restart. An empty JVM is the baseline."
         })
 public final class StartCommand implements Callable<Integer> {
     /** The line that a process prints when it is ready. */

@@ -137,7 +137,9 @@ public final class StateCommitCommand implements Callable<Integer> {
             store = opened;
             trie = BucketTrie.open(store, cacheMib * MIB, trieHelper);
             head = trie;
-            printLine("open: %.2f s, root %s", secondsSince(startTime), trie.root().shortHex());
+            printLine(
+                    "open: %.2f s, root %s",
+                    secondsSince(startTime), trie.root().shortHex());
             fill();
             StateWorkload workload = new StateWorkload(seed);
             commitFor(Duration.ofSeconds(warmUp), workload);

@@ -130,15 +130,17 @@ final class Fleet implements AutoCloseable {
 
     /** Sends a request whose response is a list of numbers. */
     long[] numbers(int host, Object... args) {
-        return Stream.of(request(host, args).split(" ")).mapToLong(Long::parseLong).toArray();
+        return Stream.of(request(host, args).split(" "))
+                .mapToLong(Long::parseLong)
+                .toArray();
     }
 
     /** Sends a request concurrently to all hosts that were not killed, and returns the responses. Fails if one has crashed. */
     List<String> requestAll(Object... args) {
         List<CompletableFuture<String>> responses = IntStream.range(0, TenantWorkload.HOSTS)
                 .filter(host -> !isKilled[host])
-                .mapToObj(
-                        host -> CompletableFuture.supplyAsync(() -> request(host, args), task -> new Thread(task).start()))
+                .mapToObj(host ->
+                        CompletableFuture.supplyAsync(() -> request(host, args), task -> new Thread(task).start()))
                 .toList();
         return responses.stream().map(CompletableFuture::join).toList();
     }

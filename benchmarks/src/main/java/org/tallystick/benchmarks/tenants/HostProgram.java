@@ -114,8 +114,9 @@ final class HostProgram {
                 list(
                         at.apply(1),
                         at.apply(2),
-                        ledger ->
-                                ledger(ledger).query(TenantWorkload.paidBy(at.apply(3))).join());
+                        ledger -> ledger(ledger)
+                                .query(TenantWorkload.paidBy(at.apply(3)))
+                                .join());
             case "heads" ->
                 list(at.apply(1), at.apply(2), ledger -> ledger(ledger).head().hash());
             default -> throw new IllegalArgumentException("there is no request " + args[0]);
@@ -147,7 +148,11 @@ final class HostProgram {
 
     private String createLedgers(int from, int to, LedgerTemplate template, String reader) {
         Map<String, String> own = Map.of(Setting.GATEWAY_READERS.key(), reader);
-        return list(from, to, ledger -> host.createTenant(TenantWorkload.ledgerName(ledger), template, TenantWorkload.hostNames(), own));
+        return list(
+                from,
+                to,
+                ledger -> host.createTenant(
+                        TenantWorkload.ledgerName(ledger), template, TenantWorkload.hostNames(), own));
     }
 
     private String setQuota(String name, String megabytes) {
@@ -162,12 +167,13 @@ final class HostProgram {
     }
 
     private CompletableFuture<?> pay(int ledger, AccountClient client) {
-        return client.call(TenantWorkload.payment(number, TenantWorkload.marker(ledger))).thenAccept(result -> {
-            if (result.submitted() instanceof SubmitResult.Final done
-                    && done.receipt().outcome() instanceof Outcome.Succeeded) {
-                confirmedOn(ledger).incrementAndGet();
-            }
-        });
+        return client.call(TenantWorkload.payment(number, TenantWorkload.marker(ledger)))
+                .thenAccept(result -> {
+                    if (result.submitted() instanceof SubmitResult.Final done
+                            && done.receipt().outcome() instanceof Outcome.Succeeded) {
+                        confirmedOn(ledger).incrementAndGet();
+                    }
+                });
     }
 
     private long load(int from, int to, int clientsOfEach) {

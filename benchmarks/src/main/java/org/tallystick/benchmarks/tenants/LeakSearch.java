@@ -97,7 +97,8 @@ final class LeakSearch {
         return trials.stream().flatMap(trial -> trial.join().stream()).toList();
     }
 
-    private static Optional<String> difference(String path, TenantReader.ObservedResponse existing, TenantReader.ObservedResponse absent) {
+    private static Optional<String> difference(
+            String path, TenantReader.ObservedResponse existing, TenantReader.ObservedResponse absent) {
         return existing.equals(absent)
                 ? Optional.empty()
                 : Optional.of(path + " returns " + existing + " for a ledger, and " + absent + " for none");
@@ -171,10 +172,13 @@ final class LeakSearch {
     private void inFiles() throws IOException {
         Map<Long, Integer> ledgersByMarker = new HashMap<>();
         for (int ledger = 0; ledger < chains.size(); ledger++) {
-            ledgersByMarker.put(ByteBuffer.wrap(TenantWorkload.marker(ledger).toArray()).getLong(), ledger);
+            ledgersByMarker.put(
+                    ByteBuffer.wrap(TenantWorkload.marker(ledger).toArray()).getLong(), ledger);
         }
         for (int ledger = 0; ledger < chains.size(); ledger++) {
-            Path directory = fleet.directory(TenantWorkload.HOSTS - 1).resolve("tenants").resolve(TenantWorkload.ledgerName(ledger));
+            Path directory = fleet.directory(TenantWorkload.HOSTS - 1)
+                    .resolve("tenants")
+                    .resolve(TenantWorkload.ledgerName(ledger));
             Set<Integer> found = markersIn(directory, ledgersByMarker);
             require(found.remove(ledger), "the files in " + directory + " lack their own marker");
             if (!found.isEmpty()) {

@@ -74,7 +74,8 @@ final class TenantFlood implements AutoCloseable {
     }
 
     private SignedTransaction forgery() {
-        Bytes call = ledger.state().codec(TokenContract.Transfer.class).encode(TenantWorkload.payment(host, randomMemo()));
+        Bytes call =
+                ledger.state().codec(TokenContract.Transfer.class).encode(TenantWorkload.payment(host, randomMemo()));
         Transaction body = Transaction.builder(ledger.chainId(), AccountCodec.idOf(forgedSignature.key()))
                 .laneAndSequence(0, 0)
                 .resourceLimit(ledger.config().parameters().maxResourceLimit())

@@ -32,8 +32,8 @@ final class TenantReader {
     /** Creates an access token for a chain's gateway, valid for five minutes. */
     Optional<String> token(Hash chain, PrivateKey key) {
         Instant until = Instant.now().plus(Duration.ofMinutes(5));
-        return Optional.of(
-                AccessToken.sign(chain, port, TenantWorkload.idOf(key), until, key).token());
+        return Optional.of(AccessToken.sign(chain, port, TenantWorkload.idOf(key), until, key)
+                .token());
     }
 
     /** Sends a {@link #request} and waits for the response. */
@@ -60,6 +60,7 @@ final class TenantReader {
                 .map()
                 .forEach((key, values) -> headers.put(key, values.toString().replace(name, "")));
         headers.remove("date");
-        return new ObservedResponse(response.statusCode(), headers, response.body().replace(name, ""));
+        return new ObservedResponse(
+                response.statusCode(), headers, response.body().replace(name, ""));
     }
 }

@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs hundreds of ledgers on four hosts, with flood, crash and migration.",
             "Each host is a process, and a validator of every ledger. Each ledger has a gateway but no"
- + " SQL projection. Needs Linux, 6 GB of memory and 4 GB of disk. The hosts' logs are kept if"
- + " the run cannot be finished."
+                    + " SQL projection. Needs Linux, 6 GB of memory and 4 GB of disk. The hosts' logs are kept if"
+                    + " the run cannot be finished."
         })
 public final class TenantsCommand implements Callable<Integer> {
     private static final int MAX_LEDGERS = 5_000;
@@ -52,7 +52,11 @@ public final class TenantsCommand implements Callable<Integer> {
     @Option(names = "--ledgers", paramLabel = "N", defaultValue = "342", description = "Ledgers on each host.")
     private int ledgers;
 
-    @Option(names = "--busy", paramLabel = "N", defaultValue = "20", description = "Busy ledgers, with eight clients each.")
+    @Option(
+            names = "--busy",
+            paramLabel = "N",
+            defaultValue = "20",
+            description = "Busy ledgers, with eight clients each.")
     private int busy;
 
     @Option(names = "--phase", paramLabel = "TIME", defaultValue = "5s", description = "Time for each measured rate.")

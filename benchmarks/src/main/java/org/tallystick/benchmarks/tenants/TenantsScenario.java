@@ -269,8 +269,9 @@ final class TenantsScenario {
                 return Math.max(
                         0,
                         confirmed
-                                - Long.parseLong(
-                                        ledger.query(TenantWorkload.paidBy(payer)).join().toString()));
+                                - Long.parseLong(ledger.query(TenantWorkload.paidBy(payer))
+                                        .join()
+                                        .toString()));
             }
         }
     }

@@ -86,7 +86,8 @@ class ClusterCommandTest {
                 .registerConverter(Duration.class, text -> Duration.ZERO)
                 .parseArgs(
                         "--loads", "1,2", "--json", "a", "--chaos", "--load-on", "ssh b", "--loads=3", "--warmup=1s");
-        assertThat(RemoteLoadRunner.forwardedArguments(parsed)).containsExactly("--loads=1,2", "--loads=3", "--chaos", "--warmup=1s");
+        assertThat(RemoteLoadRunner.forwardedArguments(parsed))
+                .containsExactly("--loads=1,2", "--loads=3", "--chaos", "--warmup=1s");
     }
 
     @Test

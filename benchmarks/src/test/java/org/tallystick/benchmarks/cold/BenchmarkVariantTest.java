@@ -29,7 +29,8 @@ class BenchmarkVariantTest {
     void resultsOfAClusterThatFailedItsCheckAreNotUsed() throws Exception {
         script("echo '{}' >\"$5\"; exit 1");
 
-        assertThatThrownBy(() -> BenchmarkVariant.plain(tree).run("--clients 7")).hasMessageContaining("status 1");
+        assertThatThrownBy(() -> BenchmarkVariant.plain(tree).run("--clients 7"))
+                .hasMessageContaining("status 1");
     }
 
     @Test

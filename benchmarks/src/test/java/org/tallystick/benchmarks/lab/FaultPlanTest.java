@@ -15,7 +15,14 @@ class FaultPlanTest {
     @Test
     void aListAndASeedAlwaysGiveTheSameFaults() {
         Manifest manifest = new Manifest(
-                "bft", VALIDATORS, "lan", "loss=0.1,slow-disk=20@1s-2s", LoadSpec.parse("clients=32"), 1, DURATION_NANOS, 0);
+                "bft",
+                VALIDATORS,
+                "lan",
+                "loss=0.1,slow-disk=20@1s-2s",
+                LoadSpec.parse("clients=32"),
+                1,
+                DURATION_NANOS,
+                0);
         assertThat(ScenarioText.of(manifest.scenario()))
                 .endsWith("faults=loss=0.1@0+1000000000~2000000000:3#1227844342346046657"
                         + ";slow-disk=20@0+1000000000~1000000000:3#4533873174211652711");

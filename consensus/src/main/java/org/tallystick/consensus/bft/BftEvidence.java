@@ -122,7 +122,8 @@ final class BftEvidence implements EvidenceVerifier {
         return finalized && nullified ? Optional.of(FINALIZE_AND_NULLIFY) : Optional.empty();
     }
 
-    private static boolean hasValidSignature(Evidence evidence, Vote vote, PublicKey key, SignatureVerifier signatures) {
+    private static boolean hasValidSignature(
+            Evidence evidence, Vote vote, PublicKey key, SignatureVerifier signatures) {
         byte[] message = vote.subject().signedMessage(evidence.chainId(), evidence.epoch());
         return signatures.verify(key, message, vote.signature());
     }

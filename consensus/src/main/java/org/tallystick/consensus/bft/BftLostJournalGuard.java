@@ -149,7 +149,8 @@ final class BftLostJournalGuard {
         if (voteSubject.view() > core.journal().highestVoted()) {
             return false;
         }
-        if (voteSubject.view() < Math.max(core.views().headView(), core.journal().openFrom())) {
+        if (voteSubject.view()
+                < Math.max(core.views().headView(), core.journal().openFrom())) {
             return true;
         }
         ViewSlot slot = core.views().peek(voteSubject.view());
@@ -230,7 +231,9 @@ final class BftLostJournalGuard {
      */
     void onEpochReport(NodeId from) {
         int reporter = core.committee().indexOf(from);
-        if (!needsPresenceRecord() || reporter < 0 || reporter == core.committee().self()) {
+        if (!needsPresenceRecord()
+                || reporter < 0
+                || reporter == core.committee().self()) {
             return;
         }
         sawOpen[reporter] = true;

@@ -199,8 +199,7 @@ final class BftMessageValidator {
                 needed.forEach(this::count);
             } else {
                 tally.discard(from, certificate);
-                tally.takeRetries()
-                        .forEach(vote -> vote(vote, core.committee().node(vote.validator())));
+                tally.takeRetries().forEach(vote -> vote(vote, core.committee().node(vote.validator())));
             }
             retryParked(tally);
         });

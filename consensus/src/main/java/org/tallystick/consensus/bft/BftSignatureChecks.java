@@ -49,7 +49,8 @@ final class BftSignatureChecks {
         int validator = vote.validator();
         boolean own = isNodeOf(validator, from);
         int[] counts = own ? direct : relayed;
-        if (!committee.hasValidSignatureLength(vote) || counts[validator] >= (own ? Limits.MAX_DIRECT_CHECKS : Limits.MAX_RELAYED_CHECKS)) {
+        if (!committee.hasValidSignatureLength(vote)
+                || counts[validator] >= (own ? Limits.MAX_DIRECT_CHECKS : Limits.MAX_RELAYED_CHECKS)) {
             return false;
         }
         counts[validator]++;

@@ -53,7 +53,8 @@ final class EpochProtocol {
         finalizer = new BftFinalizer(core);
         fetcher = new Fetcher(core, finalizer, parents);
         catchUpServer = new BftCatchUpServer(core, self);
-        guard = new BftLostJournalGuard(core, signatureChecks, catchUpServer, !context.signers().isEmpty());
+        guard = new BftLostJournalGuard(
+                core, signatureChecks, catchUpServer, !context.signers().isEmpty());
         messageValidator = new BftMessageValidator(core, signatureChecks, guard, evidence, certifier);
         proposals = new BftProposalHandler(core, signatureChecks, messageValidator, fetcher);
         voter.setMessageValidator(messageValidator);
@@ -295,12 +296,13 @@ final class EpochProtocol {
         ViewTable views = core.views();
         String leader = core.committee().name(core.committee().leader(views.current()));
         return switch (core.role()) {
-            case CONFIRMING -> "waiting for the other validators to confirm that they hold no later vote from this node";
+            case CONFIRMING ->
+                "waiting for the other validators to confirm that they hold no later vote from this node";
             case LOST_JOURNAL ->
                 core.committee().size() > 1
                         ? "its vote journal is incomplete"
                         : "its vote journal is incomplete, and the chain may have advanced beyond its last block. If"
- + " it is the only validator again, see \"Restore\" in backup-and-upgrade.md";
+                                + " it is the only validator again, see \"Restore\" in backup-and-upgrade.md";
             default ->
                 views.hasUnfinal()
                         ? "view " + views.current() + ", led by " + leader + "; the block of view "

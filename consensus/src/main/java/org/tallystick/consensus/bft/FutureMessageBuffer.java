@@ -24,7 +24,9 @@ final class FutureMessageBuffer {
     /** Buffers a message. Validators of the current epoch are exempt from the sender limit. */
     void add(EngineEvent.Received message, boolean isFromValidator) {
         List<EngineEvent.Received> kept = bySender.get(message.from());
-        boolean full = kept == null ? !isFromValidator && bySender.size() >= MAX_SENDERS : kept.size() >= MAX_MESSAGES_PER_SENDER;
+        boolean full = kept == null
+                ? !isFromValidator && bySender.size() >= MAX_SENDERS
+                : kept.size() >= MAX_MESSAGES_PER_SENDER;
         if (full) {
             return;
         }

@@ -57,7 +57,8 @@ final class PoaEquivocationDetector {
                     block.seal()));
         }
         seals.keySet().removeIf(at -> at + RETAINED_HEIGHTS < core.tree().rootHeight());
-        reported.removeIf(charge -> charge.height() + RETAINED_HEIGHTS < core.tree().rootHeight());
+        reported.removeIf(
+                charge -> charge.height() + RETAINED_HEIGHTS < core.tree().rootHeight());
     }
 
     /**

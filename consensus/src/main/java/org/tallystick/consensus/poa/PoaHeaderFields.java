@@ -48,7 +48,8 @@ record PoaHeaderFields(long epoch, int quiet, List<Integer> recent) {
         recent.add(sealer);
         recent.addAll(below.recent());
         int quiet = parent.transactionCount() > 0 ? 0 : Math.min(max, below.quiet() + 1);
-        return Optional.of(new PoaHeaderFields(authorities.epoch(), quiet, recent.subList(0, Math.min(max, recent.size()))));
+        return Optional.of(
+                new PoaHeaderFields(authorities.epoch(), quiet, recent.subList(0, Math.min(max, recent.size()))));
     }
 
     /** The authority in turn at a height. */

@@ -282,7 +282,8 @@ final class Sealer implements Producer {
 
     @Override
     public String detail() {
-        int due = PoaHeaderFields.inTurn(tree.headHeight() + 1, core.validators().size());
+        int due =
+                PoaHeaderFields.inTurn(tree.headHeight() + 1, core.validators().size());
         return "the next block is due from " + core.validators().get(due).name()
                 + (role == Role.CONFIRMING ? "; querying the other authorities for blocks that it sealed before" : "");
     }

@@ -111,7 +111,8 @@ class ContractFaultClusterTest {
                                 .isInstanceOfSatisfying(
                                         Health.Failure.ContractError.class,
                                         error -> assertThat(error.message())
-                                                .contains("contract token failed with java.lang.NoClassDefFoundError")));
+                                                .contains(
+                                                        "contract token failed with java.lang.NoClassDefFoundError")));
 
         broken[0] = false;
         cluster.crash(2);

@@ -117,8 +117,8 @@ class LightClientTest {
     void validatorsThatNobodyNamedAreRejected() {
         EpochTransition step = FIXTURE.steps(0, 1).get(0);
         EpochTransition forged = new EpochTransition(step.last(), step.certificate(), ProofChainFixture.config(2));
-        EpochTransition notLast =
-                new EpochTransition(FIXTURE.headers.get(3), FIXTURE.certificate(3, 0, 1, 2), ProofChainFixture.config(1));
+        EpochTransition notLast = new EpochTransition(
+                FIXTURE.headers.get(3), FIXTURE.certificate(3, 0, 1, 2), ProofChainFixture.config(1));
         Proof proof = FIXTURE.block(6);
         for (EpochTransition bad : List.of(forged, notLast)) {
             assertRejected(
@@ -190,6 +190,7 @@ class LightClientTest {
                     new Proof(steps, proof.attested(), proof.certificate(), Optional.empty(), List.of()),
                     Reason.NOT_FROM_HERE);
         }
-        assertThat(ConfigCodec.hash(ProofChainFixture.config(0))).isNotEqualTo(ConfigCodec.hash(ProofChainFixture.config(1)));
+        assertThat(ConfigCodec.hash(ProofChainFixture.config(0)))
+                .isNotEqualTo(ConfigCodec.hash(ProofChainFixture.config(1)));
     }
 }

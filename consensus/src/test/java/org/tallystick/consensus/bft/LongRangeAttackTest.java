@@ -89,7 +89,10 @@ class LongRangeAttackTest {
                 4, Amount.of(1_000), Duration.ofDays(15), Duration.ofHours(1), Duration.ofMinutes(1), 60, 10);
         Genesis.Builder genesis = Genesis.builder("stake", BftEngine.NAME, GENESIS_TIME)
                 .governance(new Governance(
-                        List.of(new Governor("chair", chair, ProofChainFixture.key(200).publicKey())), 1, 1))
+                        List.of(new Governor(
+                                "chair", chair, ProofChainFixture.key(200).publicKey())),
+                        1,
+                        1))
                 .economy(Economy.of("STAKE", Map.of(chair, Amount.of(1))).withStaking(terms, founders));
         validators(0).forEach(genesis::validator);
         return genesis.build();
@@ -118,7 +121,9 @@ class LongRangeAttackTest {
         byte[] message = subject.signedMessage(CHAIN, config.epoch());
         List<Vote> votes = IntStream.of(signers)
                 .mapToObj(signer -> new Vote(
-                        subject, signer, ProofChainFixture.key(firstKey + signer).sign(message)))
+                        subject,
+                        signer,
+                        ProofChainFixture.key(firstKey + signer).sign(message)))
                 .toList();
         return new MessageCodec(CHAIN, config.epoch(), config.validators().size())
                 .encode(new Certificate(subject, votes));

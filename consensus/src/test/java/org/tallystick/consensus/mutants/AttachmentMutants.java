@@ -12,8 +12,8 @@ final class AttachmentMutants {
             "attachments served before the node has caught up",
             new Edit(
                     ATTACHMENT + "CustodianLease.java",
-                    "renewals.await(this::isCurrent, PATIENCE)",
-                    "renewals.await(() -> true, PATIENCE)"));
+                    "renewals.await(this::isCurrent, CATCH_UP_TIMEOUT)",
+                    "renewals.await(() -> true, CATCH_UP_TIMEOUT)"));
 
     static final Mutant CONFIRMS_EARLY = Mutant.of(
             "an erasure counts before its key is destroyed",
@@ -24,7 +24,7 @@ final class AttachmentMutants {
 
     static final Mutant DESTROYS_LIVE_KEYS = Mutant.of(
             "an erasure destroys the keys of slots that are in use again",
-            new Edit(ATTACHMENT + "SealedFiles.java", "spoiled.clear();", ""));
+            new Edit(ATTACHMENT + "SealedFiles.java", "dirty.clear();", ""));
 
     static final List<Mutant> ALL = List.of(SERVES_AFTER_START, CONFIRMS_EARLY, DESTROYS_LIVE_KEYS);
 

@@ -66,13 +66,13 @@ final class EngineMutants {
                     "signatures of votes not checked",
                     new Edit(
                             BFT + "BftMessageValidator.java",
-                            "if (good) { count(vote); return; }",
+                            "if (valid) { count(vote); return; }",
                             "if (true) { count(vote); return; }")),
             Mutant.of(
                     "signatures in certificates not checked",
                     new Edit(
                             BFT + "BftMessageValidator.java",
-                            "needed.forEach(tally::endCheck); if (good) {",
+                            "needed.forEach(tally::endCheck); if (valid) {",
                             "needed.forEach(tally::endCheck); if (true) {")),
             Mutant.of(
                     "chain id left out of what is signed",
@@ -129,8 +129,8 @@ final class EngineMutants {
                     "notarize counted as a contradiction of nullify",
                     new Edit(
                             BFT + "BftEquivocationDetector.java",
-                            "if (vote.kind() == VoteKind.FINALIZE) { accuseIfPresent",
-                            "if (vote.kind() != VoteKind.NULLIFY) { accuseIfPresent")),
+                            "if (vote.kind() == VoteKind.FINALIZE) { reportIfPresent",
+                            "if (vote.kind() != VoteKind.NULLIFY) { reportIfPresent")),
             Mutant.of(
                     "views between parent and block not nullified",
                     new Edit(

@@ -43,13 +43,13 @@ final class NodeMutants {
                     "final transactions stay in the pool",
                     new Edit(
                             CORE + "internal/mempool/Mempool.java",
-                            "lane.passed(sequence); forget(own); touched.add(key);",
+                            "lane.markUsed(sequence); discard(own); touched.add(key);",
                             "touched.add(key);")),
             Mutant.of(
                     "signatures of transactions not checked",
                     new Edit(
                             CORE + "internal/mempool/TransactionValidator.java",
-                            "good[i] &= verdicts[next++];",
+                            "valid[i] &= verdicts[next++];",
                             "next++;")),
             Mutant.of(
                     "expired transactions accepted",

@@ -44,10 +44,13 @@ final class StakeMutants {
     static final List<Mutant> HIDING_CULPRITS = List.of(
             Mutant.of(
                     "nullifications not kept for a fork",
-                    new Edit(BFT + "EpochProtocol.java", ".forEach(evidence::keepUnfinished);", ".size();")),
+                    new Edit(BFT + "EpochProtocol.java", ".forEach(evidence::retainUnfinalized);", ".size();")),
             Mutant.of(
                     "certificates not shown after a fork",
-                    new Edit(CORE + "internal/engine/ForkInquiry.java", "if (turnOf(peer) == 1) {", "if (false) {")));
+                    new Edit(
+                            CORE + "internal/engine/ForkInquiry.java",
+                            "if (countRequest(peer) == 1) {",
+                            "if (false) {")));
 
     private StakeMutants() {}
 

@@ -43,7 +43,8 @@ class PoaProtocolTest {
 
     private static SealedBlock block(
             PoaRules rules, ValidatorSet validators, BlockHeader parent, int sealer, int transactions) {
-        Bytes fields = PoaHeaderFields.forChildOf(parent, validators).orElseThrow().encode();
+        Bytes fields =
+                PoaHeaderFields.forChildOf(parent, validators).orElseThrow().encode();
         BlockHeader header = ForkProbe.child(parent, sealer, transactions, parent.timestamp() + 5, fields);
         return seal(rules, header, sealer);
     }

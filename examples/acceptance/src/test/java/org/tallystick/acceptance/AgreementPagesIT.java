@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.SignAgreement;
-import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.DemoOrganisation;
+import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.model.Hash;
 

@@ -68,14 +68,14 @@ class AnchorPageIT extends InBrowser {
         long height = Town.call(ledger, Town.grant(1, 90_000, "as agreed")).height();
         Page page = visitor("en", 1_280, gateway.uri() + "#/blocks/" + height);
         press(page, "Check this yourself");
-        press(page, "Ask for outside witnesses");
+        press(page, "Fetch the external anchor");
         see(page, "No witness has anchored this block yet");
 
         Town.decide(ledger, anchors.mandate());
         anchors.anchorNow();
         await().atMost(Duration.ofMinutes(2))
                 .until(() -> AnchorEvidence.find(ledger, height) instanceof AnchorEvidence.Lookup.Found);
-        press(page, "Ask for outside witnesses");
+        press(page, "Fetch the external anchor");
         see(page, "No witness that you trust confirms");
         Path kept = directory.resolve("kept.proof");
         page.waitForDownload(() -> press(page, "Download the proof with its anchor"))

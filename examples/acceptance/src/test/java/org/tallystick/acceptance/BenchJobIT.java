@@ -64,8 +64,6 @@ class BenchJobIT {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(KubernetesIT.TIMEOUT)
-                .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(assertion);
+        await().atMost(KubernetesIT.TIMEOUT).pollInterval(Duration.ofSeconds(1)).untilAsserted(assertion);
     }
 }

@@ -28,8 +28,8 @@ import org.tallystick.examples.municipality.care.CareOperations.ListCareCases;
 import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.examples.municipality.demo.BooksDesk;
 import org.tallystick.examples.municipality.demo.CareDesk;
-import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.DemoOrganisation;
+import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
@@ -101,7 +101,12 @@ class CareLogIT extends TownBrowser {
         TermsBuilder terms = new TermsBuilder(
                 TermsDesk.partyOf(insurer), TermsDesk.partyOf(home), born.minusDays(60), born.plusDays(90));
         TermsDesk.agree(
-                terms.titleAndDescription("Kraamzorg", "").rate("Kraamzorg", 6_000).care(3).build(), insurer, home);
+                terms.titleAndDescription("Kraamzorg", "")
+                        .rate("Kraamzorg", 6_000)
+                        .care(3)
+                        .build(),
+                insurer,
+                home);
     }
 
     private static void fill(Page page, String... namesAndValues) {

@@ -51,9 +51,7 @@ final class FakeKubelet implements AutoCloseable {
 
     /** Waits until the controller has made some pods, then makes processes, names and volumes follow the API server. */
     void follow(int count) throws Exception {
-        await().atMost(KubernetesIT.TIMEOUT)
-                .pollInterval(Duration.ofSeconds(1))
-                .until(() -> read() == count);
+        await().atMost(KubernetesIT.TIMEOUT).pollInterval(Duration.ofSeconds(1)).until(() -> read() == count);
         StringBuilder names = new StringBuilder("127.0.0.1 localhost\n");
         for (String pod : names()) {
             String service =

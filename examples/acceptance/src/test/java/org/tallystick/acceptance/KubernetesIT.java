@@ -238,7 +238,8 @@ class KubernetesIT {
                                 .isGreaterThanOrEqualTo(before));
             }
             ok(home, "-t " + tenant + " call token Issue symbol=EUR to=" + account + " amount=1");
-            awaitWithTimeout().untilAsserted(() -> lastStatus.put(tenant, json(home, "-t " + tenant + " status --wait")));
+            awaitWithTimeout()
+                    .untilAsserted(() -> lastStatus.put(tenant, json(home, "-t " + tenant + " status --wait")));
         }
         for (String pod : pods.names()) {
             for (String tenant : TENANTS.subList(1, TENANTS.size())) {

@@ -87,7 +87,8 @@ public final class LendingLibrary extends Application {
         application.write(ChangeMember.class, staff, this::change);
         application.write(Activate.class, Access.ANYONE, this::activate);
         QrOperations.install(application, staff, staff);
-        DemoIdentityProvider provider = new DemoIdentityProvider().with("Anna Smit", "desk").with("Bram Kok", "desk");
+        DemoIdentityProvider provider =
+                new DemoIdentityProvider().with("Anna Smit", "desk").with("Bram Kok", "desk");
         StaffSignIn.of(provider, application.setup().values().signer(StaffSignIn.SIGNER))
                 .role("desk", ROLE)
                 .install(application);

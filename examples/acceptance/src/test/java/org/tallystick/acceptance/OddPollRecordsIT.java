@@ -11,8 +11,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.PollVerifier;
-import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.ballot.internal.record.PollQueries;
 import org.tallystick.ballot.internal.record.RecordStream;
@@ -81,7 +81,8 @@ class OddPollRecordsIT {
         ask(2, 2, false, 2);
         ask(1, 1, false, 1);
         PollFixture poll = open();
-        poll.cast(poll.maker().createBallot(PollDraft.code(0), List.of(List.of(), List.of(), List.of(0, 1), List.of(0))));
+        poll.cast(
+                poll.maker().createBallot(PollDraft.code(0), List.of(List.of(), List.of(), List.of(0, 1), List.of(0))));
         List<List<Integer>> nothingButNotBlank = List.of(List.of(1, 1), List.of(0, 0), List.of(1, 1), List.of(1));
         poll.cast(poll.maker().encrypt(PollDraft.code(1), nothingButNotBlank));
 
@@ -117,7 +118,8 @@ class OddPollRecordsIT {
     }
 
     private static Bytes withRandomness(PollFixture poll, int voter, int number) throws ContractRevert {
-        Random chosen = new ChosenRandomness(number, poll.terms.protocolQuestions().get(0).choices());
+        Random chosen = new ChosenRandomness(
+                number, poll.terms.protocolQuestions().get(0).choices());
         return new BallotEncryptor(poll.election(), chosen).createBallot(PollDraft.code(voter), List.of(List.of(0)));
     }
 

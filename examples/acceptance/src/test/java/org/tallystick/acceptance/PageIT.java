@@ -148,7 +148,7 @@ class PageIT extends InBrowser {
     void aNewcomerMakesAKeyIsLetInAndLooksAround() {
         Page page = visitor("en", 1_280);
         see(page, "This ledger is not public");
-        page.waitForDownload(() -> press(page, "Make a key"));
+        page.waitForDownload(() -> press(page, "Generate a key"));
         see(page, "may not read here yet");
         Town.decide(
                 ledger,
@@ -319,7 +319,7 @@ class PageIT extends InBrowser {
         open(0);
         twoBills(FAMILY, NASTY);
         Page page = visitor("en", 360);
-        page.waitForDownload(() -> press(page, "Make a key"));
+        page.waitForDownload(() -> press(page, "Generate a key"));
         see(page, "Nothing is kept about this account");
         Page own = visitor("en", 360);
         own.setInputFiles(

@@ -126,8 +126,8 @@ class RunATownIT {
 
     private ApplicationClient staff(String organisation, String name) {
         PrivateKey key = PrivateKey.generate(new SecureRandom());
-        ApplicationClient client =
-                new ApplicationClient(gateway(organisation), Hash.fromHex(placeholders.get("ID")), key, Clock.systemUTC());
+        ApplicationClient client = new ApplicationClient(
+                gateway(organisation), Hash.fromHex(placeholders.get("ID")), key, Clock.systemUTC());
         await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> DemoIdentityProvider.signIn(client, name));
         return client;
     }
@@ -197,7 +197,8 @@ class RunATownIT {
                 placeholders.put("ID", TownGuide.found("(\\w{64})\\s*$", command(words)));
             }
             case "status" -> command(words, "--timeout", "240");
-            case "propose" -> placeholders.put("PROPOSAL", TownGuide.found("\"id\":\"(\\w+)\"", command(words, "--json")));
+            case "propose" ->
+                placeholders.put("PROPOSAL", TownGuide.found("\"id\":\"(\\w+)\"", command(words, "--json")));
             case "vote" -> await().atMost(TIMEOUT).pollDelay(Duration.ZERO).untilAsserted(() -> command(words));
             default -> command(words);
         }

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.tallystick.application.KitOperations.ListOrders;
 import org.tallystick.application.Orders.Summary;
-import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.DemoOrganisation;
+import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.DemoTown;
 
 /**

@@ -26,8 +26,8 @@ import org.tallystick.contracts.poll.PollRecords.QuestionResult;
 import org.tallystick.contracts.poll.internal.Election;
 import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.examples.municipality.demo.PollDesk;
-import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
+import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 import org.tallystick.model.Bytes;
 import org.tallystick.node.cli.Tallystick;
 
@@ -131,8 +131,8 @@ class TownPollRecordIT extends TownBrowser {
     @Test
     void aSignedBallotWithAHundredVotesFails() throws Exception {
         Election election = LedgerRecord.electionOf(opened);
-        Bytes ballot =
-                new BallotEncryptor(election).encrypt(poll.codes().get(0), List.of(List.of(0, 100, -99), List.of(0, 1)));
+        Bytes ballot = new BallotEncryptor(election)
+                .encrypt(poll.codes().get(0), List.of(List.of(0, 100, -99), List.of(0, 1)));
         String json = election.write(Group.unmetered(), ballot).orElseThrow().json();
         RecordFile content = RecordFile.read(record);
         Path spoiled = content.with("Ballot", valid -> json).writeLike(record);

@@ -55,7 +55,8 @@ class TownResultsIT extends TownBrowser {
     void holdTwoPolls() {
         PollDesk desk = new PollDesk(town);
         QuestionSpec square = QuestionSpec.oneOf("Moet het plein autovrij worden?", "Voor", "Tegen");
-        QuestionSpec plans = QuestionSpec.between(1, 2, "Welke plannen kiest u?", List.of("Bankjes", "Waterspeelplaats", "Bomen"))
+        QuestionSpec plans = QuestionSpec.between(
+                        1, 2, "Welke plannen kiest u?", List.of("Bankjes", "Waterspeelplaats", "Bomen"))
                 .within(5_000_000, List.of(800_000L, 3_000_000L, 4_000_000L));
         counted = desk.propose(desk.outline("Het Kerfplein", "U kiest.", OPEN_FOR, MIN_TURNOUT, square, plans), VOTERS);
         voided = desk.propose(desk.outline("De stille steeg", "", OPEN_FOR, MIN_TURNOUT, square), VOTERS);

@@ -33,8 +33,8 @@ import org.tallystick.contracts.poll.PollRecords.ElectionOf;
 import org.tallystick.contracts.poll.PollRecords.Result;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.demo.PollDesk;
-import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
+import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -102,7 +102,8 @@ class TownVoteIT extends TownBrowser {
                 .mapToObj(number -> number * 50_000L)
                 .toList();
         QuestionSpec square = QuestionSpec.oneOf(QUESTION, "Voor", "Tegen");
-        QuestionSpec budget = QuestionSpec.between(1, 5, "Welke plannen kiest u?", plans).within(5_000_000, costs);
+        QuestionSpec budget =
+                QuestionSpec.between(1, 5, "Welke plannen kiest u?", plans).within(5_000_000, costs);
         poll = desk.open(
                 desk.outline("Oosterpark kiest", "Over het plein en de buurt.", Duration.ofHours(1), 1, square, budget),
                 VOTERS);

@@ -189,8 +189,8 @@ public final class TwoTowns {
         try (subscription) {
             while (!condition.call()) {
                 if (!blocks.tryAcquire(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
-                    throw new TimeoutException(
-                            "timed out waiting for the relay: " + ledger.health().describe());
+                    throw new TimeoutException("timed out waiting for the relay: "
+                            + ledger.health().describe());
                 }
             }
         }

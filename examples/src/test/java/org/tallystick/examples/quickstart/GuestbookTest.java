@@ -3,7 +3,6 @@ package org.tallystick.examples.quickstart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.examples.quickstart.Guestbook.AlreadyWritten;
@@ -14,7 +13,6 @@ import org.tallystick.examples.quickstart.Guestbook.Written;
 import org.tallystick.model.AccountId;
 import org.tallystick.testkit.ContractTestHarness;
 
-@Tag("slow")
 class GuestbookTest {
     private final ContractTestHarness harness = new ContractTestHarness(new Guestbook());
     private final AccountId alice = harness.account("alice");

@@ -95,7 +95,8 @@ class TestTiersTest {
     }
 
     private static List<String> acceptanceClasses(String... selection) throws Exception {
-        List<String> command = new ArrayList<>(List.of("sh", ROOT.resolve(".ci/acceptance").toString(), "--list"));
+        List<String> command =
+                new ArrayList<>(List.of("sh", ROOT.resolve(".ci/acceptance").toString(), "--list"));
         command.addAll(List.of(selection));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

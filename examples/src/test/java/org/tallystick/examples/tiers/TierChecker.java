@@ -107,12 +107,14 @@ final class TierChecker {
             if (member instanceof MethodTree method && isTest(method)) {
                 checkAnnotations(type, method.getModifiers(), false);
                 boolean returnsValue = !method.getReturnType().toString().equals("void");
-                if (isPrivateOrStatic(method.getModifiers()) || returnsValue != has(method.getModifiers(), "TestFactory")) {
+                if (isPrivateOrStatic(method.getModifiers())
+                        || returnsValue != has(method.getModifiers(), "TestFactory")) {
                     report(type, "JUnit ignores " + method.getName() + ": check its modifiers and return type");
                 }
             } else if (member instanceof ClassTree nested && hasTests(nested)) {
                 checkMembers(type, nested);
-                boolean isDiscovered = has(nested.getModifiers(), "Nested") && !isPrivateOrStatic(nested.getModifiers());
+                boolean isDiscovered =
+                        has(nested.getModifiers(), "Nested") && !isPrivateOrStatic(nested.getModifiers());
                 if (!isDiscovered && !isAbstract(nested)) {
                     report(type, "make " + nested.getSimpleName() + " a @Nested inner class");
                 }
@@ -171,16 +173,19 @@ final class TierChecker {
     }
 
     private static boolean isAbstract(ClassTree type) {
-        return type.getKind() == Tree.Kind.INTERFACE || type.getModifiers().getFlags().contains(Modifier.ABSTRACT);
+        return type.getKind() == Tree.Kind.INTERFACE
+                || type.getModifiers().getFlags().contains(Modifier.ABSTRACT);
     }
 
     private static boolean isPrivateOrStatic(ModifiersTree modifiers) {
-        return modifiers.getFlags().contains(Modifier.PRIVATE) || modifiers.getFlags().contains(Modifier.STATIC);
+        return modifiers.getFlags().contains(Modifier.PRIVATE)
+                || modifiers.getFlags().contains(Modifier.STATIC);
     }
 
     private static boolean has(ModifiersTree modifiers, String annotationName) {
         return modifiers.getAnnotations().stream()
-                .anyMatch(annotation -> simpleName(annotation.getAnnotationType()).equals(annotationName));
+                .anyMatch(
+                        annotation -> simpleName(annotation.getAnnotationType()).equals(annotationName));
     }
 
     private static String simpleName(Tree type) {
@@ -190,9 +195,11 @@ final class TierChecker {
     private List<SourceType> parseSources() throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         List<SourceType> types = new ArrayList<>();
-        try (StandardJavaFileManager fileManager = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
+        try (StandardJavaFileManager fileManager =
+                compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
             var sources = fileManager.getJavaFileObjectsFromPaths(sourceFiles());
-            JavacTask task = (JavacTask) compiler.getTask(null, fileManager, null, List.of("-proc:none"), null, sources);
+            JavacTask task =
+                    (JavacTask) compiler.getTask(null, fileManager, null, List.of("-proc:none"), null, sources);
             for (CompilationUnitTree unit : task.parse()) {
                 Path file = root.relativize(fileManager.asPath(unit.getSourceFile()));
                 for (Tree declaration : unit.getTypeDecls()) {
@@ -211,7 +218,8 @@ final class TierChecker {
         Files.walkFileTree(root, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                boolean isIgnored = IGNORED_DIRECTORIES.contains(directory.getFileName().toString());
+                boolean isIgnored =
+                        IGNORED_DIRECTORIES.contains(directory.getFileName().toString());
                 return isIgnored ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
             }
 

@@ -62,7 +62,8 @@ class StakedSourceIT {
 
     @Test
     void aRelayReportsPrunedBlocksOnceAndCarriesAnEventAcrossAnElection() {
-        Genesis withFees = genesisBuilder("shared", new Settlement()).economy(fees).build();
+        Genesis withFees =
+                genesisBuilder("shared", new Settlement()).economy(fees).build();
         try (PeerPort port = NettyTransport.listen("127.0.0.1", 0).openPort();
                 Ledger delft = open(staked(), identity, NettyTransport.on(port));
                 Ledger shared = open(withFees, identity, NettyTransport.listen("127.0.0.1", 0))) {

@@ -54,7 +54,8 @@ class TownContractsTest {
         CityPass.Spent tooMuch = new CityPass.Spent(ContractTestHarness.CHAIN, euros(31));
         harness.call(
                 relay,
-                new Settlement.Guarantee(delft.emit(new CityPass.Reserved(ContractTestHarness.CHAIN, relay, euros(30)))));
+                new Settlement.Guarantee(
+                        delft.emit(new CityPass.Reserved(ContractTestHarness.CHAIN, relay, euros(30)))));
         assertThat(harness.events()).containsExactly(new Settlement.Guaranteed(gouda.chainId(), relay, euros(30)));
 
         assertThatThrownBy(() -> harness.call(relay, new Settlement.Charge(gouda.emit(tooMuch))))

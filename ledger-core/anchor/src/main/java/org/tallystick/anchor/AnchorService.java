@@ -200,7 +200,9 @@ public final class AnchorService implements LedgerService {
 
         /** Sets the anchoring interval, from a second to a year; the default is an hour. An idle ledger is not anchored. */
         public Builder every(Duration value) {
-            require(isWithin(value, Duration.ofSeconds(1), YEAR), "the anchoring interval must be from a second to a year");
+            require(
+                    isWithin(value, Duration.ofSeconds(1), YEAR),
+                    "the anchoring interval must be from a second to a year");
             interval = value;
             return this;
         }

@@ -59,7 +59,8 @@ final class EvidenceFinder {
             }
             passed = size;
         }
-        return new Lookup.Unavailable("an anchorer has submitted invalid anchors; request one above " + passed + " blocks");
+        return new Lookup.Unavailable(
+                "an anchorer has submitted invalid anchors; request one above " + passed + " blocks");
     }
 
     /** The contract checks neither signatures nor stamps, and an anchor that every verifier rejects would spoil the proof. */
@@ -122,8 +123,8 @@ final class EvidenceFinder {
     private Renewal withPaths(Entry renewal, RenewalSelector choice) {
         List<Covered> covered = new ArrayList<>();
         for (Entry earlier : choice.renewedBy(renewal)) {
-            List<Hash> path =
-                    runQuery(new Anchors.PathOf(earlier.number(), renewal.renews())).path();
+            List<Hash> path = runQuery(new Anchors.PathOf(earlier.number(), renewal.renews()))
+                    .path();
             covered.add(new Covered(choice.positionOf(earlier), earlier.number(), path));
         }
         Hash root = runQuery(new Anchors.PathOf(0, renewal.renews())).root();
@@ -142,7 +143,9 @@ final class EvidenceFinder {
         try {
             return codec.decodeResult(
                     query,
-                    ledger.state().queryBlocking(codec.id(), codec.encode(query)).resultOrThrow());
+                    ledger.state()
+                            .queryBlocking(codec.id(), codec.encode(query))
+                            .resultOrThrow());
         } catch (MalformedException e) {
             throw new LedgerException("the result of " + query + " cannot be read: " + e.getMessage(), e);
         }

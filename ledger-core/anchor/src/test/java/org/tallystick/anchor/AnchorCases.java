@@ -117,7 +117,11 @@ final class AnchorCases {
         WitnessReceipt good = receipt(TRUSTED, 10);
         WitnessReceipt ofOtherData = stamp(TRUSTED, 1, Hash.ZERO);
         add("a stamp of a trusted authority", 20, day(10), anchor(good));
-        add("the earliest confirmed stamp counts", 20, day(5), anchor(good, receipt(SECOND, 5), receipt(UNTRUSTED_AUTHORITY, 1)));
+        add(
+                "the earliest confirmed stamp counts",
+                20,
+                day(5),
+                anchor(good, receipt(SECOND, 5), receipt(UNTRUSTED_AUTHORITY, 1)));
         add("a stamp of an authority of the sender's own", 20, "UNCONFIRMED", anchor(receipt(UNTRUSTED_AUTHORITY, 1)));
         add("an unknown kind of witness", 20, "UNCONFIRMED", anchor(new WitnessReceipt("oracle\n", good.bytes())));
         add("a stamp of other data", 20, "REJECTED", anchor(ofOtherData));

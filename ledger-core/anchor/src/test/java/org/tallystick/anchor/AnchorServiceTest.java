@@ -74,7 +74,8 @@ class AnchorServiceTest {
     @Test
     @Tag("slow")
     void aNodeAnchorsItsRealHistoryWhileOneWitnessHangsAndAnotherIsDownForAWhile() throws Exception {
-        FakeTimeStampAuthority authority = new FakeTimeStampAuthority("Stamps", "seed", Clock.systemUTC(), Duration.ofDays(730));
+        FakeTimeStampAuthority authority =
+                new FakeTimeStampAuthority("Stamps", "seed", Clock.systemUTC(), Duration.ofDays(730));
         authority.setBehaviour(FakeTimeStampAuthority.Behaviour.AWAY);
         Hanging hanging = new Hanging("hanging");
         AnchorService service = builder()

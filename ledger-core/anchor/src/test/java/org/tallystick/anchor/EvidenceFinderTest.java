@@ -308,8 +308,8 @@ class EvidenceFinderTest {
 
     /** A proxy that stubs one method, and delegates the others. */
     private static <T> T stubbing(Class<T> type, T real, String name, Object queryResult) {
-        InvocationHandler handler =
-                (proxy, method, arguments) -> method.getName().equals(name) ? queryResult : method.invoke(real, arguments);
+        InvocationHandler handler = (proxy, method, arguments) ->
+                method.getName().equals(name) ? queryResult : method.invoke(real, arguments);
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 

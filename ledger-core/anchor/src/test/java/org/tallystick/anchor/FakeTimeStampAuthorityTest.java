@@ -23,7 +23,8 @@ class FakeTimeStampAuthorityTest {
     private static final Duration LIFE = Duration.ofDays(730);
 
     private volatile Instant now = Instant.parse("2031-03-04T05:06:07Z");
-    private final FakeTimeStampAuthority authority = new FakeTimeStampAuthority("Made-up time", "seed", () -> now, LIFE);
+    private final FakeTimeStampAuthority authority =
+            new FakeTimeStampAuthority("Made-up time", "seed", () -> now, LIFE);
 
     @Test
     void theSameSeedGivesTheSameRootAtAnyTime() {

@@ -65,7 +65,8 @@ class GoTransparencyIT {
         responses = go.inputReader(UTF_8);
 
         service = AnchorService.builder(AnchoredNode.key(9), directory)
-                .witness(new FakeTimeStampAuthority("Stamps", "seed", Clock.systemUTC(), Duration.ofDays(730)).witness())
+                .witness(
+                        new FakeTimeStampAuthority("Stamps", "seed", Clock.systemUTC(), Duration.ofDays(730)).witness())
                 .mlDsa(new byte[32])
                 .build();
         ledger = AnchoredNode.open(service);

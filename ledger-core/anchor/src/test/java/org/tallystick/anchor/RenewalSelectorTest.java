@@ -83,7 +83,8 @@ class RenewalSelectorTest {
     @Test
     void aMaliciousAnchorerCannotTakeAllSlots() {
         Stream<Entry> invented = IntStream.rangeClosed(1, 300)
-                .mapToObj(number -> new Entry(number, Optional.empty(), number, stamp("w" + number, 90, 150), ATTACKER));
+                .mapToObj(
+                        number -> new Entry(number, Optional.empty(), number, stamp("w" + number, 90, 150), ATTACKER));
         Entry first = renewal(301, "a", 90, 200);
         Entry second = renewal(302, "a", 190, 300);
 

@@ -39,6 +39,7 @@ class WitnessTrustTest {
 
     /** Both have one name, as an authority does that has replaced its root. */
     private static FakeTimeStampAuthority authority(String seed) {
-        return new FakeTimeStampAuthority("Time", seed, () -> Instant.parse("2030-01-01T00:00:00Z"), Duration.ofDays(730));
+        return new FakeTimeStampAuthority(
+                "Time", seed, () -> Instant.parse("2030-01-01T00:00:00Z"), Duration.ofDays(730));
     }
 }

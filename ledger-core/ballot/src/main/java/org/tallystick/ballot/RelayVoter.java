@@ -161,8 +161,8 @@ public final class RelayVoter {
             verdicts.add(relay.cast(election.uuid(), ballot));
             return rowAt(relay, election.uuid(), Election.credential(ballot)).value();
         };
-        List<Optional<Voter>> rows =
-                collectResponses(relays, attempt, row -> row.isEmpty() || voteIn(row).isPresent());
+        List<Optional<Voter>> rows = collectResponses(
+                relays, attempt, row -> row.isEmpty() || voteIn(row).isPresent());
         Optional<Vote> vote = rows.get(rows.size() - 1)
                 .orElseThrow(() -> new BallotRejectedException(Verdict.NOT_LISTED))
                 .vote();

@@ -68,7 +68,8 @@ public final class Trustee implements LedgerService {
             throw new IllegalStateException("a trustee can be started only once");
         }
         TrusteeScheduler scheduler = new TrusteeScheduler(new NodeTrusteeLedger(node, account.apply(node)), seeds);
-        ServiceThreads thread = new ServiceThreads(node.operations()::newRuntime, "trustee", List.of(scheduler), interval);
+        ServiceThreads thread =
+                new ServiceThreads(node.operations()::newRuntime, "trustee", List.of(scheduler), interval);
         running = Optional.of(new Running(node, scheduler, thread));
         thread.start();
     }
@@ -76,8 +77,8 @@ public final class Trustee implements LedgerService {
     @Override
     public List<String> warnings() {
         try {
-            return running.map(
-                            service -> service.scheduler().warnings(service.node().now()))
+            return running.map(service ->
+                            service.scheduler().warnings(service.node().now()))
                     .orElse(List.of());
         } catch (LedgerException nodeIsAway) {
             return List.of();

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.api.ProofResult;
-import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.internal.record.HarnessPollQueries;
 import org.tallystick.ballot.internal.record.PollQueries;
 import org.tallystick.contract.ContractRevert;
@@ -74,7 +74,9 @@ class PollExportTest {
 
     private static <T> T stub(Class<T> type, Function<Object[], Object> queryResult) {
         return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (stub, method, arguments) -> queryResult.apply(arguments)));
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (stub, method, arguments) -> queryResult.apply(arguments)));
     }
 
     private PollExport provenAt(int turnout) {

@@ -215,7 +215,10 @@ class PollVerifierTest {
         assertRejected(Arrays.copyOf(archive, 1_024), PollFault.ARCHIVE, "no event");
         assertRejected(Arrays.copyOf(archive, 1_100), PollFault.ARCHIVE, "byte 1024");
         assertRejected(Arrays.copyOf(archive, 1_600), PollFault.ARCHIVE, "truncated");
-        assertRejected(Arrays.copyOf(archive, archive.length + 1_024), PollFault.ARCHIVE, "not the start of a Belenios archive header");
+        assertRejected(
+                Arrays.copyOf(archive, archive.length + 1_024),
+                PollFault.ARCHIVE,
+                "not the start of a Belenios archive header");
         archive[1_540]++;
         assertRejected(archive, PollFault.ARCHIVE, "not named after its hash");
     }

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.ballot.Relay.Verdict;
 import org.tallystick.ballot.RelayVoter.BallotRejectedException;
-import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.internal.record.HarnessPollQueries;
 import org.tallystick.ballot.internal.record.PollQueries;
 import org.tallystick.ballot.internal.relay.ProvingRelay;
@@ -113,7 +113,9 @@ class RelayVoterTest {
     }
 
     private static void assertRejected(Verdict verdict, ThrowingCallable cast) {
-        assertThatExceptionOfType(BallotRejectedException.class).isThrownBy(cast).withMessage(verdict.meaning());
+        assertThatExceptionOfType(BallotRejectedException.class)
+                .isThrownBy(cast)
+                .withMessage(verdict.meaning());
     }
 
     @Test

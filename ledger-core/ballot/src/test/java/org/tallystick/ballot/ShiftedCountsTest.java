@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.internal.record.ArchiveEntry;
 import org.tallystick.ballot.internal.record.ArchiveWriter;
 import org.tallystick.ballot.internal.record.BallotEncryptor;
@@ -75,7 +75,8 @@ class ShiftedCountsTest {
         for (int choice = 0; choice < SHIFTS.size(); choice++) {
             plans.add(planFor(choice));
         }
-        poll.cast(new BallotEncryptor(poll.election(), drawing(plans)).createBallot(PollDraft.code(3), List.of(List.of(1))));
+        poll.cast(new BallotEncryptor(poll.election(), drawing(plans))
+                .createBallot(PollDraft.code(3), List.of(List.of(1))));
         poll.close();
 
         tally = new Decryptions(group, poll.election(), poll.tally());

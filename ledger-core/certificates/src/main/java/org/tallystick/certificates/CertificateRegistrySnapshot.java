@@ -55,7 +55,8 @@ public final class CertificateRegistrySnapshot {
      */
     private record Basis(Checkpoint given, Proof proof, Checkpoint reached) {}
 
-    private CertificateRegistrySnapshot(Hash chainId, long height, Instant asOf, Catalogue catalogue, Optional<Basis> basis) {
+    private CertificateRegistrySnapshot(
+            Hash chainId, long height, Instant asOf, Catalogue catalogue, Optional<Basis> basis) {
         this.basis = basis;
         this.chainId = chainId;
         this.height = height;

@@ -61,7 +61,9 @@ final class FieldValues {
         }
         inputFields.forEach(field -> check(field, given.get(field.name())));
         return definition.fields().stream()
-                .map(field -> field.age().map(age -> deriveAgeClaim(age, given, today)).orElse(given.get(field.name())))
+                .map(field -> field.age()
+                        .map(age -> deriveAgeClaim(age, given, today))
+                        .orElse(given.get(field.name())))
                 .toList();
     }
 

@@ -98,6 +98,7 @@ class CertificateGuideTest {
     }
 
     private CertificateRegistrySnapshot knowledge() throws ContractRevert {
-        return CertificateRegistrySnapshot.trusting(chainId, harness.nextHeight(), harness.now(), harness.query(new Everything()));
+        return CertificateRegistrySnapshot.trusting(
+                chainId, harness.nextHeight(), harness.now(), harness.query(new Everything()));
     }
 }

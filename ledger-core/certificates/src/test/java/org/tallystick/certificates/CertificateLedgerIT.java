@@ -125,7 +125,8 @@ class CertificateLedgerIT {
         Bytes withoutSteps =
                 new Proof(List.of(), third.attested(), third.certificate(), third.ancestor(), third.claims()).toBytes();
         LightClient client = LightClient.of(genesis, new BftEngine()::finalityVerifier);
-        CertificateRegistrySnapshot known = CertificateRegistrySnapshot.verify(client, second).updatedBy(client, withoutSteps);
+        CertificateRegistrySnapshot known =
+                CertificateRegistrySnapshot.verify(client, second).updatedBy(client, withoutSteps);
         assertThat(known.height()).isEqualTo(third.subject().height());
 
         LightClient told = client.movedTo(((VerificationResult.Verified) client.verify(first)).checkpoint());

@@ -31,8 +31,8 @@ class CertificateRegistrySnapshotTest {
         harness.decide(CheckCases.setupCalls());
         harness.advanceTo(Delft.day(40));
         harness.decide(cases.later());
-        CertificateRegistrySnapshot known =
-                CertificateRegistrySnapshot.trusting(ContractTestHarness.CHAIN, 9, harness.now(), harness.query(new Everything()));
+        CertificateRegistrySnapshot known = CertificateRegistrySnapshot.trusting(
+                ContractTestHarness.CHAIN, 9, harness.now(), harness.query(new Everything()));
 
         List<CheckCase> all = cases.all();
 

@@ -24,8 +24,9 @@ record BridgeSettings(NodeSettings settings) {
         settings.each(Setting.BRIDGES, text -> {
             Matcher route = ROUTE.matcher(text);
             if (!route.matches()) {
-                throw new IllegalArgumentException(text + " is not a valid route. Expected TENANT/CONTRACT:CONTRACT/CALL (source, then target), as in"
- + " delft/citypass:settlement/Guarantee");
+                throw new IllegalArgumentException(text
+                        + " is not a valid route. Expected TENANT/CONTRACT:CONTRACT/CALL (source, then target), as in"
+                        + " delft/citypass:settlement/Guarantee");
             }
             EventRelay relay = bySource.computeIfAbsent(
                     route.group(1), name -> EventRelay.from(name, () -> tenants.apply(name), settings::client));

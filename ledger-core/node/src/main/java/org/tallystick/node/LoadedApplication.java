@@ -145,7 +145,8 @@ final class LoadedApplication implements NodeApplication.Values {
         if (!createsMissingKeys && !DeviceSigner.isAddress(place) && !Files.exists(path(key))) {
             throw wrong(
                     key,
-                    "there is no " + path(key) + "; restore it, or if this node never had that key, generate it with tallystick keys --new FILE");
+                    "there is no " + path(key)
+                            + "; restore it, or if this node never had that key, generate it with tallystick keys --new FILE");
         }
         return settings.keys().openOrCreate(PREFIX + key, place, NodeSettings.ACCOUNT_KEY);
     }

@@ -28,6 +28,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.SettingsFile;
+import org.tallystick.node.internal.tenant.HostExecutors;
 import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostRef;
 import org.tallystick.node.internal.tenant.HostTls;
@@ -36,7 +37,6 @@ import org.tallystick.node.internal.tenant.TenantNames;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.TenantRegistry;
-import org.tallystick.node.internal.tenant.HostExecutors;
 
 /**
  * Multi-tenant host: runs many ledgers of one organisation, its <i>tenants</i>, in one process.
@@ -173,7 +173,8 @@ public final class NodeHost implements AutoCloseable {
         own(threads);
         tenants = new Tenants(settings, registry, resources);
         tenants.files().prepare(registry);
-        migrationSender = new TenantMigrationSender(tenants, new HostLink(tls, registry.self().id()));
+        migrationSender = new TenantMigrationSender(
+                tenants, new HostLink(tls, registry.self().id()));
         reconciler = new TenantReconciler(tenants, migrationSender, new PodSettings(settings), threads);
         admission = new TenantAdmission(settings, tenants, migrationSender, resources, reconciler::pods);
         own((AutoCloseable) reconciler::closeTenants);
@@ -192,7 +193,8 @@ public final class NodeHost implements AutoCloseable {
                         .metrics(this::metrics)
                         .placement(this::httpAddressOf)));
         if (!settings.text(Setting.HOST_LISTEN).isEmpty()) {
-            migrationSender.link()
+            migrationSender
+                    .link()
                     .listen(
                             settings.read(Setting.HOST_LISTEN, NetworkSettings::address),
                             threads,
@@ -203,7 +205,8 @@ public final class NodeHost implements AutoCloseable {
 
     /** Returns the HTTP address of the pod that a tenant name is assigned to. All pods use the same port. */
     private Optional<InetSocketAddress> httpAddressOf(String name) {
-        return reconciler.pods()
+        return reconciler
+                .pods()
                 .filter(pods -> !pods.isHomeOf(name))
                 .map(pods -> InetSocketAddress.createUnresolved(
                         NetworkSettings.address(pods.addressOf(pods.homeOf(name)))
@@ -227,7 +230,8 @@ public final class NodeHost implements AutoCloseable {
      * @return the chain id, for the founders to compare
      * @see #add
      */
-    public Hash createTenant(String name, LedgerTemplate template, Collection<String> founders, Map<String, String> own) {
+    public Hash createTenant(
+            String name, LedgerTemplate template, Collection<String> founders, Map<String, String> own) {
         return admission.found(name, template, founders, own);
     }
 
@@ -422,7 +426,8 @@ public final class NodeHost implements AutoCloseable {
     /** Returns host-level operator warnings, in English. Does not block. */
     public List<String> warnings() {
         return Stream.concat(
-                        reconciler.warnings().stream(), resources.http().stream().flatMap(port -> port.warnings().stream()))
+                        reconciler.warnings().stream(),
+                        resources.http().stream().flatMap(port -> port.warnings().stream()))
                 .toList();
     }
 

@@ -369,7 +369,8 @@ public final class NodeSettings implements AutoCloseable {
 
     /** The genesis of a ledger with one validator and one governor. */
     public static Genesis singleNodeGenesis(Identity identity, PublicKey governor, List<Contract<?>> contracts) {
-        return singleNodeGenesis(genesisBuilder(DEVELOPMENT_NETWORK, contracts), identity.validator(DEVELOPER), governor);
+        return singleNodeGenesis(
+                genesisBuilder(DEVELOPMENT_NETWORK, contracts), identity.validator(DEVELOPER), governor);
     }
 
     private static Genesis singleNodeGenesis(Genesis.Builder genesis, Validator validator, PublicKey governor) {
@@ -403,7 +404,8 @@ public final class NodeSettings implements AutoCloseable {
             Genesis.Builder genesisBuilder = genesisBuilderWithApplication(DEVELOPMENT_NETWORK, contracts);
             GenesisFile.save(
                     path(Setting.GENESIS),
-                    singleNodeGenesis(genesisBuilder, validator(DEVELOPER), account().publicKey()));
+                    singleNodeGenesis(
+                            genesisBuilder, validator(DEVELOPER), account().publicKey()));
         }
         return builder(contracts, transport, disk, vault -> FileKeyVault.at(vault, secret(Setting.PASSPHRASE_FILE)))
                 .service(new SoleValidatorMonitor(path(Setting.DIRECTORY)));

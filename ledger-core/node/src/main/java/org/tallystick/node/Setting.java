@@ -19,7 +19,9 @@ public enum Setting {
     ANNOUNCE("", "IP:PORT advertised to peers, if it differs from the listen address"),
     PEERS("", "Comma-separated HOST:PORT addresses of bootstrap peers"),
     CHECKPOINT("", "A checkpoint file that the node trusts instead of the genesis validators; none if empty"),
-    TRUSTING_DAYS("", "Trusting period in days, after which startup needs a newer checkpoint; derived from the genesis if empty"),
+    TRUSTING_DAYS(
+            "",
+            "Trusting period in days, after which startup needs a newer checkpoint; derived from the genesis if empty"),
     RECOVERIES("", "Ids of the recoveries that the node may follow"),
     GOVERNOR("", "The id of the governor whose approval lets the node run code; the account if empty"),
     ACCEPTED_CODE("", "Hashes of other code that the node may run"),
@@ -30,12 +32,8 @@ public enum Setting {
     TRUSTEE("false", "Whether the node is a trustee of the polls that its organisation approves"),
     AUDIT_HOURS("24", "Interval in hours between audits of the attachments and their replicas"),
     DECLARE_LOSS("", "The code of a permanently lost store, from the startup error message"),
-    KEEPER(
-            "true",
-            "Whether the account submits due calls of all contracts and executes delayed proposals"),
-    FEE_LIMIT(
-            "",
-            "Maximum fee that the account offers per transaction; the ledger's default if empty"),
+    KEEPER("true", "Whether the account submits due calls of all contracts and executes delayed proposals"),
+    FEE_LIMIT("", "Maximum fee that the account offers per transaction; the ledger's default if empty"),
     RELAY("false", "Whether the gateway shows all polls to the public, and the account submits their ballots"),
     OTHER_RELAYS("", "https://HOST of other gateways that relay, which a voter's page tries next"),
     BRIDGES("", "Other tenants whose events the account relays to this one, each TENANT/CONTRACT:CONTRACT/CALL"),
@@ -67,7 +65,8 @@ public enum Setting {
     ANCHOR_ETHEREUM("", "JSON-RPC addresses of nodes of an Ethereum chain that witnesses the anchors"),
     ANCHOR_ETHEREUM_CHAIN("", "The id of that chain"),
     ANCHOR_ETHEREUM_KEY("ethereum.key", "The key file of the Ethereum account that pays for anchors"),
-    ANCHOR_ETHEREUM_MAX_GWEI(Long.toString(Witnesses.DEFAULT_MAX_COST_GWEI), "Maximum cost of one Ethereum anchor, in gwei"),
+    ANCHOR_ETHEREUM_MAX_GWEI(
+            Long.toString(Witnesses.DEFAULT_MAX_COST_GWEI), "Maximum cost of one Ethereum anchor, in gwei"),
     ANCHOR_MINUTES("60", "Interval in minutes between anchors"),
     ANCHOR_RENEW_DAYS("30", "Days before a certificate expires at which its time-stamps are renewed"),
     ANCHOR_KEY("anchor.p12", "The key file or HSM or Vault URI of the key that signs checkpoints and their calls"),

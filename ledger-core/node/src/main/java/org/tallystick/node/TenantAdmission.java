@@ -59,7 +59,8 @@ record TenantAdmission(
         values.putIfAbsent(Setting.PEERS.key(), String.join(",", peers));
         return add(name, genesis, values, draft -> {
             if (!grants.isEmpty()) {
-                InitialRolesService.savePending(draft, chosen.get(0).governor().account(), SystemRuntime.CLOCK.instant(), grants);
+                InitialRolesService.savePending(
+                        draft, chosen.get(0).governor().account(), SystemRuntime.CLOCK.instant(), grants);
             }
         });
     }
@@ -118,8 +119,8 @@ record TenantAdmission(
             if (hasReplacedKeyOf(governor.account(), host) && !account.equals(settings.get(Setting.ACCOUNT_ID.key()))) {
                 throw new LedgerException("the genesis gives the vote of " + governor.name()
                         + " to the key that this host has replaced; if that ledger is new, have it created with the"
- + " account that tallystick keys prints; if you have changed the key on it too, add --set"
- + " account-id="
+                        + " account that tallystick keys prints; if you have changed the key on it too, add --set"
+                        + " account-id="
                         + account);
             }
         }

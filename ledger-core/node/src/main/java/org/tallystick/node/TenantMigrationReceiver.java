@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.tenant.HostConnection;
-import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
+import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Verdict;
 import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.PodSet;
@@ -97,7 +97,8 @@ final class TenantMigrationReceiver implements HostLink.Handler {
         TenantRecord sent = request.tenant();
         if (sent.generation() == 0 || request.bytes() < 0 || request.bytes() > MAX_BYTES) {
             // Generation 0 would look like a completed migration, and the sender would delete its only copy.
-            return Response.of(Verdict.LATER, "a migration request needs a generation of at least 1 and the size of its files");
+            return Response.of(
+                    Verdict.LATER, "a migration request needs a generation of at least 1 and the size of its files");
         }
         TenantSlot slot = tenants.slot(sent.name());
         if (!slot.lock.tryLock()) {

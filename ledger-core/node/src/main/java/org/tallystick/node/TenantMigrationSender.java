@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.tenant.HostConnection;
-import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Kind;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
+import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Verdict;
 import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostRef;
@@ -108,7 +108,9 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
             response = send(leaving);
         } catch (IOException e) {
             throw new IOException(
-                    reasonOf(e) + "; it stays closed until " + leaving.holder() + " responds. Only if that host is permanently lost, add the tenant's setting declare-loss=" + lossCode,
+                    reasonOf(e) + "; it stays closed until " + leaving.holder()
+                            + " responds. Only if that host is permanently lost, add the tenant's setting declare-loss="
+                            + lossCode,
                     e);
         }
         if (response.verdict() == Verdict.REFUSED) {

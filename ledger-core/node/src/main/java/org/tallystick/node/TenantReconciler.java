@@ -12,11 +12,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.SafeText;
-import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.ElasticThreadPool;
+import org.tallystick.node.internal.tenant.HostExecutors;
+import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
-import org.tallystick.node.internal.tenant.HostExecutors;
 
 /**
  * Reconciliation loop that runs every second: opens and reopens tenants, resumes interrupted operations, and migrates each
@@ -45,7 +45,8 @@ final class TenantReconciler {
     private volatile boolean hasStarted;
     private long rounds; // confined to the reconciliation thread
 
-    TenantReconciler(Tenants tenants, TenantMigrationSender migrationSender, PodSettings podSettings, HostExecutors threads) {
+    TenantReconciler(
+            Tenants tenants, TenantMigrationSender migrationSender, PodSettings podSettings, HostExecutors threads) {
         this.tenants = tenants;
         this.migrationSender = migrationSender;
         this.podSettings = podSettings;
@@ -132,7 +133,8 @@ final class TenantReconciler {
         try {
             pods = podSettings.read();
             for (Path stray : tenants.files().orphanedDirectories(tenants.registry())) {
-                found.add(SafeText.line(stray + " is not a tenant of this host. Remove it, or add it with its genesis."));
+                found.add(
+                        SafeText.line(stray + " is not a tenant of this host. Remove it, or add it with its genesis."));
             }
         } catch (IOException | SettingException e) {
             found.add(SafeText.line(e.getMessage()));

@@ -133,7 +133,8 @@ final class Tenants {
             return;
         } else if (shouldRun) {
             slot.open()
-                    .ifPresent(failed -> slot.recordRestart(failed.ledger().health().describe()));
+                    .ifPresent(failed ->
+                            slot.recordRestart(failed.ledger().health().describe()));
         }
         slot.close();
         if (tenant.stage() == Stage.MOVED) {

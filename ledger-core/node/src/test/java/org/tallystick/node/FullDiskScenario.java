@@ -152,7 +152,8 @@ final class FullDiskScenario {
         Ledger busy = us.running("busy");
         assertThat(busy.head().height()).isGreaterThanOrEqualTo(acknowledged);
         // A call from before the stall may still become final, and take this one's sequence number.
-        long height = awaitWithTimeout().ignoreExceptions().until(() -> us.write("busy"), reached -> reached > acknowledged);
+        long height =
+                awaitWithTimeout().ignoreExceptions().until(() -> us.write("busy"), reached -> reached > acknowledged);
         Projection lists = busy.service(Projection.class).orElseThrow();
         awaitWithTimeout()
                 .until(() -> lists.lag().blocks() == 0 && lists.lag().problem().isEmpty());

@@ -61,7 +61,8 @@ class OwnerOnlyTest {
                         "127.0.0.1:0"));
         GenesisFile.save(
                 settings.path(Setting.GENESIS),
-                NodeSettings.singleNodeGenesis(settings.createKeys(), settings.account().publicKey(), List.of()));
+                NodeSettings.singleNodeGenesis(
+                        settings.createKeys(), settings.account().publicKey(), List.of()));
         SqlProjection projection = SqlProjection.embedded(directory);
 
         try (Ledger ledger = settings.builder(List.of()).service(projection).open()) {

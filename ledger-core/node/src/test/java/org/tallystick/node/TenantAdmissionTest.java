@@ -57,7 +57,8 @@ class TenantAdmissionTest {
         tenants = new Tenants(us.settings, register, resources);
         tenants.files().prepare(register);
         HostTls tls = new HostTls(us.settings.identity().nodeKey(), us.settings.secret(Setting.PASSPHRASE_FILE));
-        moves = new TenantMigrationSender(tenants, new HostLink(tls, register.self().id()));
+        moves = new TenantMigrationSender(
+                tenants, new HostLink(tls, register.self().id()));
     }
 
     @AfterEach

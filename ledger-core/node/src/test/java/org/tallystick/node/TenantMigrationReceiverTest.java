@@ -19,9 +19,9 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.node.internal.tenant.FileTrees;
 import org.tallystick.node.internal.tenant.HostConnection;
-import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Kind;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
+import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Verdict;
 import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostRef;
@@ -126,7 +126,8 @@ class TenantMigrationReceiverTest {
         long mostOfTheDisk = Files.getFileStore(directory).getUsableSpace() / 3 * 2;
         Request offer = new Request(Kind.OFFER, tenant("ede", 0), mostOfTheDisk, Set.of());
         try (HostConnection first = connect()) {
-            assertThat(first.request(handOver(tenant("delft", 1), mostOfTheDisk)).verdict())
+            assertThat(first.request(handOver(tenant("delft", 1), mostOfTheDisk))
+                            .verdict())
                     .isEqualTo(Verdict.SEND);
 
             assertThat(deliver(tenant("delft", 1))).isEqualTo(Verdict.LATER);

@@ -309,8 +309,8 @@ class TenantMigrationSenderIT {
 
     private static String lossCodeOf(String name) {
         String remedy = "declare-loss=";
-        String problem =
-                awaitWithTimeout().until(() -> one.host.tenant(name).orElseThrow().describe(), text -> text.contains(remedy));
+        String problem = awaitWithTimeout()
+                .until(() -> one.host.tenant(name).orElseThrow().describe(), text -> text.contains(remedy));
         return problem.substring(problem.indexOf(remedy) + remedy.length());
     }
 

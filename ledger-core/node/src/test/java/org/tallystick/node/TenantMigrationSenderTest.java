@@ -22,10 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.SettingsFile;
-import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Kind;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
+import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Verdict;
+import org.tallystick.node.internal.tenant.HostExecutors;
 import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostRef;
 import org.tallystick.node.internal.tenant.HostTls;
@@ -33,7 +34,6 @@ import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.TenantRegistry;
-import org.tallystick.node.internal.tenant.HostExecutors;
 
 /** Uses a sender without background maintenance and a scripted receiver. The tenant is suspended, so no ledger opens. */
 @Timeout(120)
@@ -75,7 +75,8 @@ class TenantMigrationSenderTest {
         register = TenantRegistry.open(home.resolve("register"), "");
         Tenants tenants = new Tenants(settings, register, /* resources= */ null);
         tenants.files().prepare(register);
-        moves = new TenantMigrationSender(tenants, new HostLink(tls, register.self().id()));
+        moves = new TenantMigrationSender(
+                tenants, new HostLink(tls, register.self().id()));
         register.admit(new TenantRecord(Hash.ZERO, NAME, Stage.HERE, 2, register.self(), /* suspended= */ true));
         votes = Files.createDirectories(tenants.files().of(NAME).resolve("store"))
                 .resolve("votes");
@@ -304,7 +305,8 @@ class TenantMigrationSenderTest {
 
     @Test
     void aClaimStopsAtTheFirstPodThatRejectsAndElseGivesTheHighestGeneration() throws IOException {
-        String address = receiver("pod 0", Response.of(Verdict.REFUSED, "taken"), new Response(Verdict.ACCEPTED, 5, ""));
+        String address =
+                receiver("pod 0", Response.of(Verdict.REFUSED, "taken"), new Response(Verdict.ACCEPTED, 5, ""));
         Optional<PodSet> pods = Optional.of(new PodSet(1, 2, address));
         TenantRecord breda = new TenantRecord(Hash.ofWords(1, 0, 0, 0), "breda", Stage.HERE, 0, register.self(), true);
 

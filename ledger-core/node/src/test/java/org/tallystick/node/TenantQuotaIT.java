@@ -61,7 +61,8 @@ class TenantQuotaIT {
         us.options = builder -> builder.contract(new Scans());
         us.start();
         template = new LedgerTemplate(
-                NodeSettings.singleNodeGenesis(us.settings.identity(), us.settings.account().publicKey(), List.of(new Scans())),
+                NodeSettings.singleNodeGenesis(
+                        us.settings.identity(), us.settings.account().publicKey(), List.of(new Scans())),
                 List.of(us.member("us")),
                 List.of(Role.ofEachFounder("controller")));
     }

@@ -31,12 +31,12 @@ import org.tallystick.api.LedgerService;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.internal.tenant.FileTrees;
+import org.tallystick.node.internal.tenant.HostExecutors;
 import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostTls;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.TenantRegistry;
-import org.tallystick.node.internal.tenant.HostExecutors;
 
 /** The rounds of a host, which the test starts and dates itself. */
 @Tag("slow")

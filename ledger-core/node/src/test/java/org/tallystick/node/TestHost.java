@@ -93,7 +93,8 @@ final class TestHost implements AutoCloseable {
     }
 
     Genesis model() {
-        return NodeSettings.singleNodeGenesis(settings.identity(), settings.account().publicKey(), List.of());
+        return NodeSettings.singleNodeGenesis(
+                settings.identity(), settings.account().publicKey(), List.of());
     }
 
     /** A template whose only member, {@code us}, is this organisation. */

@@ -133,7 +133,8 @@ class TrusteesOnFourNodesIT {
 
     private void vote(Terms terms) {
         FixedElection fixed = query(new ElectionOf(poll)).orElseThrow();
-        BallotEncryptor maker = new BallotEncryptor(new Election(poll, Sha256.hash(fixed.json()), fixed.key(), terms.protocolQuestions()));
+        BallotEncryptor maker = new BallotEncryptor(
+                new Election(poll, Sha256.hash(fixed.json()), fixed.key(), terms.protocolQuestions()));
         AccountClient relay = cluster.node(0).account(cluster.accountKey("relay"));
         IntStream.range(0, codes.size())
                 .mapToObj(voter ->

@@ -34,7 +34,8 @@ final class LedgerListeners implements SmartLifecycle {
     private final Ledger ledger;
     private final ListenerWarnings warnings;
     private final BeanClasses classes;
-    private final Map<Class<?>, Boolean> hasListenersCache = new ConcurrentHashMap<>(); // a bean may be made for each request
+    private final Map<Class<?>, Boolean> hasListenersCache =
+            new ConcurrentHashMap<>(); // a bean may be made for each request
     private volatile Run run;
 
     /** The listeners between a start and a stop. */

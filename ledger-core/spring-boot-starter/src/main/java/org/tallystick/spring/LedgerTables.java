@@ -60,8 +60,9 @@ final class LedgerTables {
 
     private static void requireNoTransactionProxy(DataSource source) {
         if (!HostBeans.withoutInnerTransactionProxy(source).equals(source)) {
-            throw new SettingException("give the SqlProjection the target of the TransactionAwareDataSourceProxy: through the"
- + " proxy, reading a table would roll back the caller's transaction");
+            throw new SettingException(
+                    "give the SqlProjection the target of the TransactionAwareDataSourceProxy: through the"
+                            + " proxy, reading a table would roll back the caller's transaction");
         }
     }
 

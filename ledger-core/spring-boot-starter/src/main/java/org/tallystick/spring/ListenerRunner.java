@@ -193,8 +193,7 @@ final class ListenerRunner implements Runnable {
     }
 
     private Optional<Position> reportAhead(Position position) {
-        context
-                .warnings()
+        context.warnings()
                 .report(
                         name,
                         "it has seen block " + position.height() + ", but this node has only block "

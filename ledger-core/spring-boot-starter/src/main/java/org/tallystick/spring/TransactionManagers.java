@@ -43,8 +43,9 @@ final class TransactionManagers {
             return; // health reports a database that cannot be used
         }
         if (isGlobal) {
-            throw new SettingException(remedy + ", or set tallystick.projection=false: the projection manages its own transactions, which a"
- + " JTA DataSource does not allow");
+            throw new SettingException(remedy
+                    + ", or set tallystick.projection=false: the projection manages its own transactions, which a"
+                    + " JTA DataSource does not allow");
         }
     }
 

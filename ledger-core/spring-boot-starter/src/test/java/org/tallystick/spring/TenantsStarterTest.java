@@ -54,16 +54,15 @@ class TenantsStarterTest {
                     assertThat(context).doesNotHaveBean(Ledger.class);
                     NodeHost host = context.getBean(NodeHost.class);
                     NodeSettings keys = context.getBean(NodeSettings.class);
-                    Genesis genesis =
-                            NodeSettings.singleNodeGenesis(keys.identity(), keys.account().publicKey(), List.of(new Bell()));
+                    Genesis genesis = NodeSettings.singleNodeGenesis(
+                            keys.identity(), keys.account().publicKey(), List.of(new Bell()));
                     host.add("delft", genesis, Map.of());
                     Ledger delft = host.ledger("delft").orElseThrow();
                     delft.ready().join();
                     keys.client(delft).call(new Bell.Ring(7)).join().resultOrThrow();
 
                     assertThat(customized).hasSize(1);
-                    await().atMost(Hosts.TIMEOUT)
-                            .until(() -> !schemas(database).isEmpty());
+                    await().atMost(Hosts.TIMEOUT).until(() -> !schemas(database).isEmpty());
                     LedgerMeters meters = context.getBean(LedgerMeters.class);
                     meters.stop(); // spares the wait for its next reading
                     meters.start();

@@ -73,7 +73,8 @@ record ClientUpdater(RelayTarget target) {
     private static Bytes piece(Proof fullProof, int from, int to) {
         List<EpochTransition> steps = fullProof.steps().subList(from, to);
         if (to == fullProof.steps().size()) {
-            return new Proof(steps, fullProof.attested(), fullProof.certificate(), Optional.empty(), List.of()).toBytes();
+            return new Proof(steps, fullProof.attested(), fullProof.certificate(), Optional.empty(), List.of())
+                    .toBytes();
         }
         EpochTransition next = fullProof.steps().get(to);
         return new Proof(steps, next.last(), next.certificate(), Optional.empty(), List.of()).toBytes();

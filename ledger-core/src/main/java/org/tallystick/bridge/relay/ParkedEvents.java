@@ -29,7 +29,8 @@ final class ParkedEvents {
     Optional<Delivery> park(Delivery event, String problem, Instant now) {
         Duration doubled =
                 retries.containsKey(event) ? retries.get(event).backoff().multipliedBy(2) : Duration.ZERO;
-        Duration backoff = doubled.isZero() ? INITIAL_BACKOFF : doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
+        Duration backoff =
+                doubled.isZero() ? INITIAL_BACKOFF : doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
         retries.put(event, new Retry(now.plus(backoff), backoff, problem));
         if (retries.size() <= BridgeContract.MAX_PARKED) {
             return Optional.empty();

@@ -389,7 +389,8 @@ public final class AccessContract extends RecordContract {
 
     private List<Held> holdersOf(HoldersOf request, StateReader state) {
         StateMap<Holder, Terms>.Slice ofRole = holders.entries(state).under(request.role());
-        StateMap<Holder, Terms>.Slice remaining = request.after().map(ofRole::after).orElse(ofRole);
+        StateMap<Holder, Terms>.Slice remaining =
+                request.after().map(ofRole::after).orElse(ofRole);
         return remaining.first(MAX_HOLDERS).stream()
                 .map(entry -> new Held(entry.key(), entry.value(), isInvalidated(state, entry.key())))
                 .toList();
@@ -413,7 +414,9 @@ public final class AccessContract extends RecordContract {
     }
 
     private boolean isInvalidated(StateReader state, Holder holder) {
-        return bases.get(state, holder).filter(basis -> basis.isInvalidated(state)).isPresent();
+        return bases.get(state, holder)
+                .filter(basis -> basis.isInvalidated(state))
+                .isPresent();
     }
 
     private Stops stops(StateReader state, String contract) {

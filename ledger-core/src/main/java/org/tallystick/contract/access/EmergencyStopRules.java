@@ -87,7 +87,8 @@ final class EmergencyStopRules {
         requireStopper(context, organisation);
         requireCall(context, contract, ANY_CALL);
         List<StopRequest> staying = requestsFor(context, contract).stream()
-                .filter(request -> !request.organisation().equals(organisation) || survivesResume(context, contract, request))
+                .filter(request ->
+                        !request.organisation().equals(organisation) || survivesResume(context, contract, request))
                 .toList();
         setRequests(context, contract, staying);
         if (staying.stream().noneMatch(request -> request.organisation().equals(organisation))) {

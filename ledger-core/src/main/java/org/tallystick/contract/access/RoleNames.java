@@ -26,7 +26,8 @@ final class RoleNames {
 
     static void requireScope(String scope) {
         if (scope.startsWith("/") || scope.endsWith("/") || scope.contains("//")) {
-            throw new IllegalArgumentException("a scope must be names separated by a single '/', not \"" + scope + "\"");
+            throw new IllegalArgumentException(
+                    "a scope must be names separated by a single '/', not \"" + scope + "\"");
         }
     }
 }

@@ -35,7 +35,8 @@ record Stops(List<Halt> halts, Instant since, long millisBefore) {
      * active pauses that it supports. It then cannot start, widen or extend a pause, and a third organisation's request cannot
      * end one.
      */
-    static List<StopRequest> effectiveRequests(List<StopRequest> requests, Predicate<StopRequest> isOfStopper, Instant now) {
+    static List<StopRequest> effectiveRequests(
+            List<StopRequest> requests, Predicate<StopRequest> isOfStopper, Instant now) {
         List<StopRequest> open = requests.stream()
                 .filter(request -> request.halt().until().isAfter(now))
                 .toList();

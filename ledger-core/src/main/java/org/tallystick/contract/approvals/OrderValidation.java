@@ -19,7 +19,8 @@ final class OrderValidation {
             throw new IllegalArgumentException("a role name must not be empty");
         }
         if (scope.startsWith("/") || scope.endsWith("/") || scope.contains("//")) {
-            throw new IllegalArgumentException("a scope must be names separated by a single '/', not \"" + scope + "\"");
+            throw new IllegalArgumentException(
+                    "a scope must be names separated by a single '/', not \"" + scope + "\"");
         }
     }
 

@@ -30,7 +30,8 @@ import org.tallystick.model.Hash;
  * <p>A role is checked only when the signed statement is submitted: a browser key loses its role at sign-out, and its
  * signatures must remain valid. A device survives sign-out, so it is checked again on each later use of a signature.
  */
-record SigningRules(OrderRepository book, Enrolments enrolments, DeviceRules devices, StateMap<AccountId, Office> offices) {
+record SigningRules(
+        OrderRepository book, Enrolments enrolments, DeviceRules devices, StateMap<AccountId, Office> offices) {
     Hash prepare(Prepare call, CallContext context) throws ContractRevert {
         PrepareOrder prepared = context.accept(call.signed());
         Office office = prepared.office();

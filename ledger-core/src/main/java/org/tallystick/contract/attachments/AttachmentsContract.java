@@ -20,9 +20,9 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contract.attachments.ErasureOrders.PendingOrder;
-import org.tallystick.contract.attachments.CustodianRegistry.HolderStatus;
 import org.tallystick.contract.attachments.AttachmentEntries.Deadline;
+import org.tallystick.contract.attachments.CustodianRegistry.HolderStatus;
+import org.tallystick.contract.attachments.ErasureOrders.PendingOrder;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract;
@@ -244,7 +244,8 @@ public final class AttachmentsContract extends AttachmentRecords {
      * Returns whether a custodian's node still belongs to the organisation under which the class listed it. Admission alone is
      * not enough, because any gatekeeper can readmit a removed node's key.
      */
-    public static boolean isOfItsOrganisation(Custodian custodian, Optional<Directory> members, ValidatorSet validators) {
+    public static boolean isOfItsOrganisation(
+            Custodian custodian, Optional<Directory> members, ValidatorSet validators) {
         return organisationOf(new NodeId(custodian.node()), members, validators)
                 .equals(Optional.of(custodian.organisation()));
     }
@@ -375,7 +376,8 @@ public final class AttachmentsContract extends AttachmentRecords {
         for (Deposit deposit : call.deposits()) {
             require(deposit.terms().depositor().equals(context.sender()), new WrongDeposit());
             if (entries().find(context, deposit.commitment()).isEmpty()) {
-                requireCustody(deposit, custodians().rules(context, deposit.terms().dataClass()), context);
+                requireCustody(
+                        deposit, custodians().rules(context, deposit.terms().dataClass()), context);
                 withdrawn().add(context, deposit);
             }
         }
@@ -416,7 +418,8 @@ public final class AttachmentsContract extends AttachmentRecords {
         if (call.until().isAfter(old.until())) {
             ActionTracker.recordWithRank(context, EXTENSION, call.commitment().toBytes());
         } else if (call.until().isBefore(old.until())) {
-            ActionTracker.requireNotOverruled(context, EXTENSION, call.commitment().toBytes());
+            ActionTracker.requireNotOverruled(
+                    context, EXTENSION, call.commitment().toBytes());
             Instant now = context.timestamp();
             Instant earliest =
                     custodians().stored(context, old.terms().dataClass()).earliestErasure(now);

@@ -192,7 +192,8 @@ record ErasureOrders(
     /** Shortening allows erasure without a pending order, so it must also be visible to monitoring. */
     void announce(CallContext context, DataClass dataClass, Event shortening) throws ContractRevert {
         context.emit(shortening);
-        if (custodians.stored(context, dataClass)
+        if (custodians
+                .stored(context, dataClass)
                 .earliestErasure(context.timestamp())
                 .isAfter(context.timestamp())) {
             ActionTracker.recordShortening(context, dataClass.organisation());

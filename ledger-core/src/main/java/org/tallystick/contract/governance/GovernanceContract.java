@@ -255,7 +255,8 @@ public final class GovernanceContract extends RecordContract {
     /** All changes of one proposal lead to the same next epoch. */
     private void change(Change change, CallContext context) throws ContractRevert {
         requireProposal(context);
-        long epoch = GovernanceState.storedActiveConfig(context, context.height()).epoch() + 1;
+        long epoch =
+                GovernanceState.storedActiveConfig(context, context.height()).epoch() + 1;
         LedgerConfig previous = decidedWithPowers(context);
         LedgerConfig next = applyOrRevert(previous, () -> List.of(change), context);
         if (!next.parameters().timeZone().equals(previous.parameters().timeZone())) {
@@ -394,7 +395,8 @@ public final class GovernanceContract extends RecordContract {
     }
 
     private static boolean isCurrent(Proposal proposal, CallContext context) {
-        long epoch = GovernanceState.storedActiveConfig(context, context.height()).epoch();
+        long epoch =
+                GovernanceState.storedActiveConfig(context, context.height()).epoch();
         return proposal.isValidAt(epoch, context.timestamp());
     }
 
@@ -434,7 +436,8 @@ public final class GovernanceContract extends RecordContract {
         return proposal.isValidAt(active.epoch(), time)
                 && proposal.atHeight() <= height
                 && isDelayOver
-                && newValidators(active, proposal).stream().allMatch(newValidator -> isReady(newValidator, state, time));
+                && newValidators(active, proposal).stream()
+                        .allMatch(newValidator -> isReady(newValidator, state, time));
     }
 
     private boolean isReady(Validator newValidator, StateReader state, Instant time) {

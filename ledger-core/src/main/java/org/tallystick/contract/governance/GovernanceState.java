@@ -76,8 +76,7 @@ public final class GovernanceState {
      * invalidate them.
      */
     public static void elect(CallContext context, LedgerConfig active, ValidatorSet next) {
-        of(active, new ScheduledChange(context.height() + 1, active.with(next)))
-                .forEach(context::put);
+        of(active, new ScheduledChange(context.height() + 1, active.with(next))).forEach(context::put);
         for (OpenProposal open : proposals(context)) {
             if (open.proposal().isValidAt(active.epoch(), context.timestamp())) {
                 TABLES.proposals.put(context, open.proposer(), open.carriedInto(next.epoch()));

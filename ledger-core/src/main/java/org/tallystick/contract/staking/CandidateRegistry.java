@@ -67,7 +67,8 @@ record CandidateRegistry(StakingTables tables, StateMap.Index<AccountId, Rank> b
     }
 
     /** A validator appointed by a recovery is not a candidate yet, so it is missing from the name table. */
-    private static void requireNameUnusedByValidators(Validator validator, SystemContext context) throws ContractRevert {
+    private static void requireNameUnusedByValidators(Validator validator, SystemContext context)
+            throws ContractRevert {
         for (Validator seated : context.config().validators().validators()) {
             if (!seated.key().equals(validator.key()) && Names.lookAlike(seated.name(), validator.name())) {
                 throw new ContractRevert(new NameTaken(AccountCodec.idOf(seated.key())));

@@ -32,7 +32,12 @@ import org.tallystick.model.ValidatorSet;
  * leader can include, and the round closes a fixed time after a quorum has signed. Uptime therefore does not depend on which
  * votes reach a certificate, or how fast. A round opens only when there is something to settle.
  */
-record RoundRules(StakingTables tables, CandidateRegistry registry, EraHistory eras, RewardDistribution rewards, ElectionRules elections) {
+record RoundRules(
+        StakingTables tables,
+        CandidateRegistry registry,
+        EraHistory eras,
+        RewardDistribution rewards,
+        ElectionRules elections) {
 
     private Round latest(StateReader state) {
         return tables.round().get(state).orElseThrow();
@@ -48,7 +53,8 @@ record RoundRules(StakingTables tables, CandidateRegistry registry, EraHistory e
         if (isOpen(round, active)) {
             return round.closesAt().filter(time -> !now.isBefore(time)).map(time -> new CloseRound(round.number()));
         }
-        boolean hasWork = round.epoch() != active.epoch() || isNeededImmediately(state, fees) || isElectionNear(state, now);
+        boolean hasWork =
+                round.epoch() != active.epoch() || isNeededImmediately(state, fees) || isElectionNear(state, now);
         return hasWork ? Optional.of(new OpenRound(round.number() + 1)) : Optional.empty();
     }
 

@@ -26,7 +26,11 @@ import org.tallystick.model.Evidence;
 import org.tallystick.model.ValidatorSet;
 
 /** Slashes stake for equivocation. All misbehaviour by a validator in one epoch is one offence, and no stake is slashed twice. */
-record SlashingRules(StakingTables tables, CandidateRegistry registry, EraHistory eras, StakingContract.EvidenceCheck evidenceCheck) {
+record SlashingRules(
+        StakingTables tables,
+        CandidateRegistry registry,
+        EraHistory eras,
+        StakingContract.EvidenceCheck evidenceCheck) {
 
     /** An offence that has not been punished, with the era and the validators of its epoch. */
     record PendingOffence(Offence offence, long era, ValidatorSet validators) {}

@@ -73,7 +73,8 @@ public final class StakingContract extends StakingRecords {
             value("stakeLeft", Boolean.class));
     private final EraHistory eras = new EraHistory(tables);
     private final RewardDistribution rewards = new RewardDistribution(tables);
-    private final CandidateRegistry registry = new CandidateRegistry(tables, index(tables.ranks(), "value.order"), eras);
+    private final CandidateRegistry registry =
+            new CandidateRegistry(tables, index(tables.ranks(), "value.order"), eras);
     private final StakeRules stakes = new StakeRules(tables, registry, eras, rewards);
     private final RoundRules rounds =
             new RoundRules(tables, registry, eras, rewards, new ElectionRules(tables, registry, eras));

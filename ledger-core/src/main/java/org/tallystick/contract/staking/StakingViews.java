@@ -95,7 +95,10 @@ record StakingViews(
     private BondedStake bonded(StateReader state, AccountId operator, Delegation delegation) {
         Pool part = tables.pool(state, operator).part(delegation.shares());
         return new BondedStake(
-                operator, part.shares(), part.tokens(), RewardDistribution.owed(delegation, rewards.of(state, operator)));
+                operator,
+                part.shares(),
+                part.tokens(),
+                RewardDistribution.owed(delegation, rewards.of(state, operator)));
     }
 
     private UnbondingStake unbonding(StateReader state, StateMap.Entry<Departure, Unbonding> entry) {

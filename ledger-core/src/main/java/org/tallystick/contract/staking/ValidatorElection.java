@@ -83,7 +83,8 @@ final class ValidatorElection {
             return Long.MAX_VALUE;
         }
         long absent = sum(elected, contender -> !contender.signed());
-        long before = incumbents.stream().mapToLong(seat -> seat.weight().units()).sum();
+        long before =
+                incumbents.stream().mapToLong(seat -> seat.weight().units()).sum();
         return Math.max(0, Math.max(before - staying, (staying - absent) / 3 - absent));
     }
 

@@ -161,7 +161,10 @@ final class AttachmentAccessLog {
         store.write(
                 INDEX,
                 slotOffset(day),
-                ByteBuffer.allocate(SLOT_BYTES).putInt((int) day).putInt((int) count).array());
+                ByteBuffer.allocate(SLOT_BYTES)
+                        .putInt((int) day)
+                        .putInt((int) count)
+                        .array());
     }
 
     /**
@@ -260,7 +263,8 @@ final class AttachmentAccessLog {
         long count = linesOf(first.day());
         long next = first.line();
         while (next < count) {
-            for (StoredLine stored : read(new LogPosition(first.day(), next), (int) Math.min(MAX_RESPONSE_LINES, count - next))) {
+            for (StoredLine stored :
+                    read(new LogPosition(first.day(), next), (int) Math.min(MAX_RESPONSE_LINES, count - next))) {
                 visitor.accept(new LogPosition(first.day(), next++), stored);
             }
         }
@@ -293,7 +297,8 @@ final class AttachmentAccessLog {
                 Comparator.comparingLong(link -> -link.position().encode()));
         synchronized (this) {
             for (Hash commitment : commitments) {
-                derived.lastReadingOf(commitment).ifPresent(position -> latestFirst.add(new Link(commitment, position)));
+                derived.lastReadingOf(commitment)
+                        .ifPresent(position -> latestFirst.add(new Link(commitment, position)));
             }
         }
         Deque<Bytes> found = new ArrayDeque<>();
@@ -323,8 +328,9 @@ final class AttachmentAccessLog {
         if (!isWellFormed || mayBeCut) {
             return false;
         }
-        long completeSince =
-                response.slice(response.size() - Long.BYTES, Long.BYTES).toBuffer().getLong();
+        long completeSince = response.slice(response.size() - Long.BYTES, Long.BYTES)
+                .toBuffer()
+                .getLong();
         return completeSince <= from.toEpochMilli();
     }
 

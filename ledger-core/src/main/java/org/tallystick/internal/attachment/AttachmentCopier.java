@@ -60,13 +60,14 @@ final class AttachmentCopier {
                         inFlight.compute(commitment, (same, copies) -> copies == 1 ? null : copies - 1));
     }
 
-    private CompletableFuture<Void> copyIfAbsent(PublicKey custodian, CopyRequest request, TransferLimiter.Throttle throttle)
-            throws IOException {
+    private CompletableFuture<Void> copyIfAbsent(
+            PublicKey custodian, CopyRequest request, TransferLimiter.Throttle throttle) throws IOException {
         context.registry().requireUnerased(request.commitment());
         if (context.files().hasIntact(request.commitment())) {
             return IoFutures.done();
         }
-        RemoteChunks remote = RemoteChunks.forCopy(context, custodian, request.commitment(), CustodianClient.SlowPeerPolicy.INCLUDE_SLOW);
+        RemoteChunks remote = RemoteChunks.forCopy(
+                context, custodian, request.commitment(), CustodianClient.SlowPeerPolicy.INCLUDE_SLOW);
         ChunkSpool spool = context.files().newSpool(request.payer());
         return new Transfer(request, remote, spool, throttle).run().whenComplete((stored, failure) -> spool.close());
     }

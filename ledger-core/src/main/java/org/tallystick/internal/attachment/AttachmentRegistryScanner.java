@@ -51,7 +51,8 @@ final class AttachmentRegistryScanner {
     private long passNanos; // that the last pass has spent reading
     private long passReadAt;
 
-    AttachmentRegistryScanner(CustodianContext parts, UnreferencedDeposits unreferenced, Replicator replicator, CustodyAuditor auditor) {
+    AttachmentRegistryScanner(
+            CustodianContext parts, UnreferencedDeposits unreferenced, Replicator replicator, CustodyAuditor auditor) {
         this.runtime = parts.runtime();
         this.registry = parts.registry();
         this.files = parts.files();

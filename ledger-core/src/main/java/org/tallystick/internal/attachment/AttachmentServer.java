@@ -46,7 +46,9 @@ final class AttachmentServer {
         this.collector = collector;
         this.acceptor = acceptor;
         this.queues = new PeerQueues(
-                context.link()::isKnownNode, context.limiter(), context.runtime().newPool("peers"));
+                context.link()::isKnownNode,
+                context.limiter(),
+                context.runtime().newPool("peers"));
     }
 
     /** Handles a peer's message, on the transport thread. */
@@ -56,7 +58,10 @@ final class AttachmentServer {
 
     private void enqueue(SealedChannel.IncomingRequest incoming) {
         boolean isTaken = incoming.body().size() <= MAX_REQUEST_BYTES
-                && queues.add(incoming.from(), PeerRequestCodec.isOffer(incoming.body()), throttle -> serve(incoming, throttle));
+                && queues.add(
+                        incoming.from(),
+                        PeerRequestCodec.isOffer(incoming.body()),
+                        throttle -> serve(incoming, throttle));
         if (!isTaken) {
             channel.deny(incoming, OVERLOADED);
         }
@@ -68,7 +73,8 @@ final class AttachmentServer {
                 .thenCompose(step(current -> handle(incoming.from(), decode(incoming.body()), throttle)))
                 .thenAccept(response -> channel.respond(incoming, response))
                 .exceptionallyCompose(failure -> {
-                    channel.deny(incoming, String.valueOf(IoFutures.causeOf(failure).getMessage()));
+                    channel.deny(
+                            incoming, String.valueOf(IoFutures.causeOf(failure).getMessage()));
                     return throttle.item();
                 });
     }

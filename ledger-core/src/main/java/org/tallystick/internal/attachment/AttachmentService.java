@@ -93,8 +93,8 @@ public final class AttachmentService implements LedgerAttachments {
         try {
             Hash owner = StoreLabel.ownerOf(link.chainId(), self);
             LastCopies lastCopies = new LastCopies(link, self);
-            CustodianStore store =
-                    CustodianStore.open(setup, link.markerRecord(), owner, recorded, lastCopies::isAnyMissingFrom, link::now);
+            CustodianStore store = CustodianStore.open(
+                    setup, link.markerRecord(), owner, recorded, lastCopies::isAnyMissingFrom, link::now);
             return new AttachmentService(setup, store, link, runtime, verifier);
         } catch (StoreLossException loss) {
             throw new StorageException(
@@ -140,9 +140,11 @@ public final class AttachmentService implements LedgerAttachments {
     }
 
     /** Queues a deposit; the application gets the outcome on a thread for callbacks. */
-    private <T> CompletableFuture<T> enqueue(String responsible, AccountId sender, IoFutures.AsyncOperation<T> deposit) {
+    private <T> CompletableFuture<T> enqueue(
+            String responsible, AccountId sender, IoFutures.AsyncOperation<T> deposit) {
         IoFutures.AsyncOperation<T> translated = () -> IoFutures.start(deposit)
-                .exceptionallyCompose(IoFutures.catching(IOException.class, failure -> failedFuture(unavailable(failure))));
+                .exceptionallyCompose(
+                        IoFutures.catching(IOException.class, failure -> failedFuture(unavailable(failure))));
         CompletableFuture<T> deposited = context.runtime().request(() -> deposits.add(responsible, sender, translated));
         if (deposited.isDone()) {
             return deposited;
@@ -195,7 +197,9 @@ public final class AttachmentService implements LedgerAttachments {
             List<Reading> readings = new ArrayList<>();
             context.store()
                     .log()
-                    .forEach(day.toEpochDay(), line -> AttachmentAccessLog.parse(line).forEach(readings::add));
+                    .forEach(
+                            day.toEpochDay(),
+                            line -> AttachmentAccessLog.parse(line).forEach(readings::add));
             return completedFuture(readings);
         });
     }
@@ -203,8 +207,9 @@ public final class AttachmentService implements LedgerAttachments {
     @Override
     public List<Custodian> audit(Hash commitment) {
         return await(() -> {
-            Registration entry =
-                    context.registry().entry(commitment).orElseThrow(() -> new IOException("no final call references it"));
+            Registration entry = context.registry()
+                    .entry(commitment)
+                    .orElseThrow(() -> new IOException("no final call references it"));
             List<Custodian> custodians = context.registry().rules(entry).present();
             return completedFuture(custodians.stream()
                     .filter(custodian -> !delivers(custodian, commitment))
@@ -217,7 +222,8 @@ public final class AttachmentService implements LedgerAttachments {
         try {
             ChunkSource copy = context.registry().isSelf(custodian)
                     ? context.files().source(commitment)
-                    : RemoteChunks.forCopy(context, custodian.node(), commitment, CustodianClient.SlowPeerPolicy.INCLUDE_SLOW)
+                    : RemoteChunks.forCopy(
+                                    context, custodian.node(), commitment, CustodianClient.SlowPeerPolicy.INCLUDE_SLOW)
                             .blocking();
             AttachmentContent.verify(copy, commitment);
             return true;

@@ -24,10 +24,12 @@ final class AuditFindings {
 
     /** Sets the organisations whose custodians lack an attachment. */
     synchronized void put(Hash commitment, List<String> custodians) {
-        List<String> before = custodians.isEmpty() ? missingCopies.remove(commitment) : missingCopies.put(commitment, custodians);
+        List<String> before =
+                custodians.isEmpty() ? missingCopies.remove(commitment) : missingCopies.put(commitment, custodians);
         custodians.forEach(custodian -> byCustodian.merge(custodian, 1L, Long::sum));
         if (before != null) {
-            before.forEach(custodian -> byCustodian.computeIfPresent(custodian, (same, count) -> count > 1 ? count - 1 : null));
+            before.forEach(custodian ->
+                    byCustodian.computeIfPresent(custodian, (same, count) -> count > 1 ? count - 1 : null));
         }
     }
 

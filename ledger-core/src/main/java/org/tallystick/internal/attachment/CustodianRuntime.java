@@ -176,7 +176,8 @@ final class CustodianRuntime {
         unanswered.forEach(response -> response.completeExceptionally(new LedgerClosedException()));
         if (!drained.isDone()) {
             runtime.schedule(SystemRuntime.DRAIN_TIMEOUT, this::interruptTasks);
-            runtime.schedule(SystemRuntime.DRAIN_TIMEOUT.plus(SystemRuntime.INTERRUPT_TIMEOUT), () -> drained.complete(null));
+            runtime.schedule(
+                    SystemRuntime.DRAIN_TIMEOUT.plus(SystemRuntime.INTERRUPT_TIMEOUT), () -> drained.complete(null));
             drained.join();
         }
     }

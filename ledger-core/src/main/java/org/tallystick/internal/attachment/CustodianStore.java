@@ -73,7 +73,8 @@ record CustodianStore(
         Map<String, Long> existingFiles = volume.open();
         VolumeMarker marker = new VolumeMarker(volume, existingFiles, note);
         VolumeQuotas shares = new VolumeQuotas(volume);
-        AttachmentAccessLog log = new AttachmentAccessLog(volume, existingFiles, marker, shares, AttachmentAccessLog.MAX_LINES_PER_DAY, clock);
+        AttachmentAccessLog log = new AttachmentAccessLog(
+                volume, existingFiles, marker, shares, AttachmentAccessLog.MAX_LINES_PER_DAY, clock);
 
         KeyRing ring = openKeyRing(setup, existingFiles, log, owner);
         requireOwner(ring.label(), owner);
@@ -82,7 +83,8 @@ record CustodianStore(
         if (lostFiles.isPresent()) {
             lostFiles.get().throwUnlessIn(declared);
         } else if (!ring.label().isNone() && !ring.label().lossDeclared()) {
-            Optional<StoreLossException> lostCopies = lossOfLastCopies(existingFiles, ring.label(), marker, lacksALastCopy);
+            Optional<StoreLossException> lostCopies =
+                    lossOfLastCopies(existingFiles, ring.label(), marker, lacksALastCopy);
             if (lostCopies.isPresent()) {
                 lostCopies.get().throwUnlessIn(declared);
             }
@@ -105,7 +107,8 @@ record CustodianStore(
     }
 
     /** If the keys are lost and the operator has declared it, restarts the log and replaces the ring. */
-    private static KeyRing openKeyRing(CustodianSetup setup, Map<String, Long> existingFiles, AttachmentAccessLog log, Hash owner)
+    private static KeyRing openKeyRing(
+            CustodianSetup setup, Map<String, Long> existingFiles, AttachmentAccessLog log, Hash owner)
             throws IOException {
         try {
             return new KeyRing(setup.store(), setup.vault(), existingFiles);
@@ -139,7 +142,10 @@ record CustodianStore(
      * it permanently, even if the file merely has not been copied yet.
      */
     private static Optional<StoreLossException> lossOfLastCopies(
-            Map<String, Long> existingFiles, StoreLabel label, VolumeMarker marker, Predicate<Set<Hash>> lacksALastCopy) {
+            Map<String, Long> existingFiles,
+            StoreLabel label,
+            VolumeMarker marker,
+            Predicate<Set<Hash>> lacksALastCopy) {
         Set<Hash> present = existingFiles.entrySet().stream()
                 .flatMap(file -> SealedFile.named(file.getKey(), file.getValue()).stream())
                 .map(SealedFile::commitment)
@@ -154,8 +160,8 @@ record CustodianStore(
     }
 
     /** Throws {@link StoreLossException} instead if the operator has not declared the loss. */
-    private static void restartLogIfLost(AttachmentAccessLog log, StoreLabel label, VolumeMarker marker, Set<String> declared)
-            throws IOException {
+    private static void restartLogIfLost(
+            AttachmentAccessLog log, StoreLabel label, VolumeMarker marker, Set<String> declared) throws IOException {
         if (!label.isNone()
                 && (!log.isIntact() || marker.missesReadings(label.mark().id(), log))) {
             new StoreLossException("files of the access log (log-*) are missing or truncated", "log " + label.mark())
@@ -165,10 +171,12 @@ record CustodianStore(
     }
 
     /** A new store, or one that replaces a lost one, need not have the file yet. */
-    private static void requireStoredOrDeclaredLost(DerivedDataLocations derived, StoreLabel label, Set<String> declared)
-            throws IOException {
+    private static void requireStoredOrDeclaredLost(
+            DerivedDataLocations derived, StoreLabel label, Set<String> declared) throws IOException {
         if (!derived.isStored() && !label.isNone() && !label.lossDeclared()) {
-            new StoreLossException("the file " + DerivedDataLocations.FILE + " is missing or corrupt", "derived " + label.mark())
+            new StoreLossException(
+                            "the file " + DerivedDataLocations.FILE + " is missing or corrupt",
+                            "derived " + label.mark())
                     .throwUnlessIn(declared);
         }
     }

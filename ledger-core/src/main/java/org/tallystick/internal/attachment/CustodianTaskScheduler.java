@@ -42,7 +42,8 @@ final class CustodianTaskScheduler {
     private final List<RecurringTask> tasks;
     private int idleHeartbeats; // on the timer
 
-    CustodianTaskScheduler(CustodianContext context, CustodianOptions options, AttachmentCopier copier, UnreferencedDeposits unnamed) {
+    CustodianTaskScheduler(
+            CustodianContext context, CustodianOptions options, AttachmentCopier copier, UnreferencedDeposits unnamed) {
         this.context = context;
         this.replicator = new Replicator(context, copier);
         this.auditor = new CustodyAuditor(context, options.auditInterval());
@@ -54,7 +55,8 @@ final class CustodianTaskScheduler {
                 options.holdsFor(),
                 executor,
                 new AttachmentRegistryScanner(context, unnamed, replicator, auditor),
-                new ExpiredDepositSweeper(context.link(), context.runtime(), context.registry(), context.files(), unnamed),
+                new ExpiredDepositSweeper(
+                        context.link(), context.runtime(), context.registry(), context.files(), unnamed),
                 enforcer);
 
         CustodianRuntime runtime = context.runtime();
@@ -126,7 +128,11 @@ final class CustodianTaskScheduler {
 
     /** Copies that are missing here or elsewhere, or that the ledger has lost track of. */
     List<String> warnings() {
-        return Stream.of(replicator.warnings(), auditor.findings().warnings(), reconciler.warnings(), enforcer.warnings())
+        return Stream.of(
+                        replicator.warnings(),
+                        auditor.findings().warnings(),
+                        reconciler.warnings(),
+                        enforcer.warnings())
                 .flatMap(List::stream)
                 .toList();
     }

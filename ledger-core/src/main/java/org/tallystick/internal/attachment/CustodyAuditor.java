@@ -98,8 +98,9 @@ final class CustodyAuditor {
 
     /** Clears a class's warning once it has a second custodian again. */
     private void reviewClassOf(Hash lastCopy) {
-        Optional<Registration> entry =
-                context.registry().entry(lastCopy).filter(found -> found.erasure().isEmpty());
+        Optional<Registration> entry = context.registry()
+                .entry(lastCopy)
+                .filter(found -> found.erasure().isEmpty());
         if (entry.isEmpty()) {
             findings.remove(lastCopy);
         } else if (!isLastCustodian(context.registry().rules(entry.get()))) {
@@ -119,7 +120,8 @@ final class CustodyAuditor {
     /** Only the first attempt reads the own copy in full. */
     private CompletableFuture<Boolean> audit(PayerBacklog.Job job) throws IOException {
         Hash commitment = job.commitment();
-        Optional<AttachmentRegistryClient.Assignment> assignment = context.registry().assignment(commitment);
+        Optional<AttachmentRegistryClient.Assignment> assignment =
+                context.registry().assignment(commitment);
         boolean isFirstAttempt = job.failures() == 0;
         if (assignment.isEmpty()
                 || !(isFirstAttempt
@@ -147,19 +149,24 @@ final class CustodyAuditor {
                 .toList();
         Map<Custodian, Verdict> verdicts = new LinkedHashMap<>();
         return IoFutures.inSequence(
-                        others, custodian -> challenge(custodian, sample).thenAccept(verdict -> verdicts.put(custodian, verdict)))
+                        others,
+                        custodian ->
+                                challenge(custodian, sample).thenAccept(verdict -> verdicts.put(custodian, verdict)))
                 .thenApply(queriedAll -> verdicts);
     }
 
     private CompletableFuture<Verdict> challenge(Custodian custodian, Sample sample) {
-        return RemoteChunks.forCopy(context, custodian.node(), sample.commitment(), CustodianClient.SlowPeerPolicy.SKIP_SLOW)
+        return RemoteChunks.forCopy(
+                        context, custodian.node(), sample.commitment(), CustodianClient.SlowPeerPolicy.SKIP_SLOW)
                 .fetch(sample.index())
                 .thenApply(
                         chunk -> Bytes.wrap(chunk.bytes()).equals(sample.bytes()) ? Verdict.SHOWN : Verdict.NOT_SHOWN)
                 .exceptionallyCompose(IoFutures.catching(
                         IOException.class,
                         failure -> completedFuture(
-                                failure instanceof CustodianClient.SlowPeerException ? Verdict.POSTPONED : Verdict.NOT_SHOWN)));
+                                failure instanceof CustodianClient.SlowPeerException
+                                        ? Verdict.POSTPONED
+                                        : Verdict.NOT_SHOWN)));
     }
 
     /** Records the findings, and completes with whether every custodian passed. */

@@ -112,7 +112,8 @@ final class CustodyCollector {
 
         /** Has no effect if enough custodians have signed. */
         void end() {
-            LedgerBusyException tooFew = new LedgerBusyException("too few custodians accepted the attachment " + rejections);
+            LedgerBusyException tooFew =
+                    new LedgerBusyException("too few custodians accepted the attachment " + rejections);
             if (signed.keySet().stream().anyMatch(custodian -> !custodian.equals(nodeKey.publicKey()))) {
                 tooFew.initCause(new CopiesLeftException());
             }

@@ -26,17 +26,19 @@ final class DepositQueues {
     }
 
     private final Executor threads;
-    private final Map<String, Partition> partitions = new HashMap<>(); // only those with deposits in flight; guarded by this
+    private final Map<String, Partition> partitions =
+            new HashMap<>(); // only those with deposits in flight; guarded by this
 
     DepositQueues(Executor threads) {
         this.threads = threads;
     }
 
     /** Queues a deposit. The future fails with {@link LedgerBusyException} if the sender has no queue capacity. */
-    synchronized <T> CompletableFuture<T> add(String organisation, AccountId sender, IoFutures.AsyncOperation<T> deposit) {
+    synchronized <T> CompletableFuture<T> add(
+            String organisation, AccountId sender, IoFutures.AsyncOperation<T> deposit) {
         CompletableFuture<T> outcome = new CompletableFuture<>();
-        IoFutures.AsyncOperation<T> reported =
-                () -> IoFutures.start(deposit).whenComplete((value, failure) -> IoFutures.settle(outcome, value, failure));
+        IoFutures.AsyncOperation<T> reported = () ->
+                IoFutures.start(deposit).whenComplete((value, failure) -> IoFutures.settle(outcome, value, failure));
         Partition partition = partitions.computeIfAbsent(organisation, unused -> new Partition());
         if (!partition.waiting.offer(sender, reported)) {
             return failedFuture(new LedgerBusyException("too many queued attachments for this account"));
@@ -52,8 +54,8 @@ final class DepositQueues {
     private synchronized void startNext(String organisation, Partition partition) {
         Optional<IoFutures.AsyncOperation<?>> next = partition.waiting.poll();
         if (next.isPresent()) {
-            threads.execute(
-                    () -> IoFutures.start(next.get()).whenComplete((value, failure) -> startNext(organisation, partition)));
+            threads.execute(() ->
+                    IoFutures.start(next.get()).whenComplete((value, failure) -> startNext(organisation, partition)));
             return;
         }
         partition.inFlight--;

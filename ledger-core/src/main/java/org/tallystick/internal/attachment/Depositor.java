@@ -34,7 +34,11 @@ final class Depositor {
     private final UnreferencedDeposits unreferenced;
     private final TransferLimiter.Throttle throttle;
 
-    Depositor(CustodianContext context, ConsentWaiter consent, CustodyCollector collector, UnreferencedDeposits unreferenced) {
+    Depositor(
+            CustodianContext context,
+            ConsentWaiter consent,
+            CustodyCollector collector,
+            UnreferencedDeposits unreferenced) {
         this.context = context;
         this.consent = consent;
         this.collector = collector;
@@ -91,7 +95,8 @@ final class Depositor {
     private void requireCustodians(ClassRules rules, DataClass dataClass) {
         String name = dataClass.name() + " of " + dataClass.organisation();
         if (!isCustodian(rules)) {
-            throw new NotACustodianException("this node is not a custodian of " + name + ", and only a custodian accepts deposits. "
+            throw new NotACustodianException("this node is not a custodian of " + name
+                    + ", and only a custodian accepts deposits. "
                     + adviceOnCustodians(rules)
                     + "have a controller of " + dataClass.organisation() + " name this node in SetClass. For another"
                     + " organisation's class, use Attachment.keptFor" + adviceOnConsent(rules));
@@ -146,7 +151,8 @@ final class Depositor {
 
     private CompletableFuture<Deposit> collectCustody(Deposit unsigned, ClassRules rules) {
         Hash commitment = unsigned.commitment();
-        return throttle.file(context.files().find(commitment).map(SealedFile::size).orElse(0L))
+        return throttle.file(
+                        context.files().find(commitment).map(SealedFile::size).orElse(0L))
                 .thenCompose(paced -> collector.collect(unsigned, rules))
                 .thenApply(custody -> new Deposit(unsigned.terms(), unsigned.root(), custody))
                 .exceptionallyCompose(IoFutures.catching(LedgerBusyException.class, tooFew -> {

@@ -31,7 +31,8 @@ final class DerivedDataLocations {
     private SortedMap<String, String> ids = new TreeMap<>();
     private boolean stored;
 
-    DerivedDataLocations(AttachmentStore store, Map<String, Long> found, Set<String> declaredLosses) throws IOException {
+    DerivedDataLocations(AttachmentStore store, Map<String, Long> found, Set<String> declaredLosses)
+            throws IOException {
         this.store = store;
         this.declaredLosses = declaredLosses;
         byte[] bytes =
@@ -59,7 +60,7 @@ final class DerivedDataLocations {
             super("This node confirms no erasure, since it no longer deletes derived data through "
                     + String.join(" and ", locations)
                     + ". Start it with the projection, database and listeners that it had. If that data is"
- + " permanently deleted, start it with the setting declare-loss=" + code
+                    + " permanently deleted, start it with the setting declare-loss=" + code
                     + " (in Java: LedgerBuilder.declareLoss).");
         }
     }

@@ -42,7 +42,8 @@ final class ErasureConfirmer {
         this.store = parts.store();
         this.executor = executor;
         this.listeners = listeners;
-        this.rateLimiter = new CustodianCallRateLimiter(CONFIRMATION_BURST, CONFIRMATION_INTERVAL, parts.runtime()::nanoTime);
+        this.rateLimiter =
+                new CustodianCallRateLimiter(CONFIRMATION_BURST, CONFIRMATION_INTERVAL, parts.runtime()::nanoTime);
         this.rollbackDetector = executor.progress().history();
     }
 

@@ -116,7 +116,9 @@ final class ExpiredDepositSweeper {
 
     /** Needs no grace period: a deposit withdrawn in this history had no entry to lose. */
     private void eraseWithdrawn() throws IOException {
-        for (int page = 0; page < MAX_PAGES_OF_WITHDRAWALS && !unreferenced.all().isEmpty(); page++) {
+        for (int page = 0;
+                page < MAX_PAGES_OF_WITHDRAWALS && !unreferenced.all().isEmpty();
+                page++) {
             List<Withdrawal> more = registry.withdrawalsAfter(withdrawalsRead);
             if (more.isEmpty()) {
                 break;
@@ -124,7 +126,8 @@ final class ExpiredDepositSweeper {
             more.forEach(withdrawal -> withdrawn.put(withdrawal.commitment(), withdrawal.validUntil()));
             withdrawalsRead = more.get(more.size() - 1).number();
         }
-        List<Hash> here = unreferenced.all().stream().filter(withdrawn::containsKey).toList();
+        List<Hash> here =
+                unreferenced.all().stream().filter(withdrawn::containsKey).toList();
         files.erase(here);
         here.forEach(unreferenced::remove);
         Instant blockTime = link.head().timestamp();

@@ -57,7 +57,8 @@ public final class KeyRing {
         load();
         if (root.isEmpty() && existingFiles.keySet().stream().anyMatch(name -> name.startsWith(SealedFile.PREFIX))) {
             throw new StoreLossException(
-                    "there are attachments, but the vault has no root key", "files " + new TreeSet<>(existingFiles.keySet()));
+                    "there are attachments, but the vault has no root key",
+                    "files " + new TreeSet<>(existingFiles.keySet()));
         }
     }
 
@@ -67,7 +68,8 @@ public final class KeyRing {
     }
 
     /** Makes an empty ring, and destroys whatever keys the vault and the store had. */
-    static KeyRing replacingLost(AttachmentStore store, KeyVault vault, Map<String, Long> existingFiles, StoreLabel label)
+    static KeyRing replacingLost(
+            AttachmentStore store, KeyVault vault, Map<String, Long> existingFiles, StoreLabel label)
             throws IOException {
         KeyRing ring = new KeyRing(store, vault);
         ring.recordFiles(existingFiles);
@@ -113,7 +115,7 @@ public final class KeyRing {
         VolumeChangedException(String part) {
             super("The " + part
                     + " of the attachments is no longer the one that this node has opened. The node confirms no"
- + " erasures meanwhile. Mount it again, or restart the node to declare its loss.");
+                    + " erasures meanwhile. Mount it again, or restart the node to declare its loss.");
         }
     }
 
@@ -227,7 +229,8 @@ public final class KeyRing {
         return new AesGcm(key)
                 .open(0, store.read(name(key), 0, files.get(name(key)).intValue()))
                 .filter(plain -> plain.length >= StoreLabel.SIZE)
-                .orElseThrow(() -> new StoreLossException("the file " + name(key) + " is corrupt", mismatch(underRoot)));
+                .orElseThrow(
+                        () -> new StoreLossException("the file " + name(key) + " is corrupt", mismatch(underRoot)));
     }
 
     /** Identifies both sides, so that the same wrong vault with a later store yields a different loss code. */

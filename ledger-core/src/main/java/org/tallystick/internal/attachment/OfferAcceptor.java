@@ -64,7 +64,8 @@ final class OfferAcceptor {
         }
     }
 
-    private CompletableFuture<Void> copy(NodeId from, Deposit deposit, TransferLimiter.Throttle throttle) throws IOException {
+    private CompletableFuture<Void> copy(NodeId from, Deposit deposit, TransferLimiter.Throttle throttle)
+            throws IOException {
         Hash commitment = deposit.commitment();
         UnreferencedDeposits.Origin origin =
                 new UnreferencedDeposits.Origin(from, deposit.terms().depositor());
@@ -72,8 +73,8 @@ final class OfferAcceptor {
         // Charge the offering node; otherwise one custodian could exhaust the quota of the class's organisation.
         String payer =
                 context.registry().organisationOf(from).orElseThrow(() -> new IOException("your node is not a member"));
-        AttachmentCopier.CopyRequest wanted =
-                new AttachmentCopier.CopyRequest(commitment, payer, deposit.terms().validUntil());
+        AttachmentCopier.CopyRequest wanted = new AttachmentCopier.CopyRequest(
+                commitment, payer, deposit.terms().validUntil());
         return copier.copyOffered(from.key(), wanted, throttle).thenRun(() -> {
             unreferenced.add(commitment, origin);
             if (context.registry().entry(commitment).isPresent()) { // the scanner may have passed its entry already

@@ -113,7 +113,8 @@ final class PayerBacklog {
         long lateBefore = nanoTime.getAsLong() - OVERDUE_THRESHOLD.toNanos();
         SortedMap<String, Integer> sizes = new TreeMap<>();
         partitions.forEach((payer, partition) -> {
-            if (partition.failing > 0 || (!partition.jobs.isEmpty() && partition.jobs.first().dueAt() <= lateBefore)) {
+            if (partition.failing > 0
+                    || (!partition.jobs.isEmpty() && partition.jobs.first().dueAt() <= lateBefore)) {
                 sizes.put(payer, partition.jobs.size());
             }
         });
@@ -164,10 +165,7 @@ final class PayerBacklog {
         Job job = next.get();
         return IoFutures.start(() -> attempt.run(job)).handle((isFinished, failure) -> {
             if (failure != null) {
-                LOG.debug(
-                        "the task for attachment {} failed; retrying",
-                        job.commitment(),
-                        SafeText.thrown(failure));
+                LOG.debug("the task for attachment {} failed; retrying", job.commitment(), SafeText.thrown(failure));
             }
             settle(job, failure == null && isFinished);
             return true;
@@ -182,8 +180,8 @@ final class PayerBacklog {
 
     private synchronized void settle(Job job, boolean finished) {
         if (remove(job.commitment()) && !finished) {
-            long pause =
-                    Math.min(INITIAL_BACKOFF.toNanos() << Math.min(job.failures(), MAX_DOUBLINGS), maxBackoff.toNanos());
+            long pause = Math.min(
+                    INITIAL_BACKOFF.toNanos() << Math.min(job.failures(), MAX_DOUBLINGS), maxBackoff.toNanos());
             insert(new Job(job.payer(), job.commitment(), nanoTime.getAsLong() + pause, job.failures() + 1));
         }
     }

@@ -60,7 +60,8 @@ final class PeerQueues {
         }
         queue.waiting.incrementAndGet();
         queue.last = queue.last
-                .thenComposeAsync(previous -> queue.isDropped ? IoFutures.done() : request.apply(queue.throttle), threads)
+                .thenComposeAsync(
+                        previous -> queue.isDropped ? IoFutures.done() : request.apply(queue.throttle), threads)
                 .handle((served, failure) -> queue.waiting.decrementAndGet());
         return true;
     }

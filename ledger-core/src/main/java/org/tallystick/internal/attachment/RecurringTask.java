@@ -75,10 +75,7 @@ final class RecurringTask {
         boolean isNew = problem.isEmpty() && !(cause instanceof LedgerClosedException);
         problem = Optional.of(describe(cause));
         if (isNew) {
-            LOG.warn(
-                    "the attachment task {} failed; retrying every second",
-                    verb,
-                    SafeText.thrown(cause));
+            LOG.warn("the attachment task {} failed; retrying every second", verb, SafeText.thrown(cause));
         }
     }
 
@@ -110,7 +107,8 @@ final class RecurringTask {
     private String describe(Throwable cause) {
         if (cause instanceof StoreLossException loss) {
             return "This node serves no attachments and confirms no erasures: " + loss.advice() + ".";
-        } else if (cause instanceof KeyRing.VolumeChangedException || cause instanceof DerivedDataLocations.UnreachableLocationException) {
+        } else if (cause instanceof KeyRing.VolumeChangedException
+                || cause instanceof DerivedDataLocations.UnreachableLocationException) {
             return cause.getMessage();
         }
         return "This node cannot " + verb + " attachments; see the log.";

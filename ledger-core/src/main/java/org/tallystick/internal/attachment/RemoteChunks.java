@@ -31,27 +31,38 @@ final class RemoteChunks {
     private final AtomicInteger retriesLeft = new AtomicInteger(MAX_RETRIES);
     private volatile boolean hasResponded;
 
-    private RemoteChunks(CustodianContext context, Hash commitment, IntFunction<CompletableFuture<Bytes>> requestChunk) {
+    private RemoteChunks(
+            CustodianContext context, Hash commitment, IntFunction<CompletableFuture<Bytes>> requestChunk) {
         this.context = context;
         this.commitment = commitment;
         this.requestChunk = requestChunk;
     }
 
     /** Requests chunks as a custodian. */
-    static RemoteChunks forCopy(CustodianContext context, PublicKey custodian, Hash commitment, CustodianClient.SlowPeerPolicy slowPeerPolicy) {
+    static RemoteChunks forCopy(
+            CustodianContext context,
+            PublicKey custodian,
+            Hash commitment,
+            CustodianClient.SlowPeerPolicy slowPeerPolicy) {
         return new RemoteChunks(
                 context,
                 commitment,
-                index -> context.peers().request(custodian, new PeerRequest.CopyChunk(commitment, index), slowPeerPolicy));
+                index -> context.peers()
+                        .request(custodian, new PeerRequest.CopyChunk(commitment, index), slowPeerPolicy));
     }
 
     /** Requests chunks on behalf of a reader. */
     static RemoteChunks forReader(
-            CustodianContext context, PublicKey custodian, Hash commitment, ReadTicket ticket, CustodianClient.SlowPeerPolicy slowPeerPolicy) {
+            CustodianContext context,
+            PublicKey custodian,
+            Hash commitment,
+            ReadTicket ticket,
+            CustodianClient.SlowPeerPolicy slowPeerPolicy) {
         return new RemoteChunks(
                 context,
                 commitment,
-                index -> context.peers().request(custodian, new PeerRequest.ReadChunk(commitment, index, ticket), slowPeerPolicy));
+                index -> context.peers()
+                        .request(custodian, new PeerRequest.ReadChunk(commitment, index, ticket), slowPeerPolicy));
     }
 
     /** Fetches a chunk without verifying it. */
@@ -70,7 +81,8 @@ final class RemoteChunks {
     }
 
     private CompletableFuture<Bytes> retry(int index, IOException failure) throws IOException {
-        boolean isFinal = failure instanceof SealedChannel.Denied || failure instanceof CustodianClient.SlowPeerException;
+        boolean isFinal =
+                failure instanceof SealedChannel.Denied || failure instanceof CustodianClient.SlowPeerException;
         if (isFinal || !hasResponded || retriesLeft.getAndDecrement() <= 0) {
             throw failure;
         }

@@ -77,7 +77,8 @@ final class Replicator {
         if (context.files().hasIntact(job.commitment()) || context.files().verify(job.commitment())) {
             return completedFuture(true);
         }
-        Optional<AttachmentRegistryClient.Assignment> assignment = context.registry().assignment(job.commitment());
+        Optional<AttachmentRegistryClient.Assignment> assignment =
+                context.registry().assignment(job.commitment());
         if (assignment.isEmpty()) {
             return completedFuture(true);
         }
@@ -121,7 +122,7 @@ final class Replicator {
                 .map(queue -> "This node lacks " + queue.getValue() + " of the attachments that it stores for "
                         + SafeText.line(queue.getKey())
                         + ", and is requesting them from the other custodians. If this persists, check this disk and"
- + " their nodes.")
+                        + " their nodes.")
                 .toList();
     }
 }

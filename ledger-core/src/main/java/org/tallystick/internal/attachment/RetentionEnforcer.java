@@ -31,8 +31,7 @@ final class RetentionEnforcer {
     private final AttachmentAccessLog log;
     private final Map<String, CustodianCallRateLimiter> foreignExpiries = new HashMap<>(); // by organisation
     private final RestoreGracePeriod gracePeriod;
-    private volatile List<String> deferred =
-            List.of(); // the organisations whose erasures the last round has held back
+    private volatile List<String> deferred = List.of(); // the organisations whose erasures the last round has held back
     private ChainRollbackDetector rollbackDetector;
     private long anchoredDay; // the last day whose root that history has
 
@@ -58,9 +57,10 @@ final class RetentionEnforcer {
     List<String> warnings() {
         return deferred.stream()
                 .map(organisation -> "The ledger may have been rolled back, so this node holds back the erasures of "
-                        + SafeText.line(organisation) + " that are due, for up to an hour or until the next start. If lost blocks had cancelled one"
- + " or extended a retention period, use SetHold now, or stop the node and restore a later"
- + " backup.")
+                        + SafeText.line(organisation)
+                        + " that are due, for up to an hour or until the next start. If lost blocks had cancelled one"
+                        + " or extended a retention period, use SetHold now, or stop the node and restore a later"
+                        + " backup.")
                 .toList();
     }
 
@@ -86,13 +86,16 @@ final class RetentionEnforcer {
 
     private CompletableFuture<Void> expire(String organisation) {
         boolean isOwn = registry.ownOrganisation().equals(Optional.of(organisation));
-        return isOwn || rateLimiterFor(organisation).tryAcquire() ? registry.call(new Expire(organisation)) : IoFutures.done();
+        return isOwn || rateLimiterFor(organisation).tryAcquire()
+                ? registry.call(new Expire(organisation))
+                : IoFutures.done();
     }
 
     private CustodianCallRateLimiter rateLimiterFor(String organisation) {
         return foreignExpiries.computeIfAbsent(
                 organisation,
-                unused -> new CustodianCallRateLimiter(FOREIGN_EXPIRY_BURST, FOREIGN_EXPIRY_INTERVAL, runtime::nanoTime));
+                unused ->
+                        new CustodianCallRateLimiter(FOREIGN_EXPIRY_BURST, FOREIGN_EXPIRY_INTERVAL, runtime::nanoTime));
     }
 
     private CompletableFuture<Void> anchorPastDays() throws IOException {

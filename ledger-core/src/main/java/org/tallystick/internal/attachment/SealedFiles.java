@@ -55,7 +55,12 @@ public final class SealedFiles {
                 existingFiles);
     }
 
-    SealedFiles(AttachmentStore store, KeyRing ring, VolumeMarker marker, VolumeQuotas quotas, Map<String, Long> existingFiles)
+    SealedFiles(
+            AttachmentStore store,
+            KeyRing ring,
+            VolumeMarker marker,
+            VolumeQuotas quotas,
+            Map<String, Long> existingFiles)
             throws IOException {
         this.store = store;
         this.ring = ring;

@@ -56,6 +56,7 @@ final class StoreLossException extends IOException {
     String advice() {
         return getMessage()
                 + ". Mount or put back the attachments and the vault that this node last used. If they are"
- + " permanently lost, start it with the setting declare-loss=" + code + " (in Java: LedgerBuilder.declareLoss)";
+                + " permanently lost, start it with the setting declare-loss=" + code
+                + " (in Java: LedgerBuilder.declareLoss)";
     }
 }

@@ -78,7 +78,10 @@ final class SubjectAccess {
             return IoFutures.done();
         }
         return context.peers()
-                .request(request.custodian(), new PeerRequest.Readings(commitments), CustodianClient.SlowPeerPolicy.SKIP_SLOW)
+                .request(
+                        request.custodian(),
+                        new PeerRequest.Readings(commitments),
+                        CustodianClient.SlowPeerPolicy.SKIP_SLOW)
                 .thenAccept(response -> responses.put(request, response))
                 .exceptionally(unanswered -> null);
     }

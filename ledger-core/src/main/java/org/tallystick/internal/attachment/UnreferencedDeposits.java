@@ -65,7 +65,8 @@ final class UnreferencedDeposits {
 
     /** Throws {@link LedgerBusyException} if the account or its node has used up its quota. */
     void requireQuota(Origin origin) {
-        if (isUsedUp(origin::equals, 1) || isUsedUp(other -> other.node().equals(origin.node()), ACCOUNT_QUOTAS_PER_NODE)) {
+        if (isUsedUp(origin::equals, 1)
+                || isUsedUp(other -> other.node().equals(origin.node()), ACCOUNT_QUOTAS_PER_NODE)) {
             throw new LedgerBusyException(
                     "an account may have 500 attachments and 128 MiB that no final call names, and a node eight times as much");
         }
@@ -77,7 +78,8 @@ final class UnreferencedDeposits {
                 .flatMap(deposit -> files.find(deposit.getKey()).stream())
                 .mapToLong(SealedFile::size)
                 .summaryStatistics();
-        return sizes.getCount() >= accounts * MAX_FILES_PER_ACCOUNT || sizes.getSum() >= accounts * MAX_BYTES_PER_ACCOUNT;
+        return sizes.getCount() >= accounts * MAX_FILES_PER_ACCOUNT
+                || sizes.getSum() >= accounts * MAX_BYTES_PER_ACCOUNT;
     }
 
     /** How long the oldest deposit has waited for its call; zero if there is none. */

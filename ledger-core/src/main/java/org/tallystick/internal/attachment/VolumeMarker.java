@@ -45,7 +45,8 @@ final class VolumeMarker {
     private long held;
     private Watermark watermark;
 
-    VolumeMarker(AttachmentStore volume, Map<String, Long> existingFiles, VolumeMarkerRecord markerRecord) throws IOException {
+    VolumeMarker(AttachmentStore volume, Map<String, Long> existingFiles, VolumeMarkerRecord markerRecord)
+            throws IOException {
         this.volume = volume;
         this.markerRecord = markerRecord;
         int size = (int) Math.min(existingFiles.getOrDefault(COUNTER, 0L), COUNTER_BYTES);

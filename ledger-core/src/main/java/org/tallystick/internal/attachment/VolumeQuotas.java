@@ -67,8 +67,8 @@ final class VolumeQuotas {
     synchronized void requireCapacity(String organisation, long files, long bytes) throws IOException {
         String tag = tagOf(organisation);
         Usage wanted = new Usage(files, bytes);
-        long allBytes =
-                store.freeBytes() + used.values().stream().mapToLong(Usage::bytes).sum();
+        long allBytes = store.freeBytes()
+                + used.values().stream().mapToLong(Usage::bytes).sum();
         long allFiles = Math.min(SealedFiles.MAX_FILES, allBytes / BYTES_PER_INODE);
         if (!fits(tag, wanted, Usage::bytes, allBytes) || (files > 0 && !fits(tag, wanted, Usage::files, allFiles))) {
             rejected.add(organisation);
@@ -105,7 +105,7 @@ final class VolumeQuotas {
                 .map(organisation ->
                         "This node has rejected an attachment or a read request because " + SafeText.line(organisation)
                                 + " has used up its quota of the storage. Enlarge the attachment volume, or ask that"
- + " organisation to erase some.")
+                                + " organisation to erase some.")
                 .toList();
     }
 }

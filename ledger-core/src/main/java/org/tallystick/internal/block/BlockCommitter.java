@@ -98,7 +98,7 @@ public final class BlockCommitter {
                         new SubmitResult.Indeterminate(
                                 passed.id(),
                                 "its sequence number was used in blocks that this node skipped; query a node that stores"
- + " them for the outcome of this transaction")));
+                                        + " them for the outcome of this transaction")));
         mempool.dropExpired(head.header().timestamp()).forEach(this::drop);
         admission.dropDisallowed(); // epochs may have ended meanwhile
         mempool.dropUnauthorized(account -> true, head).forEach(this::drop);

@@ -164,7 +164,8 @@ public final class BlockProcessor {
 
     /** Stops the node if it lacks the versions needed to execute the successor of a final block. */
     public void requireVersions(BlockState block) {
-        blockValidator.contracts()
+        blockValidator
+                .contracts()
                 .missingAfter(block)
                 .ifPresent(missing -> lifecycle.fail(new Failure.VersionMissing(missing)));
     }
@@ -191,13 +192,16 @@ public final class BlockProcessor {
             }
             Optional<PreparedBlockCache.Prepared> ahead = prepared.take(block);
             Structure form = ahead.isPresent()
-                    ? blockValidator.checkStructure(block, parent.get(), ahead.get().transactions())
+                    ? blockValidator.checkStructure(
+                            block, parent.get(), ahead.get().transactions())
                     : blockValidator.checkStructure(block, parent.get(), mempool::withLeaves);
             if (form instanceof Structure.Invalid bad) {
                 done.accept(new CheckResult.Invalid(bad.reason()));
             } else if (form instanceof Structure.Read read) {
                 if (ahead.isPresent()) {
-                    ahead.get().signaturesValid().thenAccept(good -> signaturesChecked(block, certified, read, good, executor, done));
+                    ahead.get()
+                            .signaturesValid()
+                            .thenAccept(good -> signaturesChecked(block, certified, read, good, executor, done));
                 } else {
                     checkSignatures(block, certified, read, executor, done);
                 }
@@ -211,7 +215,11 @@ public final class BlockProcessor {
     }
 
     private void checkSignatures(
-            ProposedBlock block, boolean certified, Structure.Read read, Executor executor, Consumer<CheckResult> done) {
+            ProposedBlock block,
+            boolean certified,
+            Structure.Read read,
+            Executor executor,
+            Consumer<CheckResult> done) {
         if (read.fresh().isEmpty()) {
             execute(block, certified, read.transactions(), done);
             return;

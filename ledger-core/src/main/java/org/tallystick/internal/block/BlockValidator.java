@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.chain.RecoveryBlock;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
@@ -15,6 +14,7 @@ import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.mempool.TransactionValidator;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
@@ -86,7 +86,8 @@ public record BlockValidator(Hash chainId, ContractResolver contracts, Transacti
         Parameters parameters = parent.epochInfo().config().parameters();
         Optional<String> bad = checkHeader(block, parent.header(), parameters)
                 .or(() -> checkTransactions(block, parameters, transactions));
-        return bad.<Structure>map(Structure.Invalid::new).orElseGet(() -> new Structure.Read(transactions, transactions));
+        return bad.<Structure>map(Structure.Invalid::new)
+                .orElseGet(() -> new Structure.Read(transactions, transactions));
     }
 
     private Optional<String> checkTransactions(
@@ -133,7 +134,8 @@ public record BlockValidator(Hash chainId, ContractResolver contracts, Transacti
             return Optional.of("timestamp " + header.timestamp() + " is not above the parent's, " + parent.timestamp());
         }
         if (RecoveryBlock.isRecovery(header)) {
-            return Optional.of("a recovery block cannot be proposed by validators; it requires the governors' certificate");
+            return Optional.of(
+                    "a recovery block cannot be proposed by validators; it requires the governors' certificate");
         }
         if (!header.configHash().equals(parent.nextConfigHash())) {
             return Optional.of("the header does not match the active validators and parameters");

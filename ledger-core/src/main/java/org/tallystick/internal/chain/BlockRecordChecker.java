@@ -31,7 +31,8 @@ import org.tallystick.spi.storage.WriteBatch;
  *
  * @param current the active configuration after the last final block
  */
-public record BlockRecordChecker(StoreReader store, Genesis genesis, Supplier<LedgerConfig> current, CertificateCheck certificateCheck) {
+public record BlockRecordChecker(
+        StoreReader store, Genesis genesis, Supplier<LedgerConfig> current, CertificateCheck certificateCheck) {
     private static final int MAX = Integer.MAX_VALUE;
     private static final String CONFIG = "the configuration of the next epoch";
 
@@ -150,7 +151,8 @@ public record BlockRecordChecker(StoreReader store, Genesis genesis, Supplier<Le
         Examined run(boolean withBody) {
             Optional<BlockHeader> header = header(withBody);
             header.ifPresent(intact -> checkDependentRecords(intact, withBody));
-            return new Examined(height, header, List.copyOf(corrupt), List.copyOf(unrepaired), certificateUnrepaired, changes);
+            return new Examined(
+                    height, header, List.copyOf(corrupt), List.copyOf(unrepaired), certificateUnrepaired, changes);
         }
 
         private void checkDependentRecords(BlockHeader header, boolean withBody) {
@@ -252,7 +254,8 @@ public record BlockRecordChecker(StoreReader store, Genesis genesis, Supplier<Le
         }
 
         private void certificate(BlockHeader header, Hash hash) {
-            Optional<Bytes> other = replacement.map(StoredBlock::certificate)
+            Optional<Bytes> other = replacement
+                    .map(StoredBlock::certificate)
                     .filter(found -> found.size() > 0
                             && certificateCheck.isFinal(header, hash, found).orElse(false));
             boolean intact;
@@ -262,7 +265,9 @@ public record BlockRecordChecker(StoreReader store, Genesis genesis, Supplier<Le
                     other.ifPresent(found -> changes.put(ColumnFamily.CERTIFICATES, key, found.toArray()));
                 }
                 intact = stored == null
-                        || certificateCheck.isFinal(header, hash, Bytes.wrap(stored)).orElse(true);
+                        || certificateCheck
+                                .isFinal(header, hash, Bytes.wrap(stored))
+                                .orElse(true);
             } catch (StorageException e) {
                 e.requireCorrupt();
                 intact = false;

@@ -93,7 +93,8 @@ public record ChainReader(StoreReader store) {
     }
 
     /** Reports corruption only if there is no earlier block to return. */
-    private static Optional<StoredBlock> readUnlessCorrupt(Supplier<Optional<StoredBlock>> read, boolean reportCorruption) {
+    private static Optional<StoredBlock> readUnlessCorrupt(
+            Supplier<Optional<StoredBlock>> read, boolean reportCorruption) {
         return reportCorruption ? read.get() : StorageException.unlessCorrupt(read);
     }
 
@@ -137,7 +138,9 @@ public record ChainReader(StoreReader store) {
     private Optional<BlockHeader> linkedHeader(long height) {
         Optional<BlockHeader> own = header(height);
         Optional<BlockHeader> confirmingHeader = own;
-        for (long at = height; confirmingHeader.filter(this::mayBeUnconfirmedTransition).isPresent(); at++) {
+        for (long at = height;
+                confirmingHeader.filter(this::mayBeUnconfirmedTransition).isPresent();
+                at++) {
             confirmingHeader = header(at + 1);
         }
         return confirmingHeader.isPresent() ? own : Optional.empty();
@@ -168,11 +171,14 @@ public record ChainReader(StoreReader store) {
     public Optional<LedgerConfig> config(long epoch) {
         try {
             Optional<LedgerConfig> config = configRecord(epoch);
-            return config.isPresent() ? config : EpochTransitionStore.read(store, epoch).map(EpochTransitionStore.Change::next);
+            return config.isPresent()
+                    ? config
+                    : EpochTransitionStore.read(store, epoch).map(EpochTransitionStore.Change::next);
         } catch (StorageException e) {
             e.requireCorrupt();
-            return Optional.of(
-                    EpochTransitionStore.read(store, epoch).map(EpochTransitionStore.Change::next).orElseThrow(() -> e));
+            return Optional.of(EpochTransitionStore.read(store, epoch)
+                    .map(EpochTransitionStore.Change::next)
+                    .orElseThrow(() -> e));
         }
     }
 

@@ -46,8 +46,8 @@ final class EpochRecords {
             }
             Optional<LedgerConfig> config = step.map(EpochTransitionStore.Change::next)
                     .filter(this::isExpected)
-                    .or(() ->
-                            readIfIntact(() -> new ChainReader(store).configRecord(at)).filter(this::isExpected));
+                    .or(() -> readIfIntact(() -> new ChainReader(store).configRecord(at))
+                            .filter(this::isExpected));
             if (config.isPresent()) {
                 return config;
             }

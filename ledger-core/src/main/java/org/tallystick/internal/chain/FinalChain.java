@@ -281,7 +281,9 @@ public final class FinalChain {
         }
         all.sort(Comparator.comparing(Located::id));
         all.forEach(placed -> batch.put(
-                ColumnFamily.TRANSACTIONS, placed.id().toArray(), placed.location().encode()));
+                ColumnFamily.TRANSACTIONS,
+                placed.id().toArray(),
+                placed.location().encode()));
     }
 
     static void putHead(WriteBatch batch, long height, MerkleFrontier history) {

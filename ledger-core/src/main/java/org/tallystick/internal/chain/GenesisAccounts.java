@@ -30,8 +30,8 @@ final class GenesisAccounts {
             }
             boolean isShared = record.keys().size() > 1 || !record.delegates().isEmpty();
             if (isShared && ofNodes.contains(account.id())) {
-                throw new LedgerException("the genesis assigns additional keys or delegates to the account " + account.id()
-                        + ", which a node signs with; remove that entry");
+                throw new LedgerException("the genesis assigns additional keys or delegates to the account "
+                        + account.id() + ", which a node signs with; remove that entry");
             }
         }
     }

@@ -93,7 +93,10 @@ public final class GenesisState {
                     .forEach(founder -> balances.merge(StakingContract.ACCOUNT, founder.stake(), Amount::plus));
             changes.putAll(InitialStakes.of(genesis));
         }
-        put(changes, TokenContract.ID, TokenBalances.initialState(FeesContract.asset(economy), economy.symbol(), balances));
+        put(
+                changes,
+                TokenContract.ID,
+                TokenBalances.initialState(FeesContract.asset(economy), economy.symbol(), balances));
         put(changes, FeesContract.ID, FeeRules.initialState(economy, genesis.timestamp()));
     }
 

@@ -17,8 +17,6 @@ import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
-import org.tallystick.internal.limiter.ExecutionLimiter;
-import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.internal.crypto.MerkleProofs;
@@ -26,6 +24,8 @@ import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.ResourceMeter;
+import org.tallystick.internal.limiter.ExecutionLimitError;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
@@ -92,7 +92,9 @@ public final class ProofGenerator {
         }
         Subject what = request.subject();
         if (what instanceof Subject.BlockAt block) {
-            return block.height() > head ? notFinalYet(block.height()) : proveClaims(request, block.height(), List.of());
+            return block.height() > head
+                    ? notFinalYet(block.height())
+                    : proveClaims(request, block.height(), List.of());
         } else if (what instanceof Subject.TransactionWith transaction) {
             return transaction(request, transaction.id());
         } else if (what instanceof Subject.ReceiptOf receipt) {
@@ -124,7 +126,8 @@ public final class ProofGenerator {
         Optional<List<EncodedTransaction>> transactions = reader.transactions(height);
         List<Receipt> receipts = reader.receipts(height);
         if (transactions.isEmpty() || receipts.size() <= index) {
-            return new ProofResult.Pruned("block " + height + " with transaction " + id + " has been pruned on this node");
+            return new ProofResult.Pruned(
+                    "block " + height + " with transaction " + id + " has been pruned on this node");
         }
         List<Hash> leaves =
                 transactions.get().stream().map(EncodedTransaction::leaf).toList();
@@ -147,8 +150,12 @@ public final class ProofGenerator {
         long height = place.get().height();
         List<Receipt> receipts = reader.receipts(height);
         return receipts.size() <= place.get().index()
-                ? new ProofResult.Pruned("block " + height + " with transaction " + id + " has been pruned on this node")
-                : proveClaims(request, height, List.of(receiptClaim(receipts, place.get().index())));
+                ? new ProofResult.Pruned(
+                        "block " + height + " with transaction " + id + " has been pruned on this node")
+                : proveClaims(
+                        request,
+                        height,
+                        List.of(receiptClaim(receipts, place.get().index())));
     }
 
     private static Claim receiptClaim(List<Receipt> receipts, int index) {
@@ -265,7 +272,8 @@ public final class ProofGenerator {
             }
             ancestor = Optional.of(new Ancestor(subject.get(), path.get()));
         }
-        Optional<List<EpochTransition>> steps = EpochTransitionStore.between(view.snapshot(), request.sinceEpoch(), header.get());
+        Optional<List<EpochTransition>> steps =
+                EpochTransitionStore.between(view.snapshot(), request.sinceEpoch(), header.get());
         if (steps.isEmpty()) {
             return new ProofResult.Pruned(
                     "the validator changes since epoch " + request.sinceEpoch() + " are not stored on this node");

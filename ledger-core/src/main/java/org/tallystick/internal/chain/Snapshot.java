@@ -48,7 +48,8 @@ public record Snapshot(
         Hash parent = header.parent();
         for (BlockHeader ancestor : below) {
             if (!HeaderCodec.hash(ancestor).equals(parent)) {
-                throw new IllegalArgumentException("the headers below block " + header.height() + " are not its ancestors");
+                throw new IllegalArgumentException(
+                        "the headers below block " + header.height() + " are not its ancestors");
             }
             parent = ancestor.parent();
         }

@@ -66,7 +66,11 @@ final class StateHistory {
         if (enabled) {
             changes.superseded(before, draft::add);
         }
-        draft.sweep(store, lowest(head, blocksFrom), head, ROWS_SCANNED_PER_BLOCK + ROWS_SCANNED_PER_CHANGE * changes.size());
+        draft.sweep(
+                store,
+                lowest(head, blocksFrom),
+                head,
+                ROWS_SCANNED_PER_BLOCK + ROWS_SCANNED_PER_CHANGE * changes.size());
         StateHistoryExtent next = draft.next(enabled ? head : extent.upTo());
         batch.put(ColumnFamily.META, StateHistoryExtent.KEY, next.encode());
         return new Step(draft.removedBytes, () -> extent = next);

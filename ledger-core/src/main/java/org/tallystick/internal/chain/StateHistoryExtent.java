@@ -98,7 +98,8 @@ record StateHistoryExtent(long from, long upTo, Sweep sweep, long rows, long sum
                 .bytes16(Bytes.wrap(sweep.cursor()))
                 .u64(rows)
                 .u64(sum);
-        return out.u64(StateHistoryValues.rowChecksum(out.toArray(), Sweep.NO_CURSOR)).toArray();
+        return out.u64(StateHistoryValues.rowChecksum(out.toArray(), Sweep.NO_CURSOR))
+                .toArray();
     }
 
     /** The extent when history starts again with the state after a block; existing rows are too old. */

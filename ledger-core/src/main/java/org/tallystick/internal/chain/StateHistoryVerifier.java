@@ -83,8 +83,7 @@ final class StateHistoryVerifier {
         sum += StateHistoryValues.rowChecksum(row.key(), row.value());
         long height = StateHistoryValues.heightIn(row.key());
         if (height <= extent.sweep().done() || height > extent.upTo()) {
-            findings.oldState(
-                    "unexpected historical value for block " + height + ", outside the retained range");
+            findings.oldState("unexpected historical value for block " + height + ", outside the retained range");
         }
         try {
             return StateHistoryValues.valueIn(row.value());

@@ -97,8 +97,8 @@ final class ClassClosure {
     private InvalidCodeException limitExceeded(String limit, String name, String referrer) {
         return new InvalidCodeException(
                 mainClass,
-                "including its dependencies it has more than " + limit + "; the last was " + name + ", which " + referrer
-                        + " needs. A contract cannot use the application's classes or large libraries");
+                "including its dependencies it has more than " + limit + "; the last was " + name + ", which "
+                        + referrer + " needs. A contract cannot use the application's classes or large libraries");
     }
 
     private void addStubs() {

@@ -16,9 +16,9 @@ import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.code.check.Charge;
 import org.tallystick.internal.code.check.MemberResolver;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.model.Bytes;
 
 /**

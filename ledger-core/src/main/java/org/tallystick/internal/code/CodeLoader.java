@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.tallystick.internal.limiter.ExecutionLimiter;
-import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.internal.code.check.MemberResolver;
+import org.tallystick.internal.limiter.ExecutionLimitError;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.model.ContractCode;
 
 /**

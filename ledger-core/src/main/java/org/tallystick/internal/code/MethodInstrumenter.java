@@ -11,10 +11,10 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.tallystick.internal.code.check.Charge;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.Replacements;
 import org.tallystick.internal.limiter.Sizes;
-import org.tallystick.internal.code.check.Charge;
 
 /**
  * Instruments one method with calls to the {@link ExecutionLimiter}. Requires expanded frames.

@@ -8,9 +8,9 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.tallystick.internal.code.check.Charge;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.Sizes;
-import org.tallystick.internal.code.check.Charge;
 
 /**
  * Emits bytecode that charges the {@link ExecutionLimiter} in advance for operations whose cost depends on their operands. Each

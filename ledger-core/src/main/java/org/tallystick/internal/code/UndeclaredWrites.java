@@ -96,8 +96,8 @@ final class UndeclaredWrites extends ClassVisitor {
                 }
             } else if (isRawWrite(name, descriptor) && CallContext.class.isAssignableFrom(load(owner))) {
                 String replacement = name.equals("emit") ? "emit a record that implements Event" : "use a table";
-                problems.add(location + ": CallContext." + name + " writes raw bytes, which the schema cannot describe; "
-                        + replacement);
+                problems.add(location + ": CallContext." + name
+                        + " writes raw bytes, which the schema cannot describe; " + replacement);
             }
         }
 

@@ -41,7 +41,9 @@ public final class ReceiptCodec {
     private ReceiptCodec() {}
 
     public static Bytes encode(Receipt receipt) {
-        return new CanonicalWriter(EXPECTED_BYTES).part(out -> write(receipt, out)).toBytes();
+        return new CanonicalWriter(EXPECTED_BYTES)
+                .part(out -> write(receipt, out))
+                .toBytes();
     }
 
     static void write(Receipt receipt, CanonicalWriter out) {

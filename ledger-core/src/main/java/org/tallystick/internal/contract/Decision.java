@@ -27,8 +27,8 @@ public record Decision(Hash id, Instant preparedAt, List<AccountId> approvers) {
 
     /** The decision on an open proposal. */
     public static Decision on(OpenProposal open, List<AccountId> approvers, StateReader governance) {
-        Instant proposedAt =
-                ActionTracker.lastTime(governance, PROPOSAL, open.proposer().hash().toBytes());
+        Instant proposedAt = ActionTracker.lastTime(
+                governance, PROPOSAL, open.proposer().hash().toBytes());
         return new Decision(open.id(), proposedAt, approvers);
     }
 

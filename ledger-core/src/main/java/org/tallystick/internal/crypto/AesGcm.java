@@ -54,8 +54,8 @@ public final class AesGcm {
         try {
             return sealed.length < OVERHEAD
                     ? Optional.empty()
-                    : Optional.of(
-                            initCipher(Cipher.DECRYPT_MODE, number, sealed).doFinal(sealed, NONCE, sealed.length - NONCE));
+                    : Optional.of(initCipher(Cipher.DECRYPT_MODE, number, sealed)
+                            .doFinal(sealed, NONCE, sealed.length - NONCE));
         } catch (GeneralSecurityException e) {
             return Optional.empty();
         }

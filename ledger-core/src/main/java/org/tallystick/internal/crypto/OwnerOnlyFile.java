@@ -131,7 +131,8 @@ public final class OwnerOnlyFile {
         } catch (AccessDeniedException e) {
             problem = "cannot be read by the user " + System.getProperty("user.name");
         } catch (IOException e) {
-            problem = "cannot be read"; // no cause: it includes the file name, which may be the secret itself by mistake
+            problem =
+                    "cannot be read"; // no cause: it includes the file name, which may be the secret itself by mistake
         }
         throw invalidSecretFile(problem);
     }

@@ -96,7 +96,8 @@ public final class CompactSender {
                 .flatMap(transactions -> compact(broadcast.message(), place.get(), transactions));
     }
 
-    private Optional<byte[]> compact(Bytes message, Effect.BlockBodyRange place, List<EncodedTransaction> transactions) {
+    private Optional<byte[]> compact(
+            Bytes message, Effect.BlockBodyRange place, List<EncodedTransaction> transactions) {
         Set<Hash> old = mempool.heldSince(clock.getAsLong() - age(), transactions);
         List<CompactWire.Part> parts = new ArrayList<>(transactions.size());
         long saved = 0;

@@ -45,7 +45,8 @@ public final class ConsensusDriver {
     private final AtomicInteger waiting = new AtomicInteger();
     private final PeerTaskQueue validatorQueue =
             new PeerTaskQueue(this::enqueue, MAX_BYTES_PER_PEER, MAX_BYTES_OF_VALIDATORS);
-    private final PeerTaskQueue nonValidatorQueue = new PeerTaskQueue(this::enqueue, MAX_BYTES_PER_PEER, MAX_BYTES_OF_OTHERS);
+    private final PeerTaskQueue nonValidatorQueue =
+            new PeerTaskQueue(this::enqueue, MAX_BYTES_PER_PEER, MAX_BYTES_OF_OTHERS);
     private DurableEffectQueue outbox;
     private Consumer<Effect> immediate;
     private long serial; // on the thread

@@ -77,7 +77,8 @@ public final class EvidencePool {
     private final EvidenceRebroadcaster rebroadcaster;
     private final ForkInquiry forks;
     private final Map<Hash, Evidence> evidenceById = new LinkedHashMap<>(); // guarded by itself; oldest first
-    private final Map<Offender, Integer> countByOffender = new HashMap<>(); // guarded by kept; looked up, never iterated
+    private final Map<Offender, Integer> countByOffender =
+            new HashMap<>(); // guarded by kept; looked up, never iterated
 
     public EvidencePool(
             Genesis genesis,
@@ -285,7 +286,8 @@ public final class EvidencePool {
 
     private void evict(Hash id) {
         synchronized (evidenceById) {
-            countByOffender.computeIfPresent(offenderOf(evidenceById.remove(id)), (of, proofs) -> proofs > 1 ? proofs - 1 : null);
+            countByOffender.computeIfPresent(
+                    offenderOf(evidenceById.remove(id)), (of, proofs) -> proofs > 1 ? proofs - 1 : null);
         }
     }
 
@@ -323,7 +325,8 @@ public final class EvidencePool {
         if (evidenceVerifier == EvidenceVerifier.NONE || all.isEmpty()) {
             return;
         }
-        all.subList(Math.max(0, all.size() - MAX_SENT_ON_CONNECT), all.size()).forEach(proof -> push(proof, List.of(peer)));
+        all.subList(Math.max(0, all.size() - MAX_SENT_ON_CONNECT), all.size())
+                .forEach(proof -> push(proof, List.of(peer)));
         scheduleRebroadcast();
     }
 

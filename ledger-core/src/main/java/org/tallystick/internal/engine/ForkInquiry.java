@@ -195,7 +195,8 @@ public final class ForkInquiry {
     /** Adds the evidence from two certificates to the pool. Stops at the first invalid signature. */
     private boolean extractEvidence(Round round, Bytes own, Bytes theirs) {
         List<Evidence> found = pool.config(round.epoch())
-                .map(config -> evidenceVerifier.conflicts(chain.head().header().chainId(), config.validators(), own, theirs))
+                .map(config ->
+                        evidenceVerifier.conflicts(chain.head().header().chainId(), config.validators(), own, theirs))
                 .orElse(List.of());
         return !found.isEmpty() && found.stream().allMatch(pool::addForkEvidence);
     }

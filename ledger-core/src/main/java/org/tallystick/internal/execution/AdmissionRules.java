@@ -26,8 +26,9 @@ final class AdmissionRules {
     /** More resource units than a single-use call can need, and less than any ledger with governors allows. */
     static final long MIN_SINGLE_USE_RESOURCES = 50_000;
 
-    private static final String NO_ANNOUNCEMENT = "the registry accepts only a validator's announcement that changes its status for a pending"
- + " version; submit a release as a governance proposal";
+    private static final String NO_ANNOUNCEMENT =
+            "the registry accepts only a validator's announcement that changes its status for a pending"
+                    + " version; submit a release as a governance proposal";
 
     private AdmissionRules() {}
 
@@ -41,7 +42,8 @@ final class AdmissionRules {
         if (body.contract().equals(RegistryContract.ID)) {
             return privileged.isNewAnnouncement(body, state) ? singleUseViolation(body) : Optional.of(NO_ANNOUNCEMENT);
         }
-        if (isAdmitted(body.sender(), state) || (body.attachments().isEmpty() && isOperationalCall(body, state, privileged))) {
+        if (isAdmitted(body.sender(), state)
+                || (body.attachments().isEmpty() && isOperationalCall(body, state, privileged))) {
             return Optional.empty();
         }
         if (isObjection(body, state)) {

@@ -177,7 +177,8 @@ final class ContractCallContext implements SystemContext {
     @Override
     public CallContext stateOf(ContractId other) {
         if (!contract.equals(StakingContract.ID)) {
-            throw new IllegalStateException("only the contract " + StakingContract.ID + " may change the state of other contracts");
+            throw new IllegalStateException(
+                    "only the contract " + StakingContract.ID + " may change the state of other contracts");
         }
         return new ContractCallContext(this, other, state);
     }

@@ -59,14 +59,15 @@ public final class ContractResolver implements AutoCloseable {
                 if (find(natives, name, listed.version()).isEmpty()) {
                     throw new IllegalArgumentException(
                             lists + ", which is not built in, without its code; build the genesis with"
- + " Genesis.Builder.contract(contract.ref()), or omit the contract and release it later");
+                                    + " Genesis.Builder.contract(contract.ref()), or omit the contract and release it later");
                 }
             } else if (ReleaseRules.isBuiltIn(name)) {
                 throw new IllegalArgumentException(
                         lists + " with code, but that is the name of a built-in contract; rename your contract");
             } else if (listed.code().isEmpty()) {
-                throw new IllegalArgumentException(lists + " with the hash of its code only, which is enough for a verifier; a node needs the full"
- + " genesis file, including the classes");
+                throw new IllegalArgumentException(
+                        lists + " with the hash of its code only, which is enough for a verifier; a node needs the full"
+                                + " genesis file, including the classes");
             }
         }
     }

@@ -95,8 +95,9 @@ public record ContractSet(
                             && !other.id().equals(recordContract.id())
                             && !Reason.class.isAssignableFrom(type)
                             && !Statement.class.isAssignableFrom(type)) {
-                        throw new IllegalArgumentException("contracts " + other.id() + " and " + recordContract.id()
-                                + " both have the record " + type.getName() + "; contracts cannot share a record class");
+                        throw new IllegalArgumentException(
+                                "contracts " + other.id() + " and " + recordContract.id() + " both have the record "
+                                        + type.getName() + "; contracts cannot share a record class");
                     }
                 }
             });

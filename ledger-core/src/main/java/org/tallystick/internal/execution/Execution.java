@@ -20,12 +20,12 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.limiter.ExecutionLimiter;
-import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.contract.Decision;
 import org.tallystick.internal.execution.FeeRules.Charge;
+import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateReads;
@@ -98,11 +98,13 @@ public final class Execution {
     public Execution(ContractSet contracts, BlockState parent, long timestamp, ExecutionLimits limits) {
         this.limits = limits;
         // The last transaction may still take all its steps.
-        this.stepLimit = limits.equals(ExecutionLimits.NONE) ? Long.MAX_VALUE : (BLOCK_STEPS_FACTOR - 1) * limits.steps();
+        this.stepLimit =
+                limits.equals(ExecutionLimits.NONE) ? Long.MAX_VALUE : (BLOCK_STEPS_FACTOR - 1) * limits.steps();
         Parameters parameters = parent.epochInfo().config().parameters();
         this.contracts = contracts;
         this.rules = new AccountValidator(() -> parameters, contracts.has(MembersContract.ID));
-        this.payers = new PayerResolver(() -> contracts, contracts.has(MembersContract.ID), contracts.has(FeesContract.ID));
+        this.payers =
+                new PayerResolver(() -> contracts, contracts.has(MembersContract.ID), contracts.has(FeesContract.ID));
         this.parent = parent;
         this.height = parent.height() + 1;
         long each = parameters.maxResourceLimit();
@@ -154,7 +156,9 @@ public final class Execution {
         } else if (fees == null && body.fee().isPresent()) {
             return Optional.of(FeeRules.needlessFee());
         }
-        QuotaCharge quotaCharge = payers.hasMembers() ? payers.quotaCharge(body, transaction.size(), block, timestamp) : PayerResolver.FREE;
+        QuotaCharge quotaCharge = payers.hasMembers()
+                ? payers.quotaCharge(body, transaction.size(), block, timestamp)
+                : PayerResolver.FREE;
         Optional<String> shortfall = quotaCharge.shortfall(body, transaction.size());
         return shortfall.isPresent()
                 ? Optional.of(new AccountValidator.Violation.OverQuota(shortfall.get()))
@@ -162,7 +166,11 @@ public final class Execution {
     }
 
     private Optional<AccountValidator.Violation> execute(
-            EncodedTransaction transaction, HashedKey lane, QuotaCharge quotaCharge, Charge charge, ExecutionLimits executionLimits) {
+            EncodedTransaction transaction,
+            HashedKey lane,
+            QuotaCharge quotaCharge,
+            Charge charge,
+            ExecutionLimits executionLimits) {
         Transaction body = transaction.transaction().body();
         ResourceMeter meter = new ResourceMeter(body.resourceLimit());
         StateOverlay own = new StateOverlay(block);
@@ -173,7 +181,8 @@ public final class Execution {
                 new ContractCallContext(contracts, transaction.id(), body, parent, timestamp, own, meter, keys);
         Optional<Contract<?>> contract = contracts.find(body.contract());
         boolean needsLimiter = contract.isPresent() && !BuiltInContracts.runsOnlyOwnCode(contract.get());
-        Optional<ExecutionLimiter> limiter = needsLimiter ? Optional.of(new ExecutionLimiter(executionLimits)) : Optional.empty();
+        Optional<ExecutionLimiter> limiter =
+                needsLimiter ? Optional.of(new ExecutionLimiter(executionLimits)) : Optional.empty();
         Outcome outcome = contract.isEmpty()
                 ? new Outcome.Failed(Outcome.Cause.UNKNOWN_CONTRACT)
                 : outcome(contract.get(), transaction.transaction(), call, meter, limiter);
@@ -222,7 +231,8 @@ public final class Execution {
         return Optional.empty();
     }
 
-    private void chargeQuotas(QuotaCharge quotaCharge, EncodedTransaction transaction, Receipt receipt, long written, long growth) {
+    private void chargeQuotas(
+            QuotaCharge quotaCharge, EncodedTransaction transaction, Receipt receipt, long written, long growth) {
         Transaction body = transaction.transaction().body();
         boolean succeeded = receipt.succeeded();
         int validators = parent.epochInfo().config().validators().size();

@@ -74,7 +74,8 @@ public final class PayerResolver {
     private static final List<Bytes> RECOVERY_REQUEST = names(AccountsContract.Recover.class);
 
     /** Calls that a validator's node sends to {@code staking}. None can succeed repeatedly without limit. */
-    private static final List<Bytes> STAKING_MAINTENANCE_CALLS = Stream.of("OpenRound", "Attest", "CloseRound", "Report")
+    private static final List<Bytes> STAKING_MAINTENANCE_CALLS = Stream.of(
+                    "OpenRound", "Attest", "CloseRound", "Report")
             .map(name -> Bytes.utf8(name + '\0'))
             .toList();
 

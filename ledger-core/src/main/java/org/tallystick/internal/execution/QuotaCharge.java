@@ -74,8 +74,10 @@ public record QuotaCharge(Payer payer, List<QuotaUse> quotas) {
             return Optional.of(rateLimitMessage(use));
         }
         if (body.sequence() == 0 && use.stateLeft() < LANE_BYTES) {
-            return Optional.of(owner(use.payer()) + " has used its quota of "
-                    + use.quota().stateBytes() + " bytes of state, and cannot open a new lane; use an existing lane to delete state" + remedy(use.payer()));
+            return Optional.of(
+                    owner(use.payer()) + " has used its quota of " + use.quota().stateBytes()
+                            + " bytes of state, and cannot open a new lane; use an existing lane to delete state"
+                            + remedy(use.payer()));
         }
         return Optional.empty();
     }

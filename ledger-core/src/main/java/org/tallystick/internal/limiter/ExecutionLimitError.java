@@ -20,7 +20,8 @@ public final class ExecutionLimitError extends Error {
         StackTraceElement[] trace = new Throwable().getStackTrace();
         for (StackTraceElement frame : trace) {
             if (String.valueOf(frame.getClassLoaderName()).startsWith(LOADER_PREFIX)) {
-                return new ExecutionLimitError(reason + " (" + frame.getFileName() + ":" + frame.getLineNumber() + ")", trace);
+                return new ExecutionLimitError(
+                        reason + " (" + frame.getFileName() + ":" + frame.getLineNumber() + ")", trace);
             }
         }
         return new ExecutionLimitError(reason, trace);

@@ -16,7 +16,8 @@ public record ExecutionLimits(long steps, long bytes, int depth) {
     public static final ExecutionLimits LEADER = new ExecutionLimits(VOTER.steps / 2, VOTER.bytes / 2, VOTER.depth / 2);
 
     /** For a transaction in this node's own block whose sender recently had a call aborted. */
-    public static final ExecutionLimits PROBATION = new ExecutionLimits(LEADER.steps / 50, LEADER.bytes / 50, LEADER.depth);
+    public static final ExecutionLimits PROBATION =
+            new ExecutionLimits(LEADER.steps / 50, LEADER.bytes / 50, LEADER.depth);
 
     /** No limits: used for a block that a quorum has executed. */
     public static final ExecutionLimits NONE = new ExecutionLimits(Long.MAX_VALUE, Long.MAX_VALUE, Integer.MAX_VALUE);

@@ -43,7 +43,8 @@ final class FeeFilter {
     Optional<Rejection> check(Transaction body) {
         BlockState head = chain.head();
         // The call size approximates the transaction size, which would require encoding.
-        if (rules.assess(body, body.call().size(), Prices.of(head, clock.now()), head) instanceof Charge.Rejected rejected
+        if (rules.assess(body, body.call().size(), Prices.of(head, clock.now()), head)
+                        instanceof Charge.Rejected rejected
                 && AccountValidator.nextSequence(head, body.sender(), body.lane()) <= body.sequence()) {
             return Optional.of(new Rejection(
                     MempoolPolicy.reasonOf(rejected.violation()),

@@ -148,7 +148,8 @@ final class FeeMarket {
                             + "; retry later"));
         } else if (!frees && payer.bids.size() >= maxPerPayer) {
             return Optional.of(new Rejection(
-                    Reason.SENDER_LIMIT, "the mempool already contains " + maxPerPayer + " transactions from this payer"));
+                    Reason.SENDER_LIMIT,
+                    "the mempool already contains " + maxPerPayer + " transactions from this payer"));
         }
         return Optional.empty();
     }

@@ -22,8 +22,8 @@ import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.FeeRules.Prices;
 import org.tallystick.internal.execution.PayerResolver;
-import org.tallystick.internal.mempool.MempoolPolicy.Verdict;
 import org.tallystick.internal.mempool.MempoolFairShares.MempoolEntry;
+import org.tallystick.internal.mempool.MempoolPolicy.Verdict;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
@@ -69,7 +69,7 @@ public final class Mempool {
             "the price rose above its offer, or its payer's balance fell, while it was pending";
     private static final String PARKING_LIMIT_EXCEEDED =
             "an earlier transaction of its lane was dropped, and too many transactions are queued"
- + " behind sequence gaps; resubmit both";
+                    + " behind sequence gaps; resubmit both";
 
     private final FeeMarket market;
     private final MempoolPolicy policy;

@@ -146,7 +146,12 @@ final class MempoolFairShares {
      * @param monotonicMillis the current time in monotonic milliseconds
      */
     Optional<Rejection> check(
-            EncodedTransaction transaction, QuotaCharge bill, boolean parked, boolean isOwn, int organisations, long monotonicMillis) {
+            EncodedTransaction transaction,
+            QuotaCharge bill,
+            boolean parked,
+            boolean isOwn,
+            int organisations,
+            long monotonicMillis) {
         Transaction body = transaction.transaction().body();
         Payer payer = bill.payer();
         Share share = shares.containsKey(payer) ? shares.get(payer) : newShare(payer);
@@ -170,7 +175,9 @@ final class MempoolFairShares {
                     "the mempool contains " + held.parked() + " transactions" + payerSuffix()
                             + " queued behind a sequence gap; submit the missing transactions first");
         }
-        if (!(payer.isReserved() ? hasReservedCapacity(share, size, parked) : hasCapacity(share, size, organisations))) {
+        if (!(payer.isReserved()
+                ? hasReservedCapacity(share, size, parked)
+                : hasCapacity(share, size, organisations))) {
             return reject(
                     Reason.POOL_FULL,
                     "the mempool already contains " + held.count() + " transactions" + payerSuffix() + "; retry later");
@@ -328,7 +335,9 @@ final class MempoolFairShares {
      */
     long limitMemory(long bytes, int largest) {
         capacity = new Capacity(
-                (int) Math.min(maxCapacity.count(), Math.max(LoadShedder.MIN_QUEUE_SIZE, bytes / 2 / MempoolUsage.HEAP_OVERHEAD)),
+                (int) Math.min(
+                        maxCapacity.count(),
+                        Math.max(LoadShedder.MIN_QUEUE_SIZE, bytes / 2 / MempoolUsage.HEAP_OVERHEAD)),
                 Math.min(maxCapacity.bytes(), Math.max(2L * largest, bytes / 2)));
         return ordinary.heapBytes() + reserved.heapBytes();
     }

@@ -14,11 +14,11 @@ import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.AccountValidator.Violation;
-import org.tallystick.internal.execution.QuotaCharge;
 import org.tallystick.internal.execution.FeeRules;
 import org.tallystick.internal.execution.FeeRules.Charge;
 import org.tallystick.internal.execution.FeeRules.Prices;
 import org.tallystick.internal.execution.PayerResolver;
+import org.tallystick.internal.execution.QuotaCharge;
 import org.tallystick.internal.mempool.MempoolFairShares.MempoolEntry;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
@@ -45,7 +45,12 @@ record MempoolPolicy(
      * @param replaced the pending transaction with the same lane and sequence number, or null
      */
     record Verdict(
-            Rejection rejection, PendingLane lane, Payer payer, Prices prices, MempoolEntry replaced, List<MempoolEntry> evicted) {
+            Rejection rejection,
+            PendingLane lane,
+            Payer payer,
+            Prices prices,
+            MempoolEntry replaced,
+            List<MempoolEntry> evicted) {
         static Verdict rejected(Rejection rejection) {
             return new Verdict(rejection, null, null, null, null, List.of());
         }
@@ -139,7 +144,8 @@ record MempoolPolicy(
                 && !placement.payer().isReserved()
                 && (freed > 0 || !shares.isAtSenderLimit(placement.payer(), body.sender()))
                 && isFirm.getAsBoolean();
-        List<MempoolEntry> victims = mayEvict ? market.victimsFor(body, placement.lane(), transaction.size() - freed) : List.of();
+        List<MempoolEntry> victims =
+                mayEvict ? market.victimsFor(body, placement.lane(), transaction.size() - freed) : List.of();
         return victims.isEmpty() ? Verdict.rejected(overCapacity.get()) : placement.evicting(victims);
     }
 

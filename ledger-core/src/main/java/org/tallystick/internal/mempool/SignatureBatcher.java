@@ -53,7 +53,8 @@ final class SignatureBatcher {
         private final Queue<SourceQueue> order = new ArrayDeque<>();
 
         synchronized void add(Object source, Entry entry) {
-            SourceQueue sourceQueue = bySource.computeIfAbsent(source, none -> new SourceQueue(source, new ArrayDeque<>()));
+            SourceQueue sourceQueue =
+                    bySource.computeIfAbsent(source, none -> new SourceQueue(source, new ArrayDeque<>()));
             if (sourceQueue.entries().isEmpty()) {
                 order.add(sourceQueue);
             }

@@ -26,8 +26,8 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
-import org.tallystick.internal.mempool.VerificationBacklogs.Slot;
 import org.tallystick.internal.mempool.Mempool.Admission;
+import org.tallystick.internal.mempool.VerificationBacklogs.Slot;
 import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.model.Bytes;
@@ -253,7 +253,8 @@ public final class TransactionAdmission {
     }
 
     /** Completes a rejected submission. If the transaction is already final, completes it with its receipt instead. */
-    private void completeRejected(EncodedTransaction transaction, CompletableFuture<SubmitResult> future, Rejection rejection) {
+    private void completeRejected(
+            EncodedTransaction transaction, CompletableFuture<SubmitResult> future, Rejection rejection) {
         Optional<Receipt> receipt = switch (rejection.reason()) {
             case SEQUENCE_USED, EXPIRED -> chain.reader().receipt(transaction.id());
             default -> Optional.empty();
@@ -309,7 +310,8 @@ public final class TransactionAdmission {
             return feeFilter.passes(
                     from, transaction, () -> precheck(transaction).or(() -> validator.checkStructure(transaction)));
         }
-        return (!payers.hasMembers() || mempool.wouldAdd(transaction, chain::head, clock.now(), clock.monotonicMillis()))
+        return (!payers.hasMembers()
+                        || mempool.wouldAdd(transaction, chain::head, clock.now(), clock.monotonicMillis()))
                 && validator.checkStructure(transaction).isEmpty();
     }
 
@@ -338,7 +340,8 @@ public final class TransactionAdmission {
                 if (valid) {
                     admitLocal(transaction, payer, source, future);
                 } else {
-                    completeRejected(transaction, future, new Rejection(Reason.BAD_SIGNATURE, "a signature does not verify"));
+                    completeRejected(
+                            transaction, future, new Rejection(Reason.BAD_SIGNATURE, "a signature does not verify"));
                 }
             }
 

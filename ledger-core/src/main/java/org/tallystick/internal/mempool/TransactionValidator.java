@@ -12,11 +12,11 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SignatureVerifier;
-import org.tallystick.internal.limiter.ExecutionLimiter;
-import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
@@ -144,7 +144,8 @@ public final class TransactionValidator {
             valid[i] = true; // until a signature fails
             if (!verified.contains(transaction.leaf())) {
                 Bytes message = Bytes.wrap(TransactionCodec.signingMessage(chainId, transaction.id()));
-                List<TransactionSignature> signatures = transaction.transaction().signatures();
+                List<TransactionSignature> signatures =
+                        transaction.transaction().signatures();
                 for (int j = 0; j < signatures.size(); j++) {
                     TransactionSignature signature = signatures.get(j);
                     checks.add(new SignatureCheck(signature.key(), message, signature.signature()));

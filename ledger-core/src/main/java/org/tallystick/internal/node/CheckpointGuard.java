@@ -38,12 +38,11 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
         Instant since =
                 ahead.flatMap(Checkpoint::trust).map(Checkpoint.Trust::since).orElse(headTime);
         if (Duration.between(since, Instant.ofEpochMilli(nowMs)).compareTo(period) >= 0) {
-            throw new LedgerException(
-                    "the newest block that this node trusts dates from " + since
-                            + ", longer ago than the trusting period of " + period
-                            + ", so its validators may have unbonded and signed another history; give the node a recent"
- + " checkpoint from a member that you trust. If the whole network has been idle or halted"
- + " since then, open the node once with a longer trusting period (the setting trusting-days)");
+            throw new LedgerException("the newest block that this node trusts dates from " + since
+                    + ", longer ago than the trusting period of " + period
+                    + ", so its validators may have unbonded and signed another history; give the node a recent"
+                    + " checkpoint from a member that you trust. If the whole network has been idle or halted"
+                    + " since then, open the node once with a longer trusting period (the setting trusting-days)");
         }
     }
 
@@ -65,7 +64,8 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
         if (chain.head().height() >= trusted.height() && !hasTrustedEpoch(genesis, chain)) {
             throw new LedgerException("the store has reached block " + trusted.height()
                     + ", but not with the validators"
-                    + " and governors that epoch " + trusted.config().epoch() + " has in the checkpoint; if the checkpoint is correct, start with an empty store");
+                    + " and governors that epoch " + trusted.config().epoch()
+                    + " has in the checkpoint; if the checkpoint is correct, start with an empty store");
         }
     }
 

@@ -44,8 +44,7 @@ final class CodeUploader {
             return restart();
         }
         return sendFrom(existing.received())
-                .exceptionallyCompose(
-                        error -> isWrongHash(error) ? restart() : CompletableFuture.failedFuture(error));
+                .exceptionallyCompose(error -> isWrongHash(error) ? restart() : CompletableFuture.failedFuture(error));
     }
 
     private static boolean isWrongHash(Throwable error) {

@@ -77,7 +77,8 @@ public final class DueCallKeeper implements LedgerService {
     @Override
     public void start(Ledger node) {
         ledger = (LedgerNode) node;
-        polling = new PollingKeeper(this::send, MAX_CALLS_PER_ROUND, interval, this::dueCalls, this::count, ledger.retryDelays())
+        polling = new PollingKeeper(
+                        this::send, MAX_CALLS_PER_ROUND, interval, this::dueCalls, this::count, ledger.retryDelays())
                 .start();
     }
 
@@ -161,7 +162,8 @@ public final class DueCallKeeper implements LedgerService {
     }
 
     /** Turns a failure of one contract, or of the account, into a warning. The other contracts are still served. */
-    private CompletableFuture<List<Call<?>>> warnOnFailure(ContractId contract, CompletableFuture<List<Call<?>>> request) {
+    private CompletableFuture<List<Call<?>>> warnOnFailure(
+            ContractId contract, CompletableFuture<List<Call<?>>> request) {
         return request.thenApply(calls -> {
                     if (calls.isEmpty()) {
                         problems.remove(contract);

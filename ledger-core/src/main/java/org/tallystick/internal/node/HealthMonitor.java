@@ -212,7 +212,8 @@ record HealthMonitor(
         } else if (tooFew) {
             blocks.restartWaiting(); // no block is possible without a quorum
             List<String> gone = names(
-                    validators, i -> !present.get(i) && isOffline(validators.get(i).node()));
+                    validators,
+                    i -> !present.get(i) && isOffline(validators.get(i).node()));
             return new Health.Stalled(
                     new StallReport.NoQuorum(present.cardinality(), needed, gone.isEmpty() ? missing : gone));
         }
@@ -220,10 +221,12 @@ record HealthMonitor(
             return new Health.Stalled(new StallReport.VotingSuspended(status.detail()));
         }
         if (blocks.roundsWaited(height) * ROUND_MS > stallTimeout(config.parameters())) {
-            return new Health.Stalled(processor.diverged()
+            return new Health.Stalled(processor
+                    .diverged()
                     .filter(other -> other.height() > chain.head().height())
                     .<StallReport>map(other -> other)
-                    .or(() -> processor.missingVersion()
+                    .or(() -> processor
+                            .missingVersion()
                             .filter(version -> version.height() > chain.head().height())
                             .map(StallReport.VersionNeeded::new))
                     .orElseGet(() -> new StallReport.ConsensusDelayed(status.silent(), status.detail())));
@@ -257,7 +260,9 @@ record HealthMonitor(
     /** Before the first block, validators vote only once they have confirmed one another's empty journals. */
     private boolean isBootstrapping(ValidatorSet validators, long height) {
         return height == 0
-                && validators.validators().stream().map(Validator::node).anyMatch(synchronizer.liveness()::hasJustConnected)
+                && validators.validators().stream()
+                        .map(Validator::node)
+                        .anyMatch(synchronizer.liveness()::hasJustConnected)
                 && validators.validators().stream().noneMatch(validator -> isOffline(validator.node()));
     }
 

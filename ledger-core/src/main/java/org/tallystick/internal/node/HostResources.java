@@ -95,7 +95,8 @@ public final class HostResources implements AutoCloseable {
      */
     public Ledger open(Clock clock, Function<NodeConfig.RuntimeFactory, Ledger> opener) {
         if (budget.isEmpty()) {
-            return opener.apply((name, uncaught) -> new SystemRuntime(name, uncaught, clock, SystemRuntime.DRAIN_TIMEOUT));
+            return opener.apply(
+                    (name, uncaught) -> new SystemRuntime(name, uncaught, clock, SystemRuntime.DRAIN_TIMEOUT));
         }
         opening.readLock().lock();
         try {

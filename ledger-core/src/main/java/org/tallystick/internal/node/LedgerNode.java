@@ -313,7 +313,8 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
             throw new IllegalArgumentException("the preview does not belong to proposal " + open.id());
         }
         // Uses the same timestamp as before, so that only state changes affect the result.
-        return supervisor.read(parts -> parts.queries().preview(open.proposal(), seen.time(), seen.language()))
+        return supervisor
+                .read(parts -> parts.queries().preview(open.proposal(), seen.time(), seen.language()))
                 .thenApply(present -> present.since(seen))
                 .thenCompose(difference -> difference.isEmpty()
                         ? governor.call(new GovernanceContract.Approve(open.proposer(), open.id()))
@@ -323,7 +324,8 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     }
 
     @Override
-    public Keeper keeper(AccountClient account, Duration every, Keeper.DueQueryFactory agenda, Consumer<CallResult<?>> report) {
+    public Keeper keeper(
+            AccountClient account, Duration every, Keeper.DueQueryFactory agenda, Consumer<CallResult<?>> report) {
         state.codec(agenda.dueAt(now()).getClass()); // so that an unknown query fails here, not in each round
         return new PollingKeeper(
                         account::call,
@@ -422,7 +424,8 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public NodeRuntime newRuntime(String name, Duration drain) {
-        return supervisor.runtimes()
+        return supervisor
+                .runtimes()
                 .forService(Objects.requireNonNull(name, "name"), Objects.requireNonNull(drain, "drain"));
     }
 

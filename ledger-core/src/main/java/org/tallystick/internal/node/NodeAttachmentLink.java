@@ -95,7 +95,11 @@ final class NodeAttachmentLink implements AttachmentLink, VolumeMarkerRecord {
     @Override
     public <R> R query(Query<R> query) {
         ContractCodec codec = ledger.state().codec(query.getClass());
-        return supervisor.node().queries().queryInline(codec.id(), codec.encode(query)).answerTo(query, ledger.state());
+        return supervisor
+                .node()
+                .queries()
+                .queryInline(codec.id(), codec.encode(query))
+                .answerTo(query, ledger.state());
     }
 
     @Override

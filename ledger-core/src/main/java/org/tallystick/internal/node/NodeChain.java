@@ -54,7 +54,8 @@ final class NodeChain implements LedgerChain {
         if (size <= height) {
             throw new IllegalArgumentException("block " + height + " is not among the first " + size);
         }
-        return supervisor.read(node -> node.queries().read(() -> ProofGenerator.historyPath(node.chain(), height, size)));
+        return supervisor.read(
+                node -> node.queries().read(() -> ProofGenerator.historyPath(node.chain(), height, size)));
     }
 
     @Override

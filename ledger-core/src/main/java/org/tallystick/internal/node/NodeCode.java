@@ -68,7 +68,7 @@ final class NodeCode {
         if (copy.version() == activeCode.version() && CodePackager.isEdited(copy, activeCode)) {
             LOG.warn(
                     "the application's classes or settings for {} differ from the ledger's active code {}; to"
- + " change the rules, release the contract with a higher version number",
+                            + " change the rules, release the contract with a higher version number",
                     activeCode,
                     activeCode.hash());
         }

@@ -177,15 +177,20 @@ public final class NodeFactory {
         opened.add(contracts);
         clock = new LedgerClock(runtime, () -> chain.head().header().timestamp());
         boolean lacksVersion = contracts.missingAfter(chain.head()).isPresent();
-        skipsHistory = supervisor.code().snapshotFallback().shouldTryOnOpen(chain.head().height(), lacksVersion, clock.now());
+        skipsHistory = supervisor
+                .code()
+                .snapshotFallback()
+                .shouldTryOnOpen(chain.head().height(), lacksVersion, clock.now());
         tree = new BlockTree(chain);
         LedgerConfig activeConfig = chain.head().epochInfo().config();
         List<Signer> keys = config.validatorKeys().stream()
                 .<Signer>map(key -> new RetryingSigner(key, lifecycle))
                 .toList();
-        EngineContext context = new EngineContext(chainId, activeConfig.validators(), activeConfig.parameters(), self, keys);
+        EngineContext context =
+                new EngineContext(chainId, activeConfig.validators(), activeConfig.parameters(), self, keys);
         long height = syncLimits().checkpointHeight();
-        driver = new ConsensusDriver(new CheckpointConsensusFilter(config.engine().create(context), height), runtime, lifecycle);
+        driver = new ConsensusDriver(
+                new CheckpointConsensusFilter(config.engine().create(context), height), runtime, lifecycle);
     }
 
     private void admitTransactions() {
@@ -245,7 +250,8 @@ public final class NodeFactory {
                 config.engine()::headerRule,
                 config.engine().headerRule(genesis.parameters()).certificatesAttestExecution(),
                 supervisor.meters().execution);
-        committer = new BlockCommitter(chain, tree, mempool, submissions, admission, driver::post, supervisor.meters().sync);
+        committer = new BlockCommitter(
+                chain, tree, mempool, submissions, admission, driver::post, supervisor.meters().sync);
     }
 
     private void enforceCheckpoint() {
@@ -325,7 +331,8 @@ public final class NodeFactory {
                 peers,
                 lifecycle,
                 runtime);
-        compactor = new CompactSender(mempool, block -> tree.find(block).map(BlockState::transactions), clock::monotonicMillis);
+        compactor = new CompactSender(
+                mempool, block -> tree.find(block).map(BlockState::transactions), clock::monotonicMillis);
         health = new HealthMonitor(
                 lifecycle,
                 self,

@@ -58,7 +58,8 @@ record NodeParts(
 
     /** Returns the block at a height. A corrupt block is repaired first, if possible. */
     CompletableFuture<Optional<FinalBlock>> block(long height) {
-        return repairer.readWithRepair(height, () -> queries.read(() -> chain.reader().block(height)));
+        return repairer.readWithRepair(
+                height, () -> queries.read(() -> chain.reader().block(height)));
     }
 
     /** Runs the periodic tasks, as long as the node is alive. */

@@ -102,7 +102,8 @@ final class NodeState implements LedgerState {
 
     @Override
     public Optional<ContractCodec> codec(ContractId contract) {
-        return supervisor.code()
+        return supervisor
+                .code()
                 .clientCodecs()
                 .codec(contract)
                 .filter(own -> schemas.conflicts(supervisor.node().chain(), own).isEmpty());

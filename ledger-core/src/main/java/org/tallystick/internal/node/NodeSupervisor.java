@@ -129,11 +129,13 @@ public final class NodeSupervisor {
             Optional<CustodianSetup> custodian,
             boolean autoRestart) {
         boolean keepsChanges = !services.isEmpty() || custodian.isPresent();
-        NodeSupervisor supervisor = new NodeSupervisor(config, retention, corruptionListeners, keepsChanges, autoRestart);
+        NodeSupervisor supervisor =
+                new NodeSupervisor(config, retention, corruptionListeners, keepsChanges, autoRestart);
         supervisor.awaitsAttachments = custodian.isPresent();
         try {
             supervisor.node = supervisor.openNode();
-            supervisor.supervisorThread.execute(supervisor::restartIfFailed); // it may have failed before it was registered
+            supervisor.supervisorThread.execute(
+                    supervisor::restartIfFailed); // it may have failed before it was registered
             onHealthChange.forEach(supervisor.watch::subscribe);
             config.runtime().tenant().ifPresent(supervisor::limitMemory);
         } catch (RuntimeException | Error e) {
@@ -226,7 +228,8 @@ public final class NodeSupervisor {
 
     /** Records the operator's consent to code, and restarts a node that stopped for lack of it. */
     CompletableFuture<Void> acceptCode(Hash hash) {
-        return delayDispatcher.submit(() -> CompletableFuture.runAsync(() -> code.consent().accept(hash, node.store()), supervisorThread)
+        return delayDispatcher.submit(() -> CompletableFuture.runAsync(
+                        () -> code.consent().accept(hash, node.store()), supervisorThread)
                 .thenRunAsync(this::resumeIfPossible, supervisorThread));
     }
 
@@ -263,13 +266,14 @@ public final class NodeSupervisor {
     }
 
     private boolean quarantine(String corruption) {
-        Optional<String> place =
-                isIrreplaceable() ? Optional.empty() : config.storage().quarantine(GenesisCodec.chainId(config.genesis()));
+        Optional<String> place = isIrreplaceable()
+                ? Optional.empty()
+                : config.storage().quarantine(GenesisCodec.chainId(config.genesis()));
         quarantineFailed = place.isEmpty();
         place.ifPresent(where -> knownCorruption.reset());
         place.ifPresent(where -> LOG.error(
                 "the store is corrupt: it was moved to {} and is being replaced from peers. Delete the old"
- + " store after inspection. Cause: {}",
+                        + " store after inspection. Cause: {}",
                 where,
                 corruption));
         return place.isPresent();
@@ -413,7 +417,11 @@ public final class NodeSupervisor {
     /** Returns whether a restart is pending. */
     boolean isRestartPending() {
         return restarting
-                || (autoRestart && node.lifecycle().failure().flatMap(TransientFailure::of).isPresent());
+                || (autoRestart
+                        && node.lifecycle()
+                                .failure()
+                                .flatMap(TransientFailure::of)
+                                .isPresent());
     }
 
     NodeConfig.RuntimeFactory runtimes() {

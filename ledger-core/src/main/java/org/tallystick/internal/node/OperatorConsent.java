@@ -96,7 +96,10 @@ final class OperatorConsent {
         try {
             return copy.ref().codeHash();
         } catch (RuntimeException e) {
-            LOG.warn("the application's copy of {} does not count as consent to any code: {}", copy.id(), e.getMessage());
+            LOG.warn(
+                    "the application's copy of {} does not count as consent to any code: {}",
+                    copy.id(),
+                    e.getMessage());
             return Optional.empty();
         }
     }

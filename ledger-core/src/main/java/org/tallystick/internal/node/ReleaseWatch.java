@@ -96,7 +96,9 @@ final class ReleaseWatch {
         if (head <= from.height()) {
             return Optional.empty();
         }
-        double millis = (double) (clock.monotonicMillis() - from.millis()) / (head - from.height()) * Math.max(0, height - head);
+        double millis = (double) (clock.monotonicMillis() - from.millis())
+                / (head - from.height())
+                * Math.max(0, height - head);
         long unit = millis >= 3_600_000 ? 3_600_000 : millis >= 60_000 ? 60_000 : 1_000;
         long count = BigDecimal.valueOf(Math.min(Math.ceil(millis / unit), 1e6))
                 .round(new MathContext(1))
@@ -126,7 +128,7 @@ final class ReleaseWatch {
             if (mayAnnounce && !verdicts.isEmpty()) {
                 announceOnce();
             }
-        // the node is closing, or will hit the same error on its own threads
+            // the node is closing, or will hit the same error on its own threads
         } catch (RuntimeException | OutOfMemoryError e) {
             LOG.debug("failed to load the pending versions; retrying", e);
         } finally {

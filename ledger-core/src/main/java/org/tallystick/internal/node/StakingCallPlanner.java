@@ -88,11 +88,11 @@ final class StakingCallPlanner {
                                 + " elected, and has lost no stake. Check that this node stays connected to the validators, then"
                                 + " run \"tallystick stake resume\" with the operator's account.");
             case CONVICTED ->
-                Optional.of(
-                        subject + " is convicted of equivocation: its voting key has signed conflicting votes. Its stake was"
- + " slashed, and it cannot be elected again. Find out who else has the key, and withdraw the"
- + " remaining stake with \"tallystick stake unbond\". To validate again, register another"
- + " account with new keys.");
+                Optional.of(subject
+                        + " is convicted of equivocation: its voting key has signed conflicting votes. Its stake was"
+                        + " slashed, and it cannot be elected again. Find out who else has the key, and withdraw the"
+                        + " remaining stake with \"tallystick stake unbond\". To validate again, register another"
+                        + " account with new keys.");
         };
     }
 

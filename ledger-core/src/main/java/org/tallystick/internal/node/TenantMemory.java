@@ -42,8 +42,8 @@ record TenantMemory(Tenant tenant, NodeRuntime runtime, Supplier<NodeParts> node
         }
         Parameters parameters = parts.chain().head().epochInfo().config().parameters();
         int peers = Math.max(1, parts.peerNetwork().peers().size());
-        long ofAPeer =
-                Math.max(MIN_BLOCKS_PER_PEER * (long) parameters.maxBlockBytes() + VOTE_BYTES_PER_PEER, part / 2 / peers);
+        long ofAPeer = Math.max(
+                MIN_BLOCKS_PER_PEER * (long) parameters.maxBlockBytes() + VOTE_BYTES_PER_PEER, part / 2 / peers);
         parts.health().driver().limitBytesPerPeer(ofAPeer);
         parts.health().synchronizer().limitBytesPerPeer(ofAPeer);
         int largest = parameters.maxTransactionBytes();
@@ -57,9 +57,15 @@ record TenantMemory(Tenant tenant, NodeRuntime runtime, Supplier<NodeParts> node
     static List<Metrics.Series> metrics(Tenant tenant) {
         return List.of(
                 seconds("tallystick_tenant_processor_seconds_total", "CPU time used", tenant.cpuNanos()),
-                seconds("tallystick_tenant_throttled_seconds_total", "Time throttled for exceeding the fair share", tenant.throttledNanos()),
+                seconds(
+                        "tallystick_tenant_throttled_seconds_total",
+                        "Time throttled for exceeding the fair share",
+                        tenant.throttledNanos()),
                 bytes("tallystick_tenant_memory_bytes", "Heap for pending transactions and caches", tenant.heldBytes()),
-                bytes("tallystick_tenant_memory_limit_bytes", "The tenant's share of the host's memory", tenant.allowedBytes()));
+                bytes(
+                        "tallystick_tenant_memory_limit_bytes",
+                        "The tenant's share of the host's memory",
+                        tenant.allowedBytes()));
     }
 
     private static Metrics.Series seconds(String name, String help, long nanos) {

@@ -105,8 +105,8 @@ public final class AccountLanes {
     }
 
     private static SubmitException rejected(Rejection.Reason reason) {
-        return new SubmitException(
-                new SubmitResult.Rejected(new Rejection(reason, "too many calls of this account are waiting for a lane")));
+        return new SubmitException(new SubmitResult.Rejected(
+                new Rejection(reason, "too many calls of this account are waiting for a lane")));
     }
 
     /** Assigns free lanes, lowest first, to the calls that have waited longest. */

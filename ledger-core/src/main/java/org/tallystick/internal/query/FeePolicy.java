@@ -50,8 +50,7 @@ public record FeePolicy(Fee offer, List<Signer> sponsorKeys) {
      * @throws SubmitException when the present price is above the limit
      */
     SignedTransaction sign(Transaction.Builder body, Fee.Quote quote, long maxResourceLimit, List<Signer> signers) {
-        int ofSponsor =
-                offer.sponsor().isPresent() && sponsorKeys.isEmpty() ? EXTERNAL_SIGNATURES : sponsorKeys.size();
+        int ofSponsor = offer.sponsor().isPresent() && sponsorKeys.isEmpty() ? EXTERNAL_SIGNATURES : sponsorKeys.size();
         Fee.Quote sized = quote.forSigners(signers.size(), ofSponsor, maxResourceLimit);
         Fee fee = sized.offer(offer)
                 .orElseThrow(() -> new SubmitException(new SubmitResult.Rejected(new Rejection(

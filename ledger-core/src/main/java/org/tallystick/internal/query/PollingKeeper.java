@@ -56,7 +56,8 @@ public final class PollingKeeper implements Keeper {
 
     /** The interval is jittered, so that the keepers of several nodes rarely submit the same call. */
     private void scheduleNextRound() {
-        retryDelays.afterRoutine(Duration.ofMillis(
+        retryDelays
+                .afterRoutine(Duration.ofMillis(
                         intervalMillis / 2 + retryDelays.runtime().random().nextLong(intervalMillis)))
                 .thenCompose(open -> {
                     if (!open) {

@@ -21,11 +21,11 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
-import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
@@ -102,7 +102,8 @@ final class PreviewGenerator {
 
     private Optional<ContractRevert> rejectionOf(ContractId id, Bytes call) {
         try {
-            ExecutionLimiter.forQuery().run(() -> contracts.find(id).orElseThrow().decode(call));
+            ExecutionLimiter.forQuery()
+                    .run(() -> contracts.find(id).orElseThrow().decode(call));
             return Optional.empty();
         } catch (ContractRevert e) {
             return Optional.of(e);

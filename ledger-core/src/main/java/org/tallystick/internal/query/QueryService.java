@@ -26,8 +26,6 @@ import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.Proposal;
-import org.tallystick.internal.limiter.ExecutionLimiter;
-import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.ProofGenerator;
@@ -38,6 +36,8 @@ import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.EpochConfigResolver;
 import org.tallystick.internal.execution.FeeQuoter;
 import org.tallystick.internal.execution.ResourceMeter;
+import org.tallystick.internal.limiter.ExecutionLimitError;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.PendingSubmissions;
 import org.tallystick.internal.state.HashedKey;
@@ -97,7 +97,8 @@ public final class QueryService {
         AtomicInteger waiting = queue.waiting();
         if (waiting.incrementAndGet() > MAX_WAITING) {
             waiting.decrementAndGet();
-            return CompletableFuture.failedFuture(new LedgerBusyException("more than " + MAX_WAITING + " reads are queued"));
+            return CompletableFuture.failedFuture(
+                    new LedgerBusyException("more than " + MAX_WAITING + " reads are queued"));
         }
         CompletableFuture<T> future = new CompletableFuture<>();
         queue.threads().execute(() -> {
@@ -178,7 +179,8 @@ public final class QueryService {
                 contractQueries,
                 () -> asOf(
                         height,
-                        (state, at) -> runQuery(contracts.reading(chain.head()), Optional.empty(), id, request, state, at),
+                        (state, at) ->
+                                runQuery(contracts.reading(chain.head()), Optional.empty(), id, request, state, at),
                         QueryResult.NotFinalYet::new,
                         QueryResult.Pruned::new));
     }
@@ -188,7 +190,8 @@ public final class QueryService {
         return read(contractQueries, () -> {
             try (ChainView view = chain.view()) {
                 ReleaseReview review = new ReleaseReview(contracts, view.head().versions(), view::state);
-                return new PreviewGenerator(contracts.reading(view.head()), review, view, reader).generate(proposal, time);
+                return new PreviewGenerator(contracts.reading(view.head()), review, view, reader)
+                        .generate(proposal, time);
             }
         });
     }
@@ -222,7 +225,8 @@ public final class QueryService {
         }
         StateReader nodeReads = new ContractStateReader(all, id, state::get).withReader(reader);
         try {
-            return new QueryResult.Answer(ExecutionLimiter.forQuery().run(() -> contract.query(request, nodeReads)), at);
+            return new QueryResult.Answer(
+                    ExecutionLimiter.forQuery().run(() -> contract.query(request, nodeReads)), at);
         } catch (ContractRevert e) {
             return new QueryResult.Reverted(
                     e.code(), e.getMessage(), e.contract().map(by -> new Outcome.Reverted(by, e.code(), e.values())));
@@ -252,8 +256,8 @@ public final class QueryService {
             if (height < view.lowest()) {
                 return notKept.apply(
                         view.lowest(),
-                        "the state after block " + height + " is not stored on this node; available: block " + view.lowest()
-                                + (view.lowest() == head ? " only" : " and later"));
+                        "the state after block " + height + " is not stored on this node; available: block "
+                                + view.lowest() + (view.lowest() == head ? " only" : " and later"));
             }
             BlockHeader header = view.header(height);
             Instant time = Instant.ofEpochMilli(header.timestamp());

@@ -41,7 +41,8 @@ record ReleaseReview(ContractResolver contracts, Versions versions, StateReads s
         if (ReleaseRules.isBuiltIn(name)) {
             problems.add(name + " is the name of a built-in contract; rename your contract");
         } else if (code.version() <= activeVersion) {
-            problems.add("version " + activeVersion + " is active; set the contract's version to " + (activeVersion + 1L));
+            problems.add(
+                    "version " + activeVersion + " is active; set the contract's version to " + (activeVersion + 1L));
         } else {
             problems.addAll(SchemaEvolution.problems(
                     SchemaHistory.texts(state, code.id()), code.id(), code.version(), code.schema()));

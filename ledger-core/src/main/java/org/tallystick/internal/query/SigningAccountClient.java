@@ -305,7 +305,8 @@ public record SigningAccountClient(
                     && lanes.now() < transaction.body().validUntil()
                     && !hasFailed(rejected.rejection());
             return again
-                    ? retryDelays.after(RETRY_DELAY)
+                    ? retryDelays
+                            .after(RETRY_DELAY)
                             .thenCompose(open ->
                                     open ? submitUntilKnown(transaction) : CompletableFuture.completedFuture(result))
                     : CompletableFuture.completedFuture(result);

@@ -60,7 +60,11 @@ public final class BlockRepairTask {
 
     /** The dependencies of a walk. */
     public record Dependencies(
-            FinalChain chain, BlockRecordChecker records, BlockFetcher fetcher, Executor thread, Executor ledgerThread) {}
+            FinalChain chain,
+            BlockRecordChecker records,
+            BlockFetcher fetcher,
+            Executor thread,
+            Executor ledgerThread) {}
 
     /**
      * The range and sources of a walk.
@@ -99,7 +103,8 @@ public final class BlockRepairTask {
     /** Starts or continues. */
     void run() {
         for (int i = 0; i < BLOCKS_PER_RUN; i++) {
-            if (height < plan.floor() || (plan.backfills() && !dependencies.chain().shouldRetain(height, above))) {
+            if (height < plan.floor()
+                    || (plan.backfills() && !dependencies.chain().shouldRetain(height, above))) {
                 finish();
                 return;
             }
@@ -236,9 +241,12 @@ public final class BlockRepairTask {
         return below >= plan.floor()
                 && (plan.backfills()
                         ? plan.store().apply(below).isEmpty()
-                        : !dependencies.records()
+                        : !dependencies
+                                .records()
                                 .isReadable(
-                                        below, withBody && below >= dependencies.chain().retainedFrom()));
+                                        below,
+                                        withBody
+                                                && below >= dependencies.chain().retainedFrom()));
     }
 
     private void onResponse(long from, List<StoredBlock> response) {

@@ -23,13 +23,13 @@ import org.tallystick.api.StoreReport;
 import org.tallystick.internal.chain.ChainReader;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
-import org.tallystick.internal.chain.StoreFindings;
 import org.tallystick.internal.chain.HistoryCheck;
+import org.tallystick.internal.chain.StoreFindings;
 import org.tallystick.internal.chain.StoreVerifier;
 import org.tallystick.internal.chain.StoredBlock;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.lifecycle.LifecycleAwareReader;
+import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -249,7 +249,8 @@ public final class StoreRepairer {
             LOG.info("restored missing blocks below {}, down to block {}", from + 1, chain.retainedFrom());
             if (!walk[0].unrepaired().clean()) {
                 LOG.warn(
-                        "no connected peer has the next one: {}", walk[0].unrepaired().findings());
+                        "no connected peer has the next one: {}",
+                        walk[0].unrepaired().findings());
             }
             if (lacksOldBlocks()) {
                 runtime.schedule(RETRY_DELAY, () -> startJob(OLD_BLOCKS)); // other peers may be connected then

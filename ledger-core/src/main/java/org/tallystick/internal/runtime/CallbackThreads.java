@@ -90,7 +90,8 @@ final class CallbackThreads implements Executor {
         try {
             replaced = replaceBlockedThread();
         } finally {
-            watched = !runningTasks.isEmpty() || checkInterval < MAX_CHECK_INTERVAL_MS; // else the next task restarts it
+            watched =
+                    !runningTasks.isEmpty() || checkInterval < MAX_CHECK_INTERVAL_MS; // else the next task restarts it
             watched |= queue.isInUse(); // by a task that arrived before it could see that
             if (watched) {
                 scheduleCheck(replaced ? MIN_CHECK_INTERVAL_MS : Math.min(2 * checkInterval, MAX_CHECK_INTERVAL_MS));
@@ -143,8 +144,9 @@ final class CallbackThreads implements Executor {
                 overdue.add(worker);
             }
         });
-        long warned =
-                runningTasks.values().stream().filter(sighting -> sighting.warned).count();
+        long warned = runningTasks.values().stream()
+                .filter(sighting -> sighting.warned)
+                .count();
         for (Worker worker : overdue.subList(0, (int) Math.min(overdue.size(), MAX_WARNINGS - warned))) {
             RunningTask sighting = runningTasks.get(worker);
             sighting.warned = true;

@@ -87,8 +87,9 @@ public final class HostBudget implements AutoCloseable {
     private static ToLongFunction<Thread> threadClock() {
         ThreadMXBean bean = ManagementFactory.getThreadMXBean();
         if (!bean.isThreadCpuTimeSupported() || !bean.isThreadCpuTimeEnabled()) {
-            throw new LedgerException("a shared host requires thread CPU time measurement, which this JVM does not support; use"
- + " another JVM, or open each ledger without a host");
+            throw new LedgerException(
+                    "a shared host requires thread CPU time measurement, which this JVM does not support; use"
+                            + " another JVM, or open each ledger without a host");
         }
         return thread -> thread.equals(Thread.currentThread())
                 ? bean.getCurrentThreadCpuTime()

@@ -35,13 +35,14 @@ public final class Tenant implements AutoCloseable {
 
     /** Creates a runtime for the node. Its serial and parallel tasks must not wait for tasks that have not started. */
     public NodeRuntime nodeRuntime(String name, Thread.UncaughtExceptionHandler uncaught, Clock clock) {
-        return opened(new SystemRuntime(this, nodeThreads, callbackThreads, name, uncaught, clock, SystemRuntime.DRAIN_TIMEOUT));
+        return opened(new SystemRuntime(
+                this, nodeThreads, callbackThreads, name, uncaught, clock, SystemRuntime.DRAIN_TIMEOUT));
     }
 
     /** Creates a runtime for a service, whose tasks may wait for the node. Their exceptions are logged. */
     public NodeRuntime serviceRuntime(String name, Duration drain) {
-        return opened(
-                new SystemRuntime(this, serviceThreads, serviceThreads, name, (thread, e) -> {}, SystemRuntime.CLOCK, drain));
+        return opened(new SystemRuntime(
+                this, serviceThreads, serviceThreads, name, (thread, e) -> {}, SystemRuntime.CLOCK, drain));
     }
 
     /** Creates a service runtime that, when closed, also closes this tenant and then runs an action. */

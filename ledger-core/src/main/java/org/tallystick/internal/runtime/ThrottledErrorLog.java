@@ -95,6 +95,7 @@ public final class ThrottledErrorLog {
         }
         byKind.put(counted, new LastEntry(now));
         long suppressed = last == null ? 0 : last.suppressedCount;
-        return Optional.of(suppressed == 0 ? event : event + " (and " + suppressed + " times since the last such entry)");
+        return Optional.of(
+                suppressed == 0 ? event : event + " (and " + suppressed + " times since the last such entry)");
     }
 }

@@ -174,7 +174,9 @@ public final class SchemaDifference {
                 changedType(was, type);
             } else if (!introduced.contains(name)) {
                 boolean isEnum = type instanceof FieldType.Choice;
-                addSentence(isEnum ? DifferencePhrase.NEW_ENUM : DifferencePhrase.NEW_RECORD, TypeNotation.definition(type));
+                addSentence(
+                        isEnum ? DifferencePhrase.NEW_ENUM : DifferencePhrase.NEW_RECORD,
+                        TypeNotation.definition(type));
             }
         });
     }

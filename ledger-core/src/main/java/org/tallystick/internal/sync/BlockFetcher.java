@@ -56,7 +56,8 @@ public final class BlockFetcher {
     public void disconnected(NodeId peer) {
         thread.execute(() -> {
             peers.remove(peer);
-            inFlight.filter(request -> request.peer().equals(peer)).ifPresent(request -> complete(request, Optional.empty()));
+            inFlight.filter(request -> request.peer().equals(peer))
+                    .ifPresent(request -> complete(request, Optional.empty()));
         });
     }
 
@@ -109,7 +110,8 @@ public final class BlockFetcher {
         unread.incrementAndGet();
         thread.execute(() -> {
             unread.decrementAndGet();
-            Optional<PendingRequest> request = inFlight.filter(asked -> asked.peer().equals(peer));
+            Optional<PendingRequest> request =
+                    inFlight.filter(asked -> asked.peer().equals(peer));
             try {
                 if (request.isPresent()
                         && SyncCodec.readResponse(payload) instanceof SyncCodec.BlocksMessage message

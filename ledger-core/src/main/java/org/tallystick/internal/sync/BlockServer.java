@@ -103,7 +103,8 @@ public final class BlockServer {
     private List<StoredBlock> read(RequestMessage wanted) {
         return wanted.receipts()
                 ? chain.reader().withReceipts(wanted.from(), wanted.maxBlocks(), BYTES_PER_RESPONSE, MAX_BYTES)
-                : chain.reader().range(wanted.from(), wanted.maxBlocks(), BYTES_PER_RESPONSE, MAX_EXTRA_BLOCKS, MAX_BYTES);
+                : chain.reader()
+                        .range(wanted.from(), wanted.maxBlocks(), BYTES_PER_RESPONSE, MAX_EXTRA_BLOCKS, MAX_BYTES);
     }
 
     /** A corrupt old block does not stop the node: the peer can request it elsewhere. */

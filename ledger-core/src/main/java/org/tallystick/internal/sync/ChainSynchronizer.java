@@ -110,7 +110,8 @@ public final class ChainSynchronizer {
     private final ValidatorLiveness liveness = new ValidatorLiveness();
     private final PeerHeights claims = new PeerHeights(); // on the thread
     private final DownloadScheduler scheduler = new DownloadScheduler(); // on the thread
-    private final Set<NodeId> requestedPeers = ConcurrentHashMap.newKeySet(); // responses from other peers are dropped unread
+    private final Set<NodeId> requestedPeers =
+            ConcurrentHashMap.newKeySet(); // responses from other peers are dropped unread
     // number of outstanding snapshot responses per peer
     private final Map<NodeId, Integer> outstanding = new ConcurrentHashMap<>();
     private final PeerTaskQueue statuses;
@@ -163,7 +164,8 @@ public final class ChainSynchronizer {
             try {
                 SyncCodec.StatusMessage status = SyncCodec.readStatus(payload);
                 boolean isNews = claims.reportHeight(peer, status.height());
-                credible = claims.credible(dependencies.config().get().validators()); // before the node can appear healthy
+                credible =
+                        claims.credible(dependencies.config().get().validators()); // before the node can appear healthy
                 if (liveness.reported(peer, status)) {
                     dependencies.runtime().markActive();
                 }
@@ -231,7 +233,8 @@ public final class ChainSynchronizer {
 
     private void fetch() {
         long own = dependencies.chain().head().height();
-        long without = claims.heightIfPruned(own + 1, dependencies.config().get().validators());
+        long without =
+                claims.heightIfPruned(own + 1, dependencies.config().get().validators());
         credible = claims.credible(dependencies.config().get().validators());
         blocksRemoved = without > 0;
         long target = Math.max(without, claims.greatest(own));
@@ -241,16 +244,23 @@ public final class ChainSynchronizer {
         boolean starts = maySnapshotSync
                 && (own == 0 || dependencies.limits().skipsHistory())
                 && target > Math.max(own, dependencies.limits().snapshotGap());
-        boolean restarts =
-                blocksRemoved && maySnapshotResync && pipeline.isIdle() && dependencies.limits().snapshotGap() < Long.MAX_VALUE;
+        boolean restarts = blocksRemoved
+                && maySnapshotResync
+                && pipeline.isIdle()
+                && dependencies.limits().snapshotGap() < Long.MAX_VALUE;
         if ((starts || restarts || trust.checkpointAhead().isPresent())
-                && dependencies.finality().apply(dependencies.config().get().parameters()).supportsLightClients()) {
+                && dependencies
+                        .finality()
+                        .apply(dependencies.config().get().parameters())
+                        .supportsLightClients()) {
             startSnapshotSync();
             return;
         }
         pipeline.next();
-        scheduler.blocking(pipeline.reach(), target, blocksPerRequest)
-                .ifPresent(first -> claims.mostReliable(first.from(), scheduler.busy()).ifPresent(peer -> sendRequest(peer, first)));
+        scheduler
+                .blocking(pipeline.reach(), target, blocksPerRequest)
+                .ifPresent(first -> claims.mostReliable(first.from(), scheduler.busy())
+                        .ifPresent(peer -> sendRequest(peer, first)));
         Optional<DownloadScheduler.Gap> gap = scheduler.gap(pipeline.reach(), target, blocksPerRequest);
         while (gap.isPresent()) {
             Optional<NodeId> peer = claims.next(gap.get().from(), scheduler.busy());
@@ -266,7 +276,8 @@ public final class ChainSynchronizer {
     private void startSnapshotSync() {
         maySnapshotSync = false;
         maySnapshotResync = false;
-        snapshotDownloader = new SnapshotDownloader(trust.fromHead(), trust::accepts, dependencies.stage(), new DownloaderPort());
+        snapshotDownloader =
+                new SnapshotDownloader(trust.fromHead(), trust::accepts, dependencies.stage(), new DownloaderPort());
         snapshotDownloader.run();
     }
 
@@ -301,8 +312,9 @@ public final class ChainSynchronizer {
         @Override
         public Set<NodeId> ahead() {
             long own = dependencies.chain().head().height();
-            long farEnough =
-                    blocksRemoved ? own + 1 : Math.max(own + 1, dependencies.limits().snapshotGap());
+            long farEnough = blocksRemoved
+                    ? own + 1
+                    : Math.max(own + 1, dependencies.limits().snapshotGap());
             return claims.atLeast(
                     trust.checkpointAhead().map(Checkpoint::height).orElse(farEnough));
         }
@@ -314,7 +326,9 @@ public final class ChainSynchronizer {
 
         @Override
         public void complete(Snapshot snapshot, List<TriePrefix> prefixes) {
-            dependencies.importer().install(snapshot, prefixes, result -> thread.execute(ChainSynchronizer.this::endSnapshotSync));
+            dependencies
+                    .importer()
+                    .install(snapshot, prefixes, result -> thread.execute(ChainSynchronizer.this::endSnapshotSync));
         }
 
         @Override
@@ -328,7 +342,8 @@ public final class ChainSynchronizer {
     }
 
     private void sendRequest(NodeId peer, DownloadScheduler.Gap gap) {
-        DownloadScheduler.PendingRequest request = new DownloadScheduler.PendingRequest(++lastId, peer, gap.from(), gap.to());
+        DownloadScheduler.PendingRequest request =
+                new DownloadScheduler.PendingRequest(++lastId, peer, gap.from(), gap.to());
         scheduler.onRequested(request);
         requestedPeers.add(peer);
         later(HEDGE_DELAY, () -> {
@@ -343,7 +358,8 @@ public final class ChainSynchronizer {
                 failRequest(request, "request timed out");
             }
         });
-        dependencies.sender().request(peer, SyncCodec.request(request.id(), gap.from(), (int) (gap.to() - gap.from() + 1)));
+        dependencies.sender().request(peer, SyncCodec.request(request.id(), gap.from(), (int)
+                (gap.to() - gap.from() + 1)));
     }
 
     private void completeRequest(DownloadScheduler.PendingRequest request) {
@@ -448,7 +464,9 @@ public final class ChainSynchronizer {
     private Optional<Range.Part> firstPart(Range range) throws MalformedException {
         LedgerConfig activeConfig = dependencies.config().get(); // once, as an epoch may end meanwhile
         Optional<Range.Part> part = range.part(
-                range.first() - 1, ConfigCodec.hash(activeConfig), dependencies.limits().batchBytes());
+                range.first() - 1,
+                ConfigCodec.hash(activeConfig),
+                dependencies.limits().batchBytes());
         if (part.isPresent() && !isFinal(part.get(), activeConfig)) {
             throw new MalformedException("an invalid certificate");
         }
@@ -463,7 +481,8 @@ public final class ChainSynchronizer {
 
     private boolean isFinal(Range.Part part, LedgerConfig activeConfig) {
         ProposedBlock last = part.last();
-        boolean good = new RecoveryFinalityVerifier(dependencies.finality().apply(activeConfig.parameters()), activeConfig.governance())
+        boolean good = new RecoveryFinalityVerifier(
+                        dependencies.finality().apply(activeConfig.parameters()), activeConfig.governance())
                 .isFinal(
                         dependencies.chain().head().header().chainId(),
                         activeConfig.validators(),

@@ -43,15 +43,16 @@ final class DownloadScheduler {
     Optional<Gap> gap(long own, long target, int maxBlocks) {
         long end = Math.min(target, own + WINDOW);
         long from = own + 1;
-        boolean hasCapacity = isIdle() || (inFlight.size() < MAX_REQUESTS && bufferedBytes + (inFlight.size() + 1) * expected <= BUDGET);
+        boolean hasCapacity = isIdle()
+                || (inFlight.size() < MAX_REQUESTS && bufferedBytes + (inFlight.size() + 1) * expected <= BUDGET);
         while (from <= end) {
             long next = after(from);
             if (next == from) {
                 // The head-of-line range may always be requested.
                 boolean first = from == own + 1;
                 return hasCapacity || (first && inFlight.size() < MAX_REQUESTS)
-                        ? Optional.of(
-                                new Gap(from, Math.min(Math.min(end, from + maxBlocks - 1), before(from, request -> true))))
+                        ? Optional.of(new Gap(
+                                from, Math.min(Math.min(end, from + maxBlocks - 1), before(from, request -> true))))
                         : Optional.empty();
             }
             from = next;

@@ -99,8 +99,8 @@ final class ImportPipeline {
             return false;
         }
         LedgerConfig activeConfig = dependencies.config().get();
-        Optional<Range.Part> part =
-                active.part(from, ConfigCodec.hash(activeConfig), dependencies.limits().batchBytes());
+        Optional<Range.Part> part = active.part(
+                from, ConfigCodec.hash(activeConfig), dependencies.limits().batchBytes());
         if (part.isEmpty()) {
             drop("blocks that this node cannot verify");
         } else if (RecoveryBlock.isRecovery(part.get().last().header()) && inFlight > 0) {
@@ -121,7 +121,8 @@ final class ImportPipeline {
         submittedHeight = last.height();
         draining = RecoveryBlock.isRecovery(last) || !last.configHash().equals(last.nextConfigHash());
         prepareAhead(from);
-        dependencies.importer()
+        dependencies
+                .importer()
                 .importFinal(
                         part.blocks(),
                         part.certificate(),

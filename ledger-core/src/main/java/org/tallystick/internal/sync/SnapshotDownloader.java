@@ -283,8 +283,9 @@ final class SnapshotDownloader {
         if (chosen == null) {
             return;
         }
-        long inFlight =
-                servers.values().stream().filter(server -> server.inFlight != null).count();
+        long inFlight = servers.values().stream()
+                .filter(server -> server.inFlight != null)
+                .count();
         boolean isAnyThrifty = servers.values().stream()
                 .anyMatch(server -> serves(server) && server.failures == 0 && !server.sent.isWasteful());
         List<Map.Entry<NodeId, Server>> line = new ArrayList<>(servers.entrySet());

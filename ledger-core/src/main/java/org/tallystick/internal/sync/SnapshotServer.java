@@ -159,7 +159,8 @@ public final class SnapshotServer {
         wantedUntil = now + WANTED_NANOS;
         cleanUp(now);
         BlockHeader head = chain.head().header();
-        boolean newest = !retained.isEmpty() && retained.getFirst().view.head().header().equals(head);
+        boolean newest =
+                !retained.isEmpty() && retained.getFirst().view.head().header().equals(head);
         if (!newest && head.height() > 0 && now - lastBlock >= IDLE_NANOS) {
             retain(new RetainedView(chain.view(), now));
         }

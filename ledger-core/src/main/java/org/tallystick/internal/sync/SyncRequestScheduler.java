@@ -86,7 +86,8 @@ final class SyncRequestScheduler {
             runtime.schedule(Duration.ofNanos(-credit * ELAPSED_PER_SERVED), this::resume);
             return Optional.empty();
         }
-        Optional<Waiting> next = waiting.stream().min(Comparator.comparingLong(request -> nanosUntilEligible(request, now)));
+        Optional<Waiting> next =
+                waiting.stream().min(Comparator.comparingLong(request -> nanosUntilEligible(request, now)));
         next.ifPresent(waiting::remove);
         return next;
     }

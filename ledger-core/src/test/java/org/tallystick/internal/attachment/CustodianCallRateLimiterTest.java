@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 
 class CustodianCallRateLimiterTest {
     private long nanoTime = -7;
-    private final CustodianCallRateLimiter allowance = new CustodianCallRateLimiter(5, Duration.ofMinutes(1), () -> nanoTime);
+    private final CustodianCallRateLimiter allowance =
+            new CustodianCallRateLimiter(5, Duration.ofMinutes(1), () -> nanoTime);
 
     private long allowedAfter(Duration pause) {
         nanoTime += pause.toNanos();

@@ -96,7 +96,8 @@ class ActionTrackerTest {
         Decision immediate = prepared("proposal", 10);
 
         assertThat(ActionTracker.isOvertaken(direct(10), BLOCK, CARD)).isFalse();
-        assertThat(ActionTracker.isOvertaken(context(GOVERNORS, immediate.id(), Optional.of(immediate), 10), BLOCK, CARD))
+        assertThat(ActionTracker.isOvertaken(
+                        context(GOVERNORS, immediate.id(), Optional.of(immediate), 10), BLOCK, CARD))
                 .isFalse();
     }
 
@@ -140,7 +141,8 @@ class ActionTrackerTest {
 
         ActionTracker.replace(step(GOVERNORS, prepared("proposal", 10), 40), BLOCK, CARD);
 
-        assertReverts("overtaken", () -> ActionTracker.replace(step(OFFICE, prepared("next order", 35), 50), BLOCK, CARD));
+        assertReverts(
+                "overtaken", () -> ActionTracker.replace(step(OFFICE, prepared("next order", 35), 50), BLOCK, CARD));
     }
 
     @Test
@@ -149,7 +151,8 @@ class ActionTrackerTest {
         ActionTracker.replace(direct(30), BLOCK, CARD);
         ActionTracker.replace(direct(40), BLOCK, CARD);
 
-        assertReverts("overtaken", () -> ActionTracker.replace(step(GOVERNORS, prepared("older", 10), 50), BLOCK, CARD));
+        assertReverts(
+                "overtaken", () -> ActionTracker.replace(step(GOVERNORS, prepared("older", 10), 50), BLOCK, CARD));
     }
 
     @Test
@@ -158,7 +161,9 @@ class ActionTrackerTest {
         Statement endless = new Choice(0, Instant.MAX, Optional.empty());
 
         assertReverts("valid-too-long", () -> ActionTracker.replaceByStatement(direct(10), endless, BLOCK, CARD));
-        assertReverts("valid-too-long", () -> ActionTracker.replaceByStatement(direct(10), endingAt(latest + 1), BLOCK, CARD));
+        assertReverts(
+                "valid-too-long",
+                () -> ActionTracker.replaceByStatement(direct(10), endingAt(latest + 1), BLOCK, CARD));
         ActionTracker.replaceByStatement(direct(10), endingAt(latest), BLOCK, CARD);
     }
 

@@ -43,7 +43,8 @@ class QuotaChargeTest {
     }
 
     private static QuotaCharge withStateLeft(long ofOrganisation, long ofAccount) {
-        return new QuotaCharge(ASSEN, List.of(left(ASSEN, LIMIT, ofOrganisation, LIMIT), left(OWN, LIMIT, ofAccount, LIMIT)));
+        return new QuotaCharge(
+                ASSEN, List.of(left(ASSEN, LIMIT, ofOrganisation, LIMIT), left(OWN, LIMIT, ofAccount, LIMIT)));
     }
 
     private static Outcome exceeded(Payer payer, long needed, long left) {
@@ -63,7 +64,8 @@ class QuotaChargeTest {
     void onlyADebtOfTheMinuteHoldsATransactionBack() {
         assertThat(QuotaCharge.shortfall(left(ASSEN, LIMIT, LIMIT, 0), LATER, 9_000, 0))
                 .isEmpty();
-        assertThat(QuotaCharge.shortfall(left(ASSEN, LIMIT, LIMIT, 0), LATER, SIZE, 1)).isPresent();
+        assertThat(QuotaCharge.shortfall(left(ASSEN, LIMIT, LIMIT, 0), LATER, SIZE, 1))
+                .isPresent();
         assertThat(QuotaCharge.shortfall(left(ASSEN, LIMIT, LIMIT, -1), LATER, SIZE, 0))
                 .isPresent();
     }

@@ -64,9 +64,7 @@ class HashIndexTest {
                 index.grow(index.capacity() + random.nextInt(1, 20));
             }
             for (int any = 0; any < 3 * index.capacity(); any++) {
-                assertThat(index.find(hash(any)))
-                        .as("%d in step %d", any, step)
-                        .isEqualTo(slots.getOrDefault(any, -1));
+                assertThat(index.find(hash(any))).as("%d in step %d", any, step).isEqualTo(slots.getOrDefault(any, -1));
             }
         }
     }

@@ -52,7 +52,10 @@ class VerificationBacklogsTest {
     @Test
     void callsWithoutAFeeHaveALineOfTheirOwnOnlyOnALedgerWithFees() {
         assertThat(backlogs.forPeer("peer", FREE).orElseThrow().source()).isNotEqualTo("peer");
-        assertThat(new VerificationBacklogs(false).forPeer("peer", FREE).orElseThrow().source())
+        assertThat(new VerificationBacklogs(false)
+                        .forPeer("peer", FREE)
+                        .orElseThrow()
+                        .source())
                 .isEqualTo("peer");
     }
 }

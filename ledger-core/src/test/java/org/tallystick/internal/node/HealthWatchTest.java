@@ -47,7 +47,8 @@ class HealthWatchTest {
 
     private void become(Health next) {
         health = next;
-        await().until(() -> !received.isEmpty() && received.get(received.size() - 1).equals(next));
+        await().until(() ->
+                !received.isEmpty() && received.get(received.size() - 1).equals(next));
     }
 
     @Test

@@ -124,7 +124,8 @@ class TenantTest {
             responses.add(CompletableFuture.supplyAsync(
                     () -> released.thenApplyAsync(none -> runOn(queries).join(), callbacks)
                             .join(),
-                    tenant.serviceRuntime("service", SystemRuntime.DRAIN_TIMEOUT).serial("s")));
+                    tenant.serviceRuntime("service", SystemRuntime.DRAIN_TIMEOUT)
+                            .serial("s")));
         }
         released.complete(null);
         responses.forEach(response -> assertThat(response).succeedsWithin(TIMEOUT));

@@ -116,7 +116,8 @@ public record CanonicalForm<T>(Function<T, Bytes> encoder, Decoder<T> decoder) {
         }
         Bytes encoding = encoder.apply(value);
         if (!encoding.equals(bytes)) {
-            throw new AssertionError(bytes.toHex() + " was read as " + value + ", whose encoding is " + encoding.toHex());
+            throw new AssertionError(
+                    bytes.toHex() + " was read as " + value + ", whose encoding is " + encoding.toHex());
         }
     }
 

@@ -40,7 +40,11 @@ public final class ForeignLedger {
     private final ForeignChain chain;
 
     private ForeignLedger(
-            ContractTestHarness harness, AccountId relay, String name, List<RecordContract> contracts, ForeignChain chain) {
+            ContractTestHarness harness,
+            AccountId relay,
+            String name,
+            List<RecordContract> contracts,
+            ForeignChain chain) {
         this.harness = harness;
         this.relay = relay;
         this.name = name;
@@ -54,7 +58,8 @@ public final class ForeignLedger {
      * @param relay an account that can send on the harness
      * @param contracts the contracts whose events it can emit
      */
-    public static ForeignLedger of(ContractTestHarness harness, AccountId relay, String name, RecordContract... contracts)
+    public static ForeignLedger of(
+            ContractTestHarness harness, AccountId relay, String name, RecordContract... contracts)
             throws ContractRevert {
         ForeignLedger ledger =
                 new ForeignLedger(harness, relay, name, List.of(contracts), new ForeignChain(name, harness.now()));

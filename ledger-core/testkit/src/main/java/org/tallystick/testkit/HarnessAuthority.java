@@ -40,7 +40,8 @@ final class HarnessAuthority {
     private final Set<Office> staffed = new HashSet<>();
     private long statements;
 
-    HarnessAuthority(ContractTestHarness harness, HarnessChain chain, HarnessContracts contracts, HarnessMembers members) {
+    HarnessAuthority(
+            ContractTestHarness harness, HarnessChain chain, HarnessContracts contracts, HarnessMembers members) {
         this.harness = harness;
         this.chain = chain;
         this.contracts = contracts;

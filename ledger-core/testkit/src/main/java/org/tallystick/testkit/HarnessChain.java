@@ -12,8 +12,6 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.registry.Versions;
-import org.tallystick.internal.limiter.ExecutionLimiter;
-import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.crypto.MerkleFrontier;
 import org.tallystick.internal.execution.AccountValidator;
@@ -22,6 +20,8 @@ import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.execution.FeeQuoter;
+import org.tallystick.internal.limiter.ExecutionLimitError;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.mempool.TransactionValidator;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
@@ -209,7 +209,8 @@ final class HarnessChain {
 
     /** Reverts as the contract does if it cannot read a call, which a node would reject on submission. */
     void requireReadable(ContractId contract, Bytes call) throws ContractRevert {
-        withExecutionLimit(() -> contracts.running().find(contract).orElseThrow().decode(call));
+        withExecutionLimit(
+                () -> contracts.running().find(contract).orElseThrow().decode(call));
     }
 
     Bytes query(ContractId contract, Bytes request) throws ContractRevert {

@@ -122,7 +122,8 @@ final class HarnessCustody {
         try {
             rules = harness.query(new RulesOf(dataClass));
         } catch (ContractRevert unknownClass) {
-            harness.decide(new SetClass(dataClass, DEFAULT_RETENTION_DAYS, 0, members.custodians(dataClass.organisation())));
+            harness.decide(
+                    new SetClass(dataClass, DEFAULT_RETENTION_DAYS, 0, members.custodians(dataClass.organisation())));
             rules = harness.query(new RulesOf(dataClass));
         }
         for (Custodian invited : rules.invited()) {

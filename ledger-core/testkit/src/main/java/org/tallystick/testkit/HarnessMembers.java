@@ -112,7 +112,8 @@ final class HarnessMembers {
 
     /** The organisation through whose node an account would send: its own, or else that of the first validator. */
     String organisationOf(AccountId account) throws ContractRevert {
-        Optional<String> own = isClosed() ? harness.query(new MembersContract.OrganisationOf(account)) : Optional.empty();
+        Optional<String> own =
+                isClosed() ? harness.query(new MembersContract.OrganisationOf(account)) : Optional.empty();
         return own.filter(name -> !name.isEmpty())
                 .orElse(genesis.validators().get(0).name());
     }

@@ -46,8 +46,8 @@ final class LabelChecker {
             choice.values().forEach(value -> requireLabel(choice.name() + "." + value));
         }
         labels.keySet().stream()
-                .filter(path ->
-                        !knownPaths.contains(path) && !LIBRARY_NAMES.matcher(path).matches())
+                .filter(path -> !knownPaths.contains(path)
+                        && !LIBRARY_NAMES.matcher(path).matches())
                 .forEach(path -> add(path + " has a label, but names nothing in the contract"));
         return problems;
     }

@@ -44,7 +44,8 @@ public final class SchemaWording {
             faults.addAll(new LabelChecker(schema, parts, language).find());
         }
         if (!faults.isEmpty()) {
-            throw new AssertionError("incomplete labels or units in " + contract.id() + ":\n" + String.join("\n", faults));
+            throw new AssertionError(
+                    "incomplete labels or units in " + contract.id() + ":\n" + String.join("\n", faults));
         }
     }
 }

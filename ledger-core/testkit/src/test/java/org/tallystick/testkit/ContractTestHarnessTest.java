@@ -134,8 +134,8 @@ class ContractTestHarnessTest {
                 .isThrownBy(() -> harness.call(SENDER, Bytes.EMPTY))
                 .havingCause()
                 .isInstanceOf(ArithmeticException.class)
-                .satisfies(cause ->
-                        assertThat(cause.getStackTrace()[0].toString()).contains("divide(ContractTestHarnessTest.java:"));
+                .satisfies(cause -> assertThat(cause.getStackTrace()[0].toString())
+                        .contains("divide(ContractTestHarnessTest.java:"));
     }
 
     @Test

@@ -110,7 +110,8 @@ class AcceptanceRulesTest extends BridgeFixture {
     @Test
     void theEventMustBeTheReceiptsOwn() throws Exception {
         Bytes ofSeven = delft.emit(letter(7)).proof();
-        Bytes ofDraft = delft.emit(new Outbox.Drafted(ContractTestHarness.CHAIN, 8)).proof();
+        Bytes ofDraft =
+                delft.emit(new Outbox.Drafted(ContractTestHarness.CHAIN, 8)).proof();
 
         assertRejected(Fault.OTHER_CLAIM, () -> receive(new Proven<>("delft", letter(8), 0, ofSeven)));
         assertRejected(Fault.OTHER_CLAIM, () -> receive(new Proven<>("delft", letter(8), 0, ofDraft)));
@@ -153,7 +154,8 @@ class AcceptanceRulesTest extends BridgeFixture {
                 Fault.OTHER_CLAIM, () -> harness.call(relay, new ProveSchema("delft", "outbox", 2, schema.parts())));
         assertRejected(
                 Fault.OTHER_CLAIM, () -> harness.call(relay, new ProveSchema("delft", "imitation", 2, schema.parts())));
-        assertRejected(Fault.OTHER_CLAIM, () -> harness.call(relay, new ProveSchema("delft", "No", -1, schema.parts())));
+        assertRejected(
+                Fault.OTHER_CLAIM, () -> harness.call(relay, new ProveSchema("delft", "No", -1, schema.parts())));
         Hash form =
                 BridgeContract.formOf(new Imitation().codec().schema().events().get(0));
         BridgeContract.HasForm hasForm = new BridgeContract.HasForm("delft", "imitation", form);

@@ -78,9 +78,9 @@ class TransactionCodecTest {
         byte[] message = TransactionCodec.signingMessage(body.chainId(), TransactionCodec.id(body));
         assertThat(signed.signatures())
                 .hasSize(5)
-                .allSatisfy(
-                        txSignature -> assertThat(new Ed25519Verifier().verify(txSignature.key(), message, txSignature.signature()))
-                                .isTrue());
+                .allSatisfy(txSignature -> assertThat(
+                                new Ed25519Verifier().verify(txSignature.key(), message, txSignature.signature()))
+                        .isTrue());
         assertThat(signed.signatures().stream().map(TransactionSignature::key)).isSorted();
     }
 

@@ -45,7 +45,8 @@ class EconomyTest {
 
     @Test
     void aGenesisWithAnEconomyComesBackFromBothItsForms() throws MalformedException {
-        for (Genesis.Builder builder : List.of(genesisBuilder(), genesisBuilder().governance(governors()))) {
+        for (Genesis.Builder builder :
+                List.of(genesisBuilder(), genesisBuilder().governance(governors()))) {
             Genesis genesis = builder.economy(ECONOMY).build();
 
             assertThat(GenesisCodec.encode(genesis).toHex()).startsWith("0003");
@@ -81,13 +82,15 @@ class EconomyTest {
                         .economy(ECONOMY)
                         .build())
                 .hasMessageContaining("quotas instead of fees");
-        assertThatThrownBy(() -> genesisBuilder().contract(Genesis.FEES_CONTRACT, 1).build())
+        assertThatThrownBy(() ->
+                        genesisBuilder().contract(Genesis.FEES_CONTRACT, 1).build())
                 .hasMessageContaining("both an economy and the contract fees");
     }
 
     @Test
     void theFirstStateHoldsTheBalancesAndTheSupply() throws ContractRevert {
-        ContractTestHarness harness = new ContractTestHarness(genesisBuilder().economy(ECONOMY).build());
+        ContractTestHarness harness =
+                new ContractTestHarness(genesisBuilder().economy(ECONOMY).build());
         Hash asset = FeesContract.asset(ECONOMY);
 
         assertThat(harness.query(new TokenContract.BalanceOf(asset, B))).isEqualTo(Amount.of(7));

@@ -28,7 +28,8 @@ class AccessTest {
     void noRoleOfTheStaffIsLost() {
         Access joined = Access.staff("auditor").or(known).or(Access.confirmedStaff("officer"));
 
-        assertThat(joined.maxConcurrent(4).rateLimitPerKey(7).sequential().staffRoles()).containsOnly("auditor", "officer");
+        assertThat(joined.maxConcurrent(4).rateLimitPerKey(7).sequential().staffRoles())
+                .containsOnly("auditor", "officer");
     }
 
     @Test
@@ -41,7 +42,11 @@ class AccessTest {
     @Test
     void sequentialExecutionSurvivesEveryOtherLimit() {
         assertThat(known.isSequential()).isFalse();
-        assertThat(known.or(known.sequential()).or(known).maxConcurrent(4).rateLimitPerKey(7).isSequential())
+        assertThat(known.or(known.sequential())
+                        .or(known)
+                        .maxConcurrent(4)
+                        .rateLimitPerKey(7)
+                        .isSequential())
                 .isTrue();
     }
 }

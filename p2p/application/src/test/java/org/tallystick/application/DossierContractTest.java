@@ -177,8 +177,8 @@ class DossierContractTest {
 
     @Test
     void noVersionIsFiledWhileAnErasureWaits() throws ContractRevert {
-        harness.decide(
-                new AttachmentRecords.SetClass(Shelf.PRIVATE_GUARDED.dataClass(TOWN), 60, 72, harness.custodians(TOWN)));
+        harness.decide(new AttachmentRecords.SetClass(
+                Shelf.PRIVATE_GUARDED.dataClass(TOWN), 60, 72, harness.custodians(TOWN)));
         Adopt only = draft(0);
         long order = harness.order(OFFICE, new AttachmentRecords.Erase(List.of(only.commitment())));
 

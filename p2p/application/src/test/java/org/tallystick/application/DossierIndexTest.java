@@ -96,7 +96,8 @@ class DossierIndexTest {
     }
 
     @Test
-    void aVersionThatNoCustodianHasIsReportedAndBlocksOnlyItsShelfUntilItIsErased(@TempDir Path directory) throws IOException {
+    void aVersionThatNoCustodianHasIsReportedAndBlocksOnlyItsShelfUntilItIsErased(@TempDir Path directory)
+            throws IOException {
         try (KitFixture fixture = new KitFixture(directory.resolve("club"), this::newClub, "club")) {
             fixture.open(UnaryOperator.identity());
             fixture.nonMember(0).call(new RegisterVendor("Bakker"));

@@ -28,7 +28,7 @@ const TICKS_BETWEEN_IDLE_REFRESHES = 5;
 /** The SQL projection lags slightly behind each block, so a single refresh would be too early. */
 const REFRESHES_AFTER_A_BLOCK = 2;
 
-const BEHIND_PATIENCE_MILLIS = 10_000;
+const BEHIND_TIMEOUT_MILLIS = 10_000;
 const RESTART_MILLIS = 1_000;
 const RETRY_MILLIS = 3_000;
 
@@ -51,7 +51,7 @@ async function watchBlocks(client, signal, onChange) {
     onChange();
   };
   try {
-    const blocks = client.stream('blocks', { signal, onConnection, patience: BEHIND_PATIENCE_MILLIS });
+    const blocks = client.stream('blocks', { signal, onConnection, patience: BEHIND_TIMEOUT_MILLIS });
     while (!(await blocks.next()).done) {
       onChange();
     }

@@ -9,7 +9,7 @@ import org.tallystick.testkit.architecture.ArchitectureContract;
 class GatewayArchitectureTest extends ArchitectureContract {
     /** Each may import only those that follow it. */
     private static final List<String> PACKAGES =
-            List.of("http", "openapi", "routes", "access", "request", "shares", "reply");
+            List.of("http", "openapi", "routes", "access", "request", "shares", "response");
 
     private static String pattern(String name) {
         return "org.tallystick.gateway.internal." + name;

@@ -53,7 +53,8 @@ class GatewayExecutionLimitTest extends GatewayFixture {
     void aQueryThatLoopsOrAllocatesReportsTheLimitAndTheLine() {
         open(new Greedy());
 
-        assertThat(sum(Long.MAX_VALUE, 0)).contains("out-of-resources", "20,000,000 steps", "GatewayExecutionLimitTest.java:");
+        assertThat(sum(Long.MAX_VALUE, 0))
+                .contains("out-of-resources", "20,000,000 steps", "GatewayExecutionLimitTest.java:");
         assertThat(sum(0, Integer.MAX_VALUE)).contains("out-of-resources", "allocates more than");
         assertThat(sum(100, 0)).contains("4950");
     }

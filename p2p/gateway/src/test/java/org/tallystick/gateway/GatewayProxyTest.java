@@ -80,10 +80,12 @@ class GatewayProxyTest extends GatewayFixture {
             }
         }
         assertThat(sendRaw(0, "GET /ledger HTTP/1.1", "Host: example.org")).contains("location: ledger/");
-        assertThat(sendRaw(0, "GET /ledger/app?x HTTP/1.1", "Host: example.org")).contains("location: app/?x");
+        assertThat(sendRaw(0, "GET /ledger/app?x HTTP/1.1", "Host: example.org"))
+                .contains("location: app/?x");
         assertThat(statusOf("GET /ledgers/v1/genesis HTTP/1.1", "Host: example.org"))
                 .isEqualTo("404");
-        assertThat(sendRaw(1, "GET /v1/openapi.json HTTP/1.0", "Host: example.org").toString())
+        assertThat(sendRaw(1, "GET /v1/openapi.json HTTP/1.0", "Host: example.org")
+                        .toString())
                 .contains("\"url\":\"https://example.org:8443/ledger\"");
     }
 

@@ -88,7 +88,7 @@ class GatewayReleaseTest extends GatewayFixture {
         assertThat(packaged.at("/contracts/0/review/difference").toString()).contains("Kennel krijgt er SOUTH bij");
         assertThat(packaged.at("/problems/0").asString()).containsPattern("ClockPets.java:\\d+.*currentTimeMillis");
         assertThat(json(packageJar("", new byte[1 << 20])).at("/problems/0").asString())
-                .contains("no jar");
+                .contains("not a jar");
         assertThat(outcome(get("/v1/code/" + hash))).as("nothing is kept").isEqualTo("404 NOT_FOUND");
 
         Hash proposal = ledger.governance()

@@ -71,8 +71,10 @@ class HttpPortTest extends SharedPortFixture {
         start(HttpGateway.on(port, "assen").announce(), assen);
         String governor = governorOf(delft, port.uri());
 
-        assertThat(outcome(sendRaw(port, "GET /ledgers/delft/v1/status", governor))).isEqualTo("200");
-        assertThat(outcome(sendRaw(port, "GET /ledgers/assen/v1/status", governor))).isEqualTo("401 BAD_SIGNATURE");
+        assertThat(outcome(sendRaw(port, "GET /ledgers/delft/v1/status", governor)))
+                .isEqualTo("200");
+        assertThat(outcome(sendRaw(port, "GET /ledgers/assen/v1/status", governor)))
+                .isEqualTo("401 BAD_SIGNATURE");
         assertThat(outcome(sendRaw(port, "GET /v1/status", "Host: delft.ledgers.example", governor)))
                 .isEqualTo("401 UNKNOWN_READER");
         assertThat(outcome(sendRaw(port, "GET /ledgers/assen/health/live", "Host: delft.ledgers.example")))
@@ -333,7 +335,8 @@ class HttpPortTest extends SharedPortFixture {
         }
 
         assertThat(usageAt(owner, "connections")).isEqualTo(1);
-        assertThat(sendRaw(front, "GET /ledgers/gouda/v1/status")).isEqualTo(sendRaw(owner, "GET /ledgers/gouda/v1/status"));
+        assertThat(sendRaw(front, "GET /ledgers/gouda/v1/status"))
+                .isEqualTo(sendRaw(owner, "GET /ledgers/gouda/v1/status"));
     }
 
     @Test

@@ -133,7 +133,7 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
         } catch (IOException e) {
             throw new SQLException(
                     "the embedded database was not closed, as on a full disk, and cannot be repaired yet; free"
- + " up three times its size, or stop the node and delete the directory lists",
+                            + " up three times its size, or stop the node and delete the directory lists",
                     SqlSession.MISMATCH,
                     e);
         }
@@ -209,7 +209,10 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
     private boolean wasLeftOpen() throws IOException {
         try (FileChannel channel = FileChannel.open(file(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             boolean isBeingMade = channel.size() == 0;
-            return !isBeingMade && !hasCleanCloseMarker(channel) && channel.tryLock() != null && !hasCleanCloseMarker(channel);
+            return !isBeingMade
+                    && !hasCleanCloseMarker(channel)
+                    && channel.tryLock() != null
+                    && !hasCleanCloseMarker(channel);
         } catch (OverlappingFileLockException inUseByThisProcess) {
             return false;
         }

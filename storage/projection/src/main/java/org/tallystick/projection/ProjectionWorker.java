@@ -165,8 +165,10 @@ final class ProjectionWorker {
     /** Creates the watchdog for a time slice on the calling thread. */
     private WriterWatchdog newWatchdog() {
         Thread thread = Thread.currentThread();
-        WriterWatchdog.PreemptionActions actions = new WriterWatchdog.PreemptionActions(() -> cancelStatementOf(thread), this::abortConnection);
-        return new WriterWatchdog(runtime, preemptionExecutor, () -> target.scheduler().mustYield(writer), actions);
+        WriterWatchdog.PreemptionActions actions =
+                new WriterWatchdog.PreemptionActions(() -> cancelStatementOf(thread), this::abortConnection);
+        return new WriterWatchdog(
+                runtime, preemptionExecutor, () -> target.scheduler().mustYield(writer), actions);
     }
 
     private void cancelStatementOf(Thread thread) {
@@ -194,7 +196,8 @@ final class ProjectionWorker {
         switch (end) {
             case CLOSED -> ended.countDown();
             case YIELDED -> requestSlice(false);
-            case FAILED -> runtime.schedule(target.isTenant() ? TENANT_RETRY_DELAY : RETRY_DELAY, () -> requestSlice(true));
+            case FAILED ->
+                runtime.schedule(target.isTenant() ? TENANT_RETRY_DELAY : RETRY_DELAY, () -> requestSlice(true));
             case IDLE -> {
                 parked.set(true);
                 wakeup.ended().whenComplete((done, failure) -> wake()); // such as after a snapshot

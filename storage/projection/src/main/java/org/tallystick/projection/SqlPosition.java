@@ -101,7 +101,8 @@ final class SqlPosition {
     private Mark markOf(ResultSet row) throws SQLException {
         if (!row.getString("chain_id").equals(ledger.chainId().toHex())) {
             throw new SQLException(
-                    sql.prefixed(TABLE) + " belongs to another ledger; use another database or prefix", SqlSession.MISMATCH);
+                    sql.prefixed(TABLE) + " belongs to another ledger; use another database or prefix",
+                    SqlSession.MISMATCH);
         }
         return new Mark(
                 row.getLong("block_height"),

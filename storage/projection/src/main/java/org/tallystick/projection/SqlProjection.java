@@ -77,7 +77,11 @@ public final class SqlProjection implements Projection {
     }
 
     private SqlProjection(
-            DataSource source, CrashTracker crashes, String prefix, List<DerivedRows.Reference> derived, SharedLimits sharedLimits) {
+            DataSource source,
+            CrashTracker crashes,
+            String prefix,
+            List<DerivedRows.Reference> derived,
+            SharedLimits sharedLimits) {
         this.crashes = crashes;
         this.sharedLimits = sharedLimits;
         this.derived = derived;
@@ -266,7 +270,11 @@ public final class SqlProjection implements Projection {
     /** Returns a projection with the same settings for another data source, such as that of the user who runs migrations. */
     public SqlProjection dataSource(DataSource other) {
         return new SqlProjection(
-                source instanceof TenantSchema schema ? schema.in(other) : other, crashes, prefix, derived, sharedLimits);
+                source instanceof TenantSchema schema ? schema.in(other) : other,
+                crashes,
+                prefix,
+                derived,
+                sharedLimits);
     }
 
     /** The database, through which the host can read the tables; of a tenant, with its schema selected. */
@@ -291,7 +299,8 @@ public final class SqlProjection implements Projection {
         creations.add(0, this::createSchema);
         // Only tenants share a scheduler; a standalone projection holds its lease while it runs.
         WriterScheduler shared = source instanceof TenantSchema ? sharedLimits.writers : new WriterScheduler();
-        projectionWorker = new ProjectionWorker(node, new ProjectionWorker.Target(source, crashes, prefix, derived, creations, shared));
+        projectionWorker = new ProjectionWorker(
+                node, new ProjectionWorker.Target(source, crashes, prefix, derived, creations, shared));
         ledger = node;
         projectionWorker.wake();
     }

@@ -62,8 +62,8 @@ final class SqlSelect {
         List<SqlColumn> fields = table.fieldsAt(path);
         for (SqlColumn field : fields) {
             if (field.maxSize() > MAX_ORDERED_BYTES || field.type() instanceof FieldType.Sequence) {
-                throw new IllegalArgumentException(
-                        "rows are ordered only by fields of at most " + MAX_ORDERED_BYTES + " bytes that are not lists");
+                throw new IllegalArgumentException("rows are ordered only by fields of at most " + MAX_ORDERED_BYTES
+                        + " bytes that are not lists");
             } else if (table.columnOf(field).isEmpty()) {
                 throw new IllegalArgumentException("rows cannot be ordered by " + path + ", which has no column");
             }
@@ -265,7 +265,8 @@ final class SqlSelect {
                 value,
                 height,
                 Optional.of(Hash.fromHex(resultSet.getString("transaction_id"))),
-                Optional.of(resultSet.getObject("block_time", OffsetDateTime.class).toInstant()),
+                Optional.of(
+                        resultSet.getObject("block_time", OffsetDateTime.class).toInstant()),
                 Optional.of(AccountId.fromHex(resultSet.getString("transaction_sender"))));
     }
 

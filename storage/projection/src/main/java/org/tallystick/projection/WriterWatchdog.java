@@ -34,7 +34,8 @@ final class WriterWatchdog implements AutoCloseable {
     private volatile NodeRuntime.Scheduled timer;
 
     /** The supplier is polled about once per second while a step is overdue. */
-    WriterWatchdog(NodeRuntime runtime, Executor preemptionExecutor, BooleanSupplier mustYield, PreemptionActions actions) {
+    WriterWatchdog(
+            NodeRuntime runtime, Executor preemptionExecutor, BooleanSupplier mustYield, PreemptionActions actions) {
         this.runtime = runtime;
         this.preemptionExecutor = preemptionExecutor;
         this.mustYield = mustYield;

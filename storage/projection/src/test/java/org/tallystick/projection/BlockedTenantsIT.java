@@ -96,8 +96,9 @@ class BlockedTenantsIT {
 
     @Test
     void blockedWritersInAllSlotsHoldUpNoOtherTenantAndCatchUpAfterwards() throws SQLException {
-        List<String> names =
-                IntStream.range(0, WriterScheduler.MAX_WRITERS).mapToObj(i -> "t" + i).toList();
+        List<String> names = IntStream.range(0, WriterScheduler.MAX_WRITERS)
+                .mapToObj(i -> "t" + i)
+                .toList();
         List<SqlProjection> blocked = names.stream().map(this::tenant).toList();
         blocked.forEach(BlockedTenantsIT::awaitInStep);
 
@@ -114,7 +115,8 @@ class BlockedTenantsIT {
 
             until(() -> blocked.stream()
                     .anyMatch(tenant -> tenant.lag().problem().orElse("").contains("look for a lock")));
-            until(() -> blockedSessions() < WriterScheduler.MAX_WRITERS); // a writer that has made way leaves no session behind
+            until(() -> blockedSessions()
+                    < WriterScheduler.MAX_WRITERS); // a writer that has made way leaves no session behind
             locks.rollback();
         }
 

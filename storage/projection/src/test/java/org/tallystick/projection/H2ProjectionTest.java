@@ -175,7 +175,8 @@ class H2ProjectionTest extends ProjectionContract {
         sql("create table children (bill varchar)");
         Town.sql(other.dataSource(), "create table children (bill varchar)");
         Hash bill;
-        try (Ledger ledger = custodian.get()
+        try (Ledger ledger = custodian
+                .get()
                 .onErased(order -> {})
                 .service(SqlProjection.into(source()).erasing("children", "bill"))
                 .open()) {
@@ -189,12 +190,14 @@ class H2ProjectionTest extends ProjectionContract {
             assertThat(isConfirmed(ledger)).isFalse();
         }
         String code;
-        try (Ledger ledger = custodian.get().onErased(order -> {}).service(other).open()) {
+        try (Ledger ledger =
+                custodian.get().onErased(order -> {}).service(other).open()) {
             awaitHealth(ledger, "through the table children (column bill) in the database");
             assertThat(isConfirmed(ledger)).isFalse();
             code = ledger.health().describe().replaceAll("(?s).*declare-loss=(\\S+).*", "$1");
         }
-        try (Ledger ledger = custodian.get()
+        try (Ledger ledger = custodian
+                .get()
                 .onErased(order -> {})
                 .service(other.dataSource(other.dataSource()))
                 .declareLoss(code)

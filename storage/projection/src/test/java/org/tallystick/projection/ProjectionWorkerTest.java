@@ -54,7 +54,8 @@ class ProjectionWorkerTest {
         };
         follower = new ProjectionWorker(
                 ledger,
-                new ProjectionWorker.Target(InMemoryH2.of(test), CrashTracker.NONE, "ledger_", List.of(), List.of(creation), scheduler));
+                new ProjectionWorker.Target(
+                        InMemoryH2.of(test), CrashTracker.NONE, "ledger_", List.of(), List.of(creation), scheduler));
         follower.wake();
     }
 

@@ -58,8 +58,10 @@ class WriterSchedulerTest {
         scheduler.release(writers.get(0));
 
         assertThat(scheduler.mustYield(writers.get(0))).isFalse();
-        assertThat(scheduler.mustYield(writers.get(WriterScheduler.MAX_LONG_RUNNING))).isFalse();
-        assertThat(scheduler.mustYield(writers.get(WriterScheduler.MAX_LONG_RUNNING + 1))).isTrue();
+        assertThat(scheduler.mustYield(writers.get(WriterScheduler.MAX_LONG_RUNNING)))
+                .isFalse();
+        assertThat(scheduler.mustYield(writers.get(WriterScheduler.MAX_LONG_RUNNING + 1)))
+                .isTrue();
     }
 
     @Test

@@ -26,7 +26,8 @@ class WriterWatchdogTest {
                 (self, method, arguments) -> method.getName().equals("nanoTime")
                         ? (Object) now
                         : schedule((Duration) arguments[0], (Runnable) arguments[1]));
-        WriterWatchdog.PreemptionActions actions = new WriterWatchdog.PreemptionActions(() -> preemptions.add("cancel"), () -> preemptions.add("abort"));
+        WriterWatchdog.PreemptionActions actions =
+                new WriterWatchdog.PreemptionActions(() -> preemptions.add("cancel"), () -> preemptions.add("abort"));
         watch = new WriterWatchdog(runtime, Runnable::run, () -> othersWait, actions);
         watch.start();
     }

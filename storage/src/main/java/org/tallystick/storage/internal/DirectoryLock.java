@@ -119,7 +119,10 @@ public final class DirectoryLock implements AutoCloseable {
                 return server.bind(UnixDomainSocketAddress.of(address));
             } catch (IOException e) {
                 server.close();
-                LOG.warn("cannot create the lock socket {}: reading the files next to it from this process releases the lock", address, e);
+                LOG.warn(
+                        "cannot create the lock socket {}: reading the files next to it from this process releases the lock",
+                        address,
+                        e);
             }
         }
         return FileChannel.open(address, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);

@@ -56,9 +56,9 @@ record Format(int layout, int schema, Hash chainId) {
                     StorageException.Kind.WRONG_CHAIN,
                     directory + " holds chain " + chainId + ", not " + expected.chainId
                             + "; open it with the genesis it was created with, or use another directory. A different"
- + " genesis defines another ledger, even if only its contracts were edited or compiled"
- + " differently. Keep the genesis in a file (GenesisFile), and upgrade contracts with a"
- + " release");
+                            + " genesis defines another ledger, even if only its contracts were edited or compiled"
+                            + " differently. Keep the genesis in a file (GenesisFile), and upgrade contracts with a"
+                            + " release");
         }
         if (schema != expected.schema) {
             throw new StorageException(

@@ -83,7 +83,7 @@ record StoreMarker(Path file, Set<String> declaredLosses) {
         if (isSuperseded(database)) {
             requireDeclared("the ledger in " + database.getParent()
                     + " is an older copy, or not the one that this node last used. Mount its volume, or restore a"
- + " backup. To continue with this one");
+                    + " backup. To continue with this one");
         }
     }
 
@@ -92,7 +92,7 @@ record StoreMarker(Path file, Set<String> declaredLosses) {
         if (!Files.notExists(file) && Files.notExists(emptyDatabase.resolve(DATABASE_MARK_FILE))) {
             requireDeclared("the ledger in " + emptyDatabase.getParent()
                     + " is empty, as after an interrupted restore. Mount its volume, or move it away and restore"
- + " a backup. To begin with an empty store");
+                    + " a backup. To begin with an empty store");
         }
     }
 

@@ -128,7 +128,8 @@ public final class Chaos {
                 break;
             }
             if (node.state() == NodeHandle.State.DIED) {
-                throw new ClusterException(node.name() + " exited unexpectedly after its restart: " + node.lastErrorLine());
+                throw new ClusterException(
+                        node.name() + " exited unexpectedly after its restart: " + node.lastErrorLine());
             }
             if (System.nanoTime() - node.startedNanos() > SYNC_TIMEOUT_NANOS) {
                 throw new ClusterException(node.name() + " was not in sync within 60 s; " + cluster.describe());

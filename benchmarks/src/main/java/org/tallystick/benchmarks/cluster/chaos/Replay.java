@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.benchmarks.cluster.control.BlockSummary;
+import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.benchmarks.cluster.load.RequestHistory;
 import org.tallystick.benchmarks.cluster.load.RequestHistory.CompletedRead;
 import org.tallystick.benchmarks.cluster.node.ClusterException;
@@ -66,7 +66,8 @@ public final class Replay {
                 problems.accept(abbreviate(call) + " should have " + (entry.succeeded() ? "reverted" : "succeeded"));
             }
             if (responded && history.revertedIds().contains(entry.id()) == entry.succeeded()) {
-                problems.accept("the client of " + abbreviate(call) + " received an outcome that differs from the block");
+                problems.accept(
+                        "the client of " + abbreviate(call) + " received an outcome that differs from the block");
             }
         } catch (MalformedException e) {
             throw new ClusterException("transaction " + entry.id() + " is not the call that was sent", e);
@@ -117,7 +118,8 @@ public final class Replay {
         try {
             return codec.decodeResult(query, response);
         } catch (MalformedException e) {
-            throw new ClusterException("the response to " + abbreviate(query) + " cannot be read: " + e.getMessage(), e);
+            throw new ClusterException(
+                    "the response to " + abbreviate(query) + " cannot be read: " + e.getMessage(), e);
         }
     }
 

@@ -142,7 +142,8 @@ public final class NodeLink implements AutoCloseable {
                 pending.complete(frame.payload());
             }
         } else if (frame.kind() == ControlKind.ERROR) {
-            listener.onResponse(this, frame.number(), new ControlResponse.Indeterminate(ControlCodec.text(frame.payload())));
+            listener.onResponse(
+                    this, frame.number(), new ControlResponse.Indeterminate(ControlCodec.text(frame.payload())));
         } else {
             listener.onResponse(this, frame.number(), ControlCodec.response(frame.payload()));
         }

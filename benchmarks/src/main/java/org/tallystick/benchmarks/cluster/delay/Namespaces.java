@@ -112,7 +112,8 @@ public final class Namespaces implements AutoCloseable {
         ip(
                 hub,
                 List.of(
-                        "link add " + wire + " mtu 1600 type veth peer name wire mtu 1600 netns " + namespaceShell.pid(),
+                        "link add " + wire + " mtu 1600 type veth peer name wire mtu 1600 netns "
+                                + namespaceShell.pid(),
                         "address add " + wireEndOfRouter(node) + "/30 dev " + wire,
                         "link set " + wire + " up"));
         // No network card takes part, so nothing would cut a large segment into packets or fill in the checksum of TCP.
@@ -188,7 +189,8 @@ public final class Namespaces implements AutoCloseable {
         if (response == null) {
             throw new IOException("the router exited: " + hub.lastError());
         }
-        List<Long> numbers = Stream.of(response.split(" ", -1)).map(Long::valueOf).toList();
+        List<Long> numbers =
+                Stream.of(response.split(" ", -1)).map(Long::valueOf).toList();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("packets", numbers.get(0));
         fields.put("lost", numbers.get(1));

@@ -125,7 +125,8 @@ public final class HostShell implements AutoCloseable {
     }
 
     private String exchange(byte[] request, Duration limit) throws IOException {
-        CompletableFuture<Void> responded = new CompletableFuture<Void>().orTimeout(limit.toSeconds(), TimeUnit.SECONDS);
+        CompletableFuture<Void> responded =
+                new CompletableFuture<Void>().orTimeout(limit.toSeconds(), TimeUnit.SECONDS);
         responded.whenComplete((unused, timeout) -> {
             if (timeout != null) {
                 kill();

@@ -20,7 +20,8 @@ public final class ClosedLoop implements Load, RequestDispatcher.CompletionListe
     private volatile boolean running;
 
     /** Distributes the slots, one per account, among the clients. */
-    public ClosedLoop(int clientCount, int nodeCount, List<Slot> slots, RequestDispatcher dispatcher, RequestFactory factory) {
+    public ClosedLoop(
+            int clientCount, int nodeCount, List<Slot> slots, RequestDispatcher dispatcher, RequestFactory factory) {
         this.dispatcher = dispatcher;
         this.factory = factory;
         for (int i = 0; i < clientCount; i++) {

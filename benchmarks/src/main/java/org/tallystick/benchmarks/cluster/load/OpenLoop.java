@@ -28,7 +28,8 @@ public final class OpenLoop implements Load, RequestDispatcher.CompletionListene
     private volatile long issued;
 
     /** Allows one in-flight request per slot. */
-    public OpenLoop(double perSecond, int nodeCount, List<Slot> slots, RequestDispatcher dispatcher, RequestFactory factory) {
+    public OpenLoop(
+            double perSecond, int nodeCount, List<Slot> slots, RequestDispatcher dispatcher, RequestFactory factory) {
         this.perSecond = perSecond;
         this.nodeCount = nodeCount;
         this.free = new ArrayBlockingQueue<>(slots.size(), false, slots);

@@ -8,9 +8,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.benchmarks.cluster.control.ControlCodec;
 import org.tallystick.benchmarks.cluster.control.ControlKind;
+import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.benchmarks.cluster.control.NodeLink;
 import org.tallystick.benchmarks.cluster.node.Cluster;
 import org.tallystick.benchmarks.cluster.node.NodeHandle;
@@ -186,7 +186,10 @@ public final class RequestDispatcher implements NodeLink.Listener, AutoCloseable
         } else if (request.ambiguous()) {
             link.request(ControlKind.STATUS, request.id().toArray()).whenComplete((payload, error) -> {
                 try {
-                    onResponse(link, request, error == null ? ControlCodec.response(payload) : new ControlResponse.Pending());
+                    onResponse(
+                            link,
+                            request,
+                            error == null ? ControlCodec.response(payload) : new ControlResponse.Pending());
                 } catch (MalformedException e) {
                     LOG.error("a status cannot be read", e);
                 }

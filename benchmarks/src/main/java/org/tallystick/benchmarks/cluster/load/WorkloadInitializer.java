@@ -34,7 +34,11 @@ public final class WorkloadInitializer implements RequestDispatcher.CompletionLi
      * @throws ClusterException on timeout, or if a call is rejected
      */
     public static void run(
-            RequestDispatcher dispatcher, RequestFactory factory, List<Slot> slots, Iterator<Call<?>> calls, Duration timeout)
+            RequestDispatcher dispatcher,
+            RequestFactory factory,
+            List<Slot> slots,
+            Iterator<Call<?>> calls,
+            Duration timeout)
             throws InterruptedException, ClusterException {
         WorkloadInitializer preparation = new WorkloadInitializer(dispatcher, factory, calls);
         dispatcher.listener(preparation);

@@ -132,7 +132,8 @@ public final class Cluster implements AutoCloseable {
 
     /** Polls the status of all nodes, with a timeout of one second. */
     public void refresh() {
-        CompletableFuture<?>[] responses = nodes.stream().map(NodeHandle::refresh).toArray(CompletableFuture[]::new);
+        CompletableFuture<?>[] responses =
+                nodes.stream().map(NodeHandle::refresh).toArray(CompletableFuture[]::new);
         try {
             CompletableFuture.allOf(responses).get(1, TimeUnit.SECONDS);
         } catch (InterruptedException e) {

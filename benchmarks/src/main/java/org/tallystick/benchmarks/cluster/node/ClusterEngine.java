@@ -49,8 +49,10 @@ public enum ClusterEngine {
     Parameters adjust(Parameters defaults) {
         return switch (this) {
             case BFT -> defaults;
-            case POA -> defaults.toBuilder().engineSettings(POA_SETTINGS.encode()).build();
-            case POW -> defaults.toBuilder().engineSettings(POW_SETTINGS.encode()).build();
+            case POA ->
+                defaults.toBuilder().engineSettings(POA_SETTINGS.encode()).build();
+            case POW ->
+                defaults.toBuilder().engineSettings(POW_SETTINGS.encode()).build();
         };
     }
 }

@@ -43,7 +43,8 @@ public final class ClusterSetup {
     private final int explorerPort;
     private final Optional<OpenNetwork> open;
 
-    private ClusterSetup(Path directory, LocalCluster cluster, int accounts, int explorerPort, Optional<OpenNetwork> open) {
+    private ClusterSetup(
+            Path directory, LocalCluster cluster, int accounts, int explorerPort, Optional<OpenNetwork> open) {
         this.open = open;
         this.directory = directory;
         this.cluster = cluster;
@@ -104,7 +105,8 @@ public final class ClusterSetup {
     private static void requireEmpty(Path directory) throws IOException, ClusterException {
         try (Stream<Path> entries = Files.list(Files.createDirectories(directory))) {
             if (entries.findAny().isPresent()) {
-                throw new ClusterException(directory + " contains files that are not a cluster; give an empty directory");
+                throw new ClusterException(
+                        directory + " contains files that are not a cluster; give an empty directory");
             }
         }
     }
@@ -122,7 +124,9 @@ public final class ClusterSetup {
                         "the cluster in " + directory + " runs the engine " + runs + "; give --engine " + runs);
             }
             if (contract.isPresent() && !earlier.genesis().lists(contract.get().id())) {
-                throw new ClusterException("the cluster in " + directory + " was created for another workload, and lacks the contract " + contract.get().id().name() + "; give an empty directory");
+                throw new ClusterException(
+                        "the cluster in " + directory + " was created for another workload, and lacks the contract "
+                                + contract.get().id().name() + "; give an empty directory");
             }
         }
     }

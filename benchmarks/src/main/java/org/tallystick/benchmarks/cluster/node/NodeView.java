@@ -2,8 +2,8 @@ package org.tallystick.benchmarks.cluster.node;
 
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.benchmarks.cluster.control.BlockSummary;
+import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
 
@@ -23,5 +23,6 @@ public interface NodeView {
     List<BlockSummary> blocks(long from, int count, boolean withContent) throws ClusterException, InterruptedException;
 
     /** Returns the results of queries to one contract, in order. */
-    List<ControlResponse.Value> query(ContractCodec codec, List<Query<?>> queries) throws ClusterException, InterruptedException;
+    List<ControlResponse.Value> query(ContractCodec codec, List<Query<?>> queries)
+            throws ClusterException, InterruptedException;
 }

@@ -67,7 +67,8 @@ final class DiskQuotaCheck {
             long refilled = (long) (days * after.get(i).quota().bytesPerDay());
             honestCharged += after.get(i).bytesUsed() - before.get(i).bytesUsed() + refilled;
         }
-        long perDay = Consortium.HOSTILE_QUOTA.bytesPerDay() + RESERVED_ALLOWANCES * QuotaRecords.RESERVED_BYTES_PER_DAY;
+        long perDay =
+                Consortium.HOSTILE_QUOTA.bytesPerDay() + RESERVED_ALLOWANCES * QuotaRecords.RESERVED_BYTES_PER_DAY;
         long hostileAllowed = (long) (perDay * (1 + days));
         return new Balance(grown, honestCharged + hostileAllowed, hostileStored(), hostileAllowed);
     }

@@ -21,7 +21,7 @@ import picocli.CommandLine;
         description = {
             "Tests a ledger under insider and external attacks.",
             "One of four member organisations attacks, along with unauthenticated clients. Honest calls"
- + " must continue. Takes about four minutes, and needs Linux."
+                    + " must continue. Takes about four minutes, and needs Linux."
         })
 public final class HostileSoak implements Callable<Integer> {
     private static final int MAX_SECONDS = 295;
@@ -53,7 +53,8 @@ public final class HostileSoak implements Callable<Integer> {
             names = "--strength",
             paramLabel = "FACTOR",
             defaultValue = "1",
-            description = "Multiplies the attack rates, which are already scaled to the measured capacity. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Multiplies the attack rates, which are already scaled to the measured capacity. Default: ${DEFAULT-VALUE}.")
     private double strength;
 
     @CommandLine.Spec
@@ -62,7 +63,8 @@ public final class HostileSoak implements Callable<Integer> {
     private final List<String> failedCriteria = new ArrayList<>();
 
     /** The throttled and peak windows under attack, and the priority callers' results. */
-    private record AttackResult(AttackScale scale, Window paced, Window peak, List<Double> stopSeconds, int urgentFailures) {}
+    private record AttackResult(
+            AttackScale scale, Window paced, Window peak, List<Double> stopSeconds, int urgentFailures) {}
 
     @Override
     public Integer call() throws InterruptedException {
@@ -78,7 +80,9 @@ public final class HostileSoak implements Callable<Integer> {
         thread.start();
         try {
             String summary = run.get(MAX_SECONDS, TimeUnit.SECONDS);
-            printLine("%s: %s", failedCriteria.isEmpty() ? "HELD" : "BROKEN (" + String.join(", ", failedCriteria) + ")", summary);
+            printLine(
+                    "%s: %s",
+                    failedCriteria.isEmpty() ? "HELD" : "BROKEN (" + String.join(", ", failedCriteria) + ")", summary);
             return failedCriteria.isEmpty() ? 0 : 1;
         } catch (TimeoutException e) {
             printLine("BROKEN: the soak did not end within %d s", MAX_SECONDS);
@@ -113,7 +117,8 @@ public final class HostileSoak implements Callable<Integer> {
         }
     }
 
-    private AttackResult runAttacks(Consortium consortium, HonestLoad honest, double rate, AttackScale scale) throws InterruptedException {
+    private AttackResult runAttacks(Consortium consortium, HonestLoad honest, double rate, AttackScale scale)
+            throws InterruptedException {
         Attacks attacks = new Attacks(consortium, scale.factor());
         PriorityCallers urgent = new PriorityCallers(consortium);
         long startTime = System.nanoTime();
@@ -134,7 +139,7 @@ public final class HostileSoak implements Callable<Integer> {
         }
         printLine(
                 "  The attacker threads used %.2f of a CPU. The gateway rejected %,d requests and evicted"
- + " %,d connections.",
+                        + " %,d connections.",
                 attacks.threads.cpuSeconds() / elapsed,
                 consortium.gatewayMetric("refusals_total"),
                 consortium.gatewayMetric("displaced_total"));
@@ -165,7 +170,12 @@ public final class HostileSoak implements Callable<Integer> {
         return consortium.gatewayMetric("places");
     }
 
-    private String evaluate(List<Window> baselines, AttackResult underAttack, Window peakAfter, DiskQuotaCheck.Balance disk, long leakedSlots) {
+    private String evaluate(
+            List<Window> baselines,
+            AttackResult underAttack,
+            Window peakAfter,
+            DiskQuotaCheck.Balance disk,
+            long leakedSlots) {
         double calmRate = baselines.stream().mapToDouble(Window::rate).max().orElseThrow();
         double kept = underAttack.paced().rate() / calmRate;
         double keptByVictim = underAttack.paced().rateOfVictim()

@@ -80,9 +80,13 @@ class NamespacesIT {
             assertThat(maker.process().inputReader(StandardCharsets.UTF_8).readLine())
                     .isEqualTo("open");
             namespaceShells = maker.process().descendants().toList();
-            assertThat(namespaceShells).as("the router and two shells").hasSize(3).allMatch(NamespacesIT::hasNamespace);
+            assertThat(namespaceShells)
+                    .as("the router and two shells")
+                    .hasSize(3)
+                    .allMatch(NamespacesIT::hasNamespace);
         }
-        await().atMost(Duration.ofMinutes(2)).until(() -> namespaceShells.stream().noneMatch(NamespacesIT::hasNamespace));
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> namespaceShells.stream().noneMatch(NamespacesIT::hasNamespace));
     }
 
     /** A process that has ended has none, even if no parent has collected it. */

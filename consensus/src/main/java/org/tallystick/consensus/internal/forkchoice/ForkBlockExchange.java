@@ -112,7 +112,8 @@ final class ForkBlockExchange {
         if (responseCounts.isEmpty()) {
             out.timer(ForkTimers.RESPONSE, ForkTimers.RESPONSE_WINDOW);
         }
-        return responseCounts.size() < ForkLimits.MAX_SENDERS && responseCounts.merge(peer, 1, Integer::sum) <= ForkLimits.MAX_RESPONSES;
+        return responseCounts.size() < ForkLimits.MAX_SENDERS
+                && responseCounts.merge(peer, 1, Integer::sum) <= ForkLimits.MAX_RESPONSES;
     }
 
     /** A peer reports its height. */
@@ -128,7 +129,8 @@ final class ForkBlockExchange {
         boolean behind = head.height() < tree.headHeight()
                 || head.finalHeight() < tree.rootHeight()
                 || (known && !head.hash().equals(tree.headHash()));
-        if ((head.replyMode() == ReplyMode.ALL || (head.replyMode() == ReplyMode.OTHERS && (behind || !known))) && mayRespond(from)) {
+        if ((head.replyMode() == ReplyMode.ALL || (head.replyMode() == ReplyMode.OTHERS && (behind || !known)))
+                && mayRespond(from)) {
             out.send(from, head(ReplyMode.NONE));
         }
     }

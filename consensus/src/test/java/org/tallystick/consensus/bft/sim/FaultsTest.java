@@ -57,9 +57,9 @@ class FaultsTest {
         }
         String text = ScenarioText.of(Scenario.random(1, new BftSimEngine()));
         assertThatThrownBy(() -> ScenarioText.parse(text + " colour=red")).hasMessageContaining("colour");
-        assertThatThrownBy(() -> ScenarioText.parse(text + " seed=2")).hasMessageContaining("twice");
+        assertThatThrownBy(() -> ScenarioText.parse(text + " seed=2")).hasMessageContaining("its name is repeated");
         assertThatThrownBy(() -> ScenarioText.parse(text.replace("rogue=", "rouge=")))
-                .hasMessageContaining("does not say rogue");
+                .hasMessageContaining("missing scenario field: rogue");
         assertThatThrownBy(() -> ScenarioText.parse(text.replaceAll(" outage=.*", "") + " outage=parted=0~1:9#1"))
                 .hasMessageContaining("no validator 9");
     }

@@ -320,8 +320,8 @@ class MembershipTest {
         RecoveryCertificate good =
                 governors.recovery(0, cluster.genesis().validators().validators());
         RecoveryStatement statement = good.statement();
-        RecoveryStatement ahead =
-                new RecoveryStatement(statement.height(), statement.block(), statement.timestamp() + 3_600_000, statement.config());
+        RecoveryStatement ahead = new RecoveryStatement(
+                statement.height(), statement.block(), statement.timestamp() + 3_600_000, statement.config());
         List<RecoveryResult> results = new ArrayList<>();
         cluster.machine(0).ledger().governance().recover(governors.sign(ahead)).thenAccept(results::add);
         cluster.run(SECOND);

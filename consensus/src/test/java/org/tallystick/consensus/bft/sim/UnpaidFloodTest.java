@@ -135,7 +135,8 @@ class UnpaidFloodTest {
                 1_000,
                 good -> new SignedTransaction(
                         good.body(),
-                        List.of(new TransactionSignature(good.signatures().get(0).key(), Bytes.wrap(new byte[64])))));
+                        List.of(new TransactionSignature(
+                                good.signatures().get(0).key(), Bytes.wrap(new byte[64])))));
         paying.start(100, SECOND);
         cluster.run(2 * SECOND);
 

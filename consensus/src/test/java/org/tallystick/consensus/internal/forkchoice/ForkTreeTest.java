@@ -217,7 +217,8 @@ class ForkTreeTest {
                 orphans.add(on(on(genesis, 1_000 * peer + i).header(), 1), ForkProbe.node(peer));
             }
             assertThat(orphans.size())
-                    .isLessThanOrEqualTo(Math.min(ForkLimits.MAX_ORPHANS, (peer + 1) * ForkLimits.MAX_ORPHANS_PER_PEER));
+                    .isLessThanOrEqualTo(
+                            Math.min(ForkLimits.MAX_ORPHANS, (peer + 1) * ForkLimits.MAX_ORPHANS_PER_PEER));
         }
         orphans.prune(2);
         assertThat(orphans.size()).isZero();

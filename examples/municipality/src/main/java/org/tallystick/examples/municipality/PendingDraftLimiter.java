@@ -62,8 +62,7 @@ public final class PendingDraftLimiter {
 
     private synchronized void begin(Slot slot, Set<Hash> listed, Set<Slot> ended) {
         drafted.removeAll(ended);
-        List<Slot> known =
-                Stream.concat(drafted.stream(), inFlight.stream()).toList();
+        List<Slot> known = Stream.concat(drafted.stream(), inFlight.stream()).toList();
         long taken = Stream.concat(listed.stream(), known.stream().map(Slot::dossier))
                 .distinct()
                 .count();

@@ -26,13 +26,13 @@ import org.tallystick.contracts.poll.Poll;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.municipality.agreements.AgreementsPart;
 import org.tallystick.examples.municipality.audit.AuditPart;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryPart;
 import org.tallystick.examples.municipality.books.BooksPart;
 import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.examples.municipality.certificates.CertificatesPart;
 import org.tallystick.examples.municipality.check.CheckPart;
 import org.tallystick.examples.municipality.families.FamiliesPart;
 import org.tallystick.examples.municipality.figures.StatisticsPart;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryPart;
 import org.tallystick.examples.municipality.invoices.InvoicesPart;
 import org.tallystick.examples.municipality.letters.LettersPart;
 import org.tallystick.examples.municipality.notary.NotaryPart;
@@ -223,7 +223,8 @@ public final class TownApplication extends Application {
         if (subjects.contains(TownSubject.PAPERS)) {
             application.oversight(Town.OFFICER);
             application.department(
-                    List.of(Town.OFFICER), () -> DOCUMENT_PARTS.forEach(part -> part.accept(organisation, application)));
+                    List.of(Town.OFFICER),
+                    () -> DOCUMENT_PARTS.forEach(part -> part.accept(organisation, application)));
         }
         if (subjects.contains(TownSubject.POLLS)) {
             application.oversight(Town.OFFICER);

@@ -32,8 +32,7 @@ public record TownSettings(
         String iban,
         Optional<String> bic,
         URI publicUrl) {
-    private static final Option OWN_NAME =
-            new Option("name", "", "Without benefits: the organisation's display name");
+    private static final Option OWN_NAME = new Option("name", "", "Without benefits: the organisation's display name");
     private static final Option NAME = new Option("town.name", "", "The town's display name");
     private static final Option ADDRESS = new Option("town.address", "", "The sender of letters, on one line");
     private static final Option HELP = new Option("town.help", "", "Help desk contact details: telephone and counter");

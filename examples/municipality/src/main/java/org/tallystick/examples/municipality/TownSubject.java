@@ -22,8 +22,8 @@ public enum TownSubject {
     /** Local polls with a secret ballot. */
     POLLS;
 
-    static final Option OPTION = new Option(
-            "subjects", "benefits", "Comma-separated list of benefits, agreements, care, papers and polls");
+    static final Option OPTION =
+            new Option("subjects", "benefits", "Comma-separated list of benefits, agreements, care, papers and polls");
 
     /** The subjects that a node's settings name; an error says what is wrong with them. */
     static Set<TownSubject> read(Values values) {

@@ -21,10 +21,10 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.approvals.ApprovalsContract.Office;
-import org.tallystick.examples.municipality.harness.HarnessKit;
-import org.tallystick.examples.municipality.harness.TownHarnessLedger;
-import org.tallystick.examples.municipality.harness.HarnessService;
 import org.tallystick.examples.municipality.care.CarePart;
+import org.tallystick.examples.municipality.harness.HarnessKit;
+import org.tallystick.examples.municipality.harness.HarnessService;
+import org.tallystick.examples.municipality.harness.TownHarnessLedger;
 import org.tallystick.model.AccountId;
 
 /** One organisation of a {@link HarnessRegion}, with its service, its dossiers and all parts for agreements and care. For one thread. */

@@ -20,6 +20,8 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
 import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
@@ -29,8 +31,6 @@ import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm
 import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.PreparedFamily;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.Printings;
@@ -87,7 +87,11 @@ public record HarnessPeople(HarnessTown town) {
     /** The form of the family of "P. name", whose child "Sam name" is 8. The name is also the client number. */
     public FamilyForm form(String name) {
         MemberForm child = new MemberForm(
-                Optional.empty(), FamiliesDesk.randomBsn(), "Sam " + name, town.today().minusYears(8), Optional.empty());
+                Optional.empty(),
+                FamiliesDesk.randomBsn(),
+                "Sam " + name,
+                town.today().minusYears(8),
+                Optional.empty());
         return new FamilyForm(name, ADDRESS, 100, List.of(new ParentForm("P. " + name, "", false)), List.of(child));
     }
 

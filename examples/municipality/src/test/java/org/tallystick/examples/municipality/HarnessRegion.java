@@ -12,8 +12,8 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
-import org.tallystick.examples.municipality.harness.TownHarnessLedger;
 import org.tallystick.examples.municipality.harness.HarnessRace;
+import org.tallystick.examples.municipality.harness.TownHarnessLedger;
 import org.tallystick.model.AccountId;
 import org.tallystick.testkit.ContractTestHarness;
 

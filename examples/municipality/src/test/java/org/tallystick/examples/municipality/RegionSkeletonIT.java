@@ -24,11 +24,11 @@ class RegionSkeletonIT {
                 ApplicationClient teamLead = region.organisation(id).teamLead();
                 assertThat(teamLead.call(new AboutKit()).organisation()).isEqualTo(id);
             }
-            ApplicationClient manager =
-                    region.organisation(DemoTown.FOUNDATION).manager();
+            ApplicationClient manager = region.organisation(DemoTown.FOUNDATION).manager();
             assertThat(manager.call(new AboutTown()).subjects())
                     .containsExactly(TownSubject.AGREEMENTS, TownSubject.CARE);
-            ApplicationClient visitor = region.organisation(DemoTopology.INSURER).client(region.key("visitor"));
+            ApplicationClient visitor =
+                    region.organisation(DemoTopology.INSURER).client(region.key("visitor"));
             assertThat(visitor.call(new AboutTown()).subjects()).doesNotContain(TownSubject.BENEFITS);
         }
     }

@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality;
 
-import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.DemoOrganisation;
+import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.DemoTown;
 
 /** The one region of all integration tests of agreements and care in a JVM. Tests make their own agreements in it. */

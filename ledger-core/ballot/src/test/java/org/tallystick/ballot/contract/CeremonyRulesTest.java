@@ -174,7 +174,8 @@ class CeremonyRulesTest {
 
         poll.send(new Close(poll.id));
 
-        assertThat(poll.harness.events()).containsExactly(new AttemptEnded(poll.id, 1, Optional.empty(), List.of(1, 4)));
+        assertThat(poll.harness.events())
+                .containsExactly(new AttemptEnded(poll.id, 1, Optional.empty(), List.of(1, 4)));
         assertThat(poll.head().attempt()).isEqualTo(2);
     }
 

@@ -86,7 +86,8 @@ class ProposalRulesTest {
 
         Withdraw withdraw = new Withdraw(poll.id);
         assertThat(revertOf(() -> harness.call(alone, withdraw)).code()).isEqualTo("NeedsApproval");
-        assertThat(revertOf(() -> harness.order(PollFixture.office(2), withdraw)).code())
+        assertThat(revertOf(() -> harness.order(PollFixture.office(2), withdraw))
+                        .code())
                 .isEqualTo("MissingRole");
         harness.order(PollFixture.ORGANISER, withdraw);
         assertThat(harness.query(new Unfinished(""))).isEmpty();
@@ -227,7 +228,8 @@ class ProposalRulesTest {
                 keys -> List.of(keys.get(1), keys.get(0)),
                 keys -> List.of(keys.get(0), keys.get(0)));
         for (UnaryOperator<List<Bytes>> fault : faults) {
-            PollFixture spoiled = another("Spoi1ed234567" + (faults.indexOf(fault) + 1), draft -> draft.listing = fault);
+            PollFixture spoiled =
+                    another("Spoi1ed234567" + (faults.indexOf(fault) + 1), draft -> draft.listing = fault);
 
             assertReverts(PollFault.CREDENTIAL_LIST, spoiled.reach(Phase.PROPOSED)::list);
         }

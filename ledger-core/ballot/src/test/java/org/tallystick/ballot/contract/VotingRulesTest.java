@@ -93,7 +93,8 @@ class VotingRulesTest {
         assertReverts(new AlreadyUsed(), () -> poll.cast(poll.maker().sign(CODE, first)));
 
         assertThat(harness.state()).isEqualTo(state);
-        assertThat(harness.query(new VoterOf(poll.id, poll.draft.credential(0)))).contains(new Voter(Optional.of(vote)));
+        assertThat(harness.query(new VoterOf(poll.id, poll.draft.credential(0))))
+                .contains(new Voter(Optional.of(vote)));
         assertThat(harness.query(new BallotsOf(poll.id, 1))).containsExactly(first);
         assertThat(harness.query(new BallotsOf(poll.id, Integer.MAX_VALUE))).isEmpty();
         poll.close();

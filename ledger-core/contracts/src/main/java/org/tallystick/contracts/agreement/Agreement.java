@@ -148,9 +148,7 @@ public final class Agreement extends CareRecords {
         query(AgreementOf.class, (of, state) -> tables.agreements().get(state, of.agreement()));
         query(TermsOf.class, (of, state) -> tables.versions().get(state, new TermsId(of.agreement(), of.version())));
         query(WorkOf.class, (of, state) -> tables.works().get(state, of.work()));
-        query(
-                WorkInPlaceOf.class,
-                (of, state) -> tables.slot(state, of.entry()).map(place -> place.work()));
+        query(WorkInPlaceOf.class, (of, state) -> tables.slot(state, of.entry()).map(place -> place.work()));
         query(TimeStopped.class, (of, state) -> state.stoppedFor(of.now()));
         query(InvoiceOf.class, (of, state) -> tables.invoices().get(state, of.invoice()));
     }

@@ -142,7 +142,8 @@ record CareRules(
             return false;
         }
         WorkRow failed = workOf(state, earlier.get(0).orElseThrow());
-        return !WorkStatementStore.occupiesSlot(failed) && failed.entry().cases().size() == earlier.size();
+        return !WorkStatementStore.occupiesSlot(failed)
+                && failed.entry().cases().size() == earlier.size();
     }
 
     /** Requires a credit that is being prepared to cover the full work statement. */

@@ -68,8 +68,7 @@ record Signatories(AgreementTables tables) {
     }
 
     /** Requires an enrolled person who currently has one of the roles. Sufficient for actions that gain nothing. */
-    static Signoff person(CallContext context, Party member, AccountId key, List<String> roles)
-            throws ContractRevert {
+    static Signoff person(CallContext context, Party member, AccountId key, List<String> roles) throws ContractRevert {
         boolean hasFunction = roles.stream().anyMatch(role -> hasRole(context, key, role, member));
         Optional<Hash> person = context.query(new PersonOf(member.host(), key));
         require(hasFunction && person.isPresent(), new NotInFunction(member));

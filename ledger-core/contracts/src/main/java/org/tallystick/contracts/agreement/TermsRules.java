@@ -42,7 +42,8 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /** The calls of {@link Agreement} that propose, sign, decline and terminate terms. */
-record TermsRules(AgreementTables tables, Signatories signatories, AmendmentCheck amendments, WorkStatementStore works) {
+record TermsRules(
+        AgreementTables tables, Signatories signatories, AmendmentCheck amendments, WorkStatementStore works) {
     /** The maximum number of open proposals from one party to another. */
     static final int MAX_PROPOSALS = 64;
 

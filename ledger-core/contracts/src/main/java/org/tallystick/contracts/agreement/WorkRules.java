@@ -45,7 +45,11 @@ import org.tallystick.model.Hash;
 
 /** The calls of {@link Agreement} in which people sign work statements and credits. */
 record WorkRules(
-        AgreementTables tables, Signatories signatories, WorkStatementStore works, InvoiceRules invoices, CareRules care) {
+        AgreementTables tables,
+        Signatories signatories,
+        WorkStatementStore works,
+        InvoiceRules invoices,
+        CareRules care) {
 
     void prepare(PrepareWork call, CallContext context) throws ContractRevert {
         List<WorkEntry> entries = context.accept(call.signed()).entries();

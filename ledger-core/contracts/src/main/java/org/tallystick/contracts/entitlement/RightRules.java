@@ -121,7 +121,8 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         requireSameFamily(context, call.right());
         LetterId id = new LetterId(call.right(), call.parent());
         Optional<Letter> old = tables.letters().get(context, id);
-        context.requireNotOvertaken(revocationKindOf(call.key()), tables.rights().stateKey(call.right()));
+        context.requireNotOvertaken(
+                revocationKindOf(call.key()), tables.rights().stateKey(call.right()));
         putLetter(context, id, call.key());
         if (old.isPresent()) {
             context.requireNotOvertaken(LETTER, tables.letters().stateKey(id));

@@ -172,8 +172,8 @@ public final class Notary extends RecordContract {
     private List<Hash> laterVersions(LaterVersions request, StateReader state) {
         var links = successions.entries(state).under(request.signer(), request.root());
         if (request.after().isPresent()) {
-            links = links.after(
-                    new Succession(request.signer(), request.root(), request.after().get()));
+            links = links.after(new Succession(
+                    request.signer(), request.root(), request.after().get()));
         }
         return links.first(MAX_LISTED).stream().map(link -> link.key().later()).toList();
     }

@@ -137,8 +137,8 @@ record CeremonyRules(PollTables tables) {
         KeyCeremony ceremony = ceremony(context, terms);
         List<Bytes> commitments = tables.bodies(context, head, Step.POLYNOMIAL);
         Bytes key = context.group().encode(ceremony.publicKey(commitments));
-        Bytes election =
-                Bytes.utf8(RecordJson.election(terms.poll(), terms.name(), terms.description(), key, terms.protocolQuestions()));
+        Bytes election = Bytes.utf8(
+                RecordJson.election(terms.poll(), terms.name(), terms.description(), key, terms.protocolQuestions()));
         String trustees = ceremony.json(
                 tables.bodies(context, head, Step.CERTIFICATE),
                 commitments,
@@ -155,7 +155,8 @@ record CeremonyRules(PollTables tables) {
     }
 
     /** The head, if the sender may act for a trustee in this attempt now. */
-    private Head requireActiveAttempt(CallContext context, String poll, int attempt, int trustee) throws ContractRevert {
+    private Head requireActiveAttempt(CallContext context, String poll, int attempt, int trustee)
+            throws ContractRevert {
         Head head = tables.head(context, poll, Phase.CEREMONY);
         requireOwnService(context, poll, trustee);
         require(attempt == head.attempt(), new OtherAttempt(head.attempt()));

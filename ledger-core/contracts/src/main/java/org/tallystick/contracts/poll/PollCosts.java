@@ -63,7 +63,8 @@ record PollCosts(Terms terms) {
     private long largestMessage() {
         long deal = (terms.trustees().size() + 1L) * (Poll.MAX_SHARE + LENGTH_PREFIX_BYTES);
         return Math.max(
-                Election.ballotSize(terms.protocolQuestions()), Math.max(deal, batchSize() * (Words.SIZE + LENGTH_PREFIX_BYTES)));
+                Election.ballotSize(terms.protocolQuestions()),
+                Math.max(deal, batchSize() * (Words.SIZE + LENGTH_PREFIX_BYTES)));
     }
 
     private long choices() {

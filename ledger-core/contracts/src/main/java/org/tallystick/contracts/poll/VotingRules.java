@@ -130,7 +130,8 @@ record VotingRules(PollTables tables, CeremonyRules ceremony) {
             chain = chain.decryption(call.trustees().get(place), decryptions.json(parts.get(place)))
                     .chain();
         }
-        chain = chain.result(RecordJson.result(terms.protocolQuestions(), counts)).chain();
+        chain = chain.result(RecordJson.result(terms.protocolQuestions(), counts))
+                .chain();
         List<Bytes> proofs = parts.stream().map(Decryptions::proofOfClaim).toList();
         Result result = new Result(QuestionResults.of(terms, call.counts()), call.trustees(), proofs);
         tables.finish(context, head.after(chain).withResult(result), Phase.COUNTED);

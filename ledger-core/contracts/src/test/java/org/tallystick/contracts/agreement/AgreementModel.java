@@ -133,7 +133,8 @@ final class AgreementModel {
         if (dueCall instanceof AnnounceSilence notice) {
             notice.works().stream().map(works::get).forEach(work -> noticed(work, running));
         } else if (dueCall instanceof AcceptBySilence silence) {
-            for (WorkStatementModel work : silence.works().stream().map(works::get).toList()) {
+            for (WorkStatementModel work :
+                    silence.works().stream().map(works::get).toList()) {
                 assertThat(running).isAfterOrEqualTo(work.silenceEnds);
                 move(work, WorkState.NOTICED, WorkState.ACCEPTED);
             }

@@ -122,7 +122,8 @@ class AmendmentCheckTest extends WorkFixture {
         accepted(entry(JANUARY, "", WorkItem.milestone(0)));
 
         assertRejected(new WrongAmendment(), draft -> draft.milestones = List.of());
-        assertRejected(new WrongAmendment(), draft -> draft.milestones = List.of(Amount.of(50_000), Amount.of(100_000)));
+        assertRejected(
+                new WrongAmendment(), draft -> draft.milestones = List.of(Amount.of(50_000), Amount.of(100_000)));
         amend(agreement, draft().with(draft -> draft.milestones = List.of(Amount.of(100_000))), supplier);
         assertReverts(new StatedTwice(), () -> prepared(entry(MARCH, "", WorkItem.milestone(0))));
     }

@@ -127,7 +127,8 @@ class DueCallFinderTest extends WorkFixture {
 
         assertThat(harness.query(new ErrandsOf(client.party, harness.now()))).isEmpty();
         goTo("2027-04-03");
-        assertThat(harness.query(new ErrandsOf(client.party, harness.now()))).containsExactly(new AcceptBySilence(works));
+        assertThat(harness.query(new ErrandsOf(client.party, harness.now())))
+                .containsExactly(new AcceptBySilence(works));
     }
 
     @Test

@@ -127,7 +127,8 @@ class PartyRulesTest extends WorkFixture {
         assertThat(harness.query(new ProfileOf(outside, 1)).orElseThrow().particulars())
                 .isEmpty();
         assertThat(harness.query(new SupplierWithKey(client.party, outsideKey))).contains(outside);
-        assertThat(harness.query(new SupplierWithKey(supplier.party, outsideKey))).isEmpty();
+        assertThat(harness.query(new SupplierWithKey(supplier.party, outsideKey)))
+                .isEmpty();
         assertReverts(new OutOfDate(), () -> client.order(admit));
     }
 

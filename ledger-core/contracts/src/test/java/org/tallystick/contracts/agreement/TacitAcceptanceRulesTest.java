@@ -110,7 +110,8 @@ class TacitAcceptanceRulesTest extends WorkFixture {
         goTo("2027-04-01");
         assertThat(reasonOf(() -> acceptBySilence(work))).isInstanceOf(AccessContract.Stopped.class);
         goTo("2027-04-05");
-        Instant end = endOf(work).plus(harness.query(new TimeStopped(harness.now())).minus(earlier));
+        Instant end =
+                endOf(work).plus(harness.query(new TimeStopped(harness.now())).minus(earlier));
         assertThat(end).isBetween(startOf("2027-04-07"), startOf("2027-04-09"));
         assertReverts(new NotYetDue(end), () -> acceptBySilence(work));
         harness.advanceTo(end);
@@ -182,7 +183,8 @@ class TacitAcceptanceRulesTest extends WorkFixture {
 
             assertReverts(new BeyondSilence(), () -> acceptBySilence(announced));
             assertReverts(new BeyondSilence(), () -> announce(unannounced));
-            assertThat(harness.query(new ErrandsOf(supplier.party, harness.now()))).isEmpty();
+            assertThat(harness.query(new ErrandsOf(supplier.party, harness.now())))
+                    .isEmpty();
         }
     }
 

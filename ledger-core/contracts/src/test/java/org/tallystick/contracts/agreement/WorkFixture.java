@@ -89,7 +89,8 @@ abstract class WorkFixture extends PartiesFixture {
     }
 
     PrepareWork preparing(AccountId key, WorkEntry... entries) {
-        return new PrepareWork(harness.sign(key, new WorkList(List.of(entries), nextNumber(), soon(), Optional.empty())));
+        return new PrepareWork(
+                harness.sign(key, new WorkList(List.of(entries), nextNumber(), soon(), Optional.empty())));
     }
 
     DecideWork deciding(AccountId key, WorkDecision decision, Hash... works) throws ContractRevert {

@@ -168,7 +168,8 @@ class AnchorRulesTest {
                 beginning + "A".repeat(Anchors.MAX_NOTE - Bytes.utf8(beginning).size() - 1) + "\n";
 
         harness.call(delft, new Publish(size, Bytes.utf8(note)));
-        harness.call(delft, new AddReceipt(size, stamp("w".repeat(Anchors.MAX_NAME), "e".repeat(Anchors.MAX_EVIDENCE))));
+        harness.call(
+                delft, new AddReceipt(size, stamp("w".repeat(Anchors.MAX_NAME), "e".repeat(Anchors.MAX_EVIDENCE))));
     }
 
     @Test

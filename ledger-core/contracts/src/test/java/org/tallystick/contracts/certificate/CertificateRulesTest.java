@@ -46,7 +46,8 @@ class CertificateRulesTest extends CertifiersFixture {
         assertThat(harness.query(new KindOf(first))).contains(new Kind(1, 1, extract("delft", NAME, BORN)));
         assertThat(harness.query(new LatestOf(new KindName("delft", "extract"))))
                 .contains(new Kind(second, 2, extract("delft", BORN, NAME)));
-        assertThat(harness.query(new LatestOf(new KindName("gouda", "extract")))).isEmpty();
+        assertThat(harness.query(new LatestOf(new KindName("gouda", "extract"))))
+                .isEmpty();
     }
 
     @Test
@@ -163,7 +164,8 @@ class CertificateRulesTest extends CertifiersFixture {
     void aRevocationNeedsAKeyThatCountsAndAnIndexInItsList() throws Exception {
         int key = admit();
 
-        assertThat(reasonOf(() -> harness.call(service, new Revoke(key + 1, 0)))).isEqualTo(new NoKey(key + 1));
+        assertThat(reasonOf(() -> harness.call(service, new Revoke(key + 1, 0))))
+                .isEqualTo(new NoKey(key + 1));
         for (int index : List.of(-1, Certificates.LIST_SIZE, Integer.MIN_VALUE)) {
             assertThat(reasonOf(() -> harness.call(service, new Revoke(key, index))))
                     .isEqualTo(new NoIndex(index));

@@ -48,7 +48,8 @@ class CertificateTermsValidatorTest {
 
     @Test
     void aDerivedClaimIsAYesOrNoAboutADate() throws Exception {
-        CertificateTermsValidator.check(CertifiersFixture.extract("delft", Field.atLeast("adult", WORDS, "birth_date", 18), BORN));
+        CertificateTermsValidator.check(
+                CertifiersFixture.extract("delft", Field.atLeast("adult", WORDS, "birth_date", 18), BORN));
 
         assertFlaw(Flaw.AGE, NAME, Field.atLeast("adult", WORDS, "name", 18));
         assertFlaw(Flaw.AGE, NAME, Field.atLeast("adult", WORDS, "birth_date", 18));

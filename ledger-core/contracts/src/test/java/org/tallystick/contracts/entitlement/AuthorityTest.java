@@ -91,7 +91,8 @@ class AuthorityTest extends EntitlementFixture {
         harness.grant(leiden.account(), Entitlement.ISSUER, "leiden");
         harness.grant(leiden.account(), Entitlement.PAYER, "leiden");
         for (Call<?> power : powers()) {
-            assertThat(reasonOf(() -> harness.call(officer, power))).isInstanceOf(ApprovalsContract.NeedsApproval.class);
+            assertThat(reasonOf(() -> harness.call(officer, power)))
+                    .isInstanceOf(ApprovalsContract.NeedsApproval.class);
             assertThat(reasonOf(() -> harness.call(clerk, power))).isInstanceOf(AccessContract.MissingRole.class);
             assertThat(reasonOf(() -> harness.order(leiden, power))).isInstanceOf(AccessContract.MissingRole.class);
         }

@@ -84,7 +84,8 @@ class CardRulesTest extends EntitlementFixture {
                     () -> instruct(phone, new Move(possession(willing, child, Medium.PHONE))));
         }
         assertReverts(
-                new WrongMedium(), () -> order(new IssueCoupon(possession(thirdParty, child, Medium.PHONE), cents(100))));
+                new WrongMedium(),
+                () -> order(new IssueCoupon(possession(thirdParty, child, Medium.PHONE), cents(100))));
     }
 
     @Test

@@ -49,7 +49,8 @@ class ClaimRulesTest extends EntitlementFixture {
         assertReverts(new WrongBooking(Booking.CLAIMED), () -> harness.call(phone, new Confirm(first)));
         assertNeedsRole(Entitlement.ISSUER, () -> harness.call(phone, new ApproveClaim(bill, claim.amount())));
         harness.call(clerk, new ApproveClaim(bill, claim.amount()));
-        assertReverts(new WrongBooking(Booking.PAID), () -> harness.call(clerk, new ApproveClaim(bill, claim.amount())));
+        assertReverts(
+                new WrongBooking(Booking.PAID), () -> harness.call(clerk, new ApproveClaim(bill, claim.amount())));
         payOut(family, 12_498);
         assertNeedsRole(Entitlement.ISSUER, () -> harness.call(child, new Refund(first, claim.amount())));
     }

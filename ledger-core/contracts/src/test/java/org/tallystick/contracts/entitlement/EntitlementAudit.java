@@ -40,7 +40,12 @@ import org.tallystick.model.AccountId;
  * @param signed the statements in the call that their signers have really signed
  */
 record EntitlementAudit(
-        EntitlementActors cast, AccountId sender, List<Signed<?>> signed, Instant now, EntitlementBooks before, EntitlementBooks after) {
+        EntitlementActors cast,
+        AccountId sender,
+        List<Signed<?>> signed,
+        Instant now,
+        EntitlementBooks before,
+        EntitlementBooks after) {
     private static final Duration RESERVATION_TERM = Duration.ofDays(14);
 
     /** For a move that is no order. */

@@ -55,7 +55,8 @@ record EntitlementBooks(
         Map<Town, Long> openPeriods) {
 
     /** Runs the contract's queries on a copy of the state, which is much faster than using the test harness. */
-    static EntitlementBooks read(Entitlement contract, Map<Bytes, Bytes> rows, EntitlementActors cast) throws ContractRevert {
+    static EntitlementBooks read(Entitlement contract, Map<Bytes, Bytes> rows, EntitlementActors cast)
+            throws ContractRevert {
         StateReader state = key -> Optional.ofNullable(rows.get(key));
         EntitlementBooks books = new EntitlementBooks(
                 new LinkedHashMap<>(),

@@ -218,8 +218,8 @@ abstract class EntitlementFixture {
 
     PaymentId pay(AccountId card, AccountId at, Mode mode, Product product, long cents) throws ContractRevert {
         harness.advance(Duration.ofMinutes(1));
-        Pay pay =
-                Pay.of(harness.sign(card, new Pass(mode, Optional.of(at), product, cents(cents), nextNumber(), soon())));
+        Pay pay = Pay.of(
+                harness.sign(card, new Pass(mode, Optional.of(at), product, cents(cents), nextNumber(), soon())));
         harness.call(at, pay);
         return pay.id();
     }

@@ -127,7 +127,12 @@ final class EntitlementSimulation {
             Instant end = harness.now().plus(Duration.ofDays(3_000));
             order(new SetScheme(
                     scheme,
-                    new Terms(Instant.EPOCH, end, Amount.of(400_000), Amount.of(30_000), RelatedCallValues.rulesOf(scheme))));
+                    new Terms(
+                            Instant.EPOCH,
+                            end,
+                            Amount.of(400_000),
+                            Amount.of(30_000),
+                            RelatedCallValues.rulesOf(scheme))));
             order(new SetState(scheme, State.ACTIVE));
             for (AccountId shop : cast.shops) {
                 order(new Admit(scheme, shop, List.of()));
@@ -169,7 +174,9 @@ final class EntitlementSimulation {
         for (int number = 0; number <= sales; number++) {
             if (number == sales) {
                 order(new PayOut(
-                        new PayoutId(1, new Payee(EntitlementActors.MONEY, shop)), Amount.of(1_000L * sales), Hash.ZERO));
+                        new PayoutId(1, new Payee(EntitlementActors.MONEY, shop)),
+                        Amount.of(1_000L * sales),
+                        Hash.ZERO));
                 for (PaymentId paid : List.copyOf(cast.payments)) {
                     send(shop, new Refund(paid, Quantity.cents(1_000)), List.of());
                 }
@@ -189,7 +196,8 @@ final class EntitlementSimulation {
         harness.advance(random.nextInt(200) == 0 ? Duration.ofDays(random.nextInt(16)) : Duration.ZERO);
         Class<?> aim = pick(aims);
         RelatedCallValues scene = new RelatedCallValues(aim, cast, books, random);
-        EntitlementCallGenerator calls = new EntitlementCallGenerator(harness, cast, books, scene, aim, random, overheard);
+        EntitlementCallGenerator calls =
+                new EntitlementCallGenerator(harness, cast, books, scene, aim, random, overheard);
         Call<?> call = calls.make();
         try {
             send(senderFor(aim, scene), call, calls.signed);
@@ -207,8 +215,10 @@ final class EntitlementSimulation {
             entitled.add(scene.shop);
         }
         if (entitled.isEmpty()) {
-            entitled.addAll(
-                    List.of(EntitlementActors.SENIORS.account(), EntitlementActors.SENIORS.account(), EntitlementActors.JUNIORS.account()));
+            entitled.addAll(List.of(
+                    EntitlementActors.SENIORS.account(),
+                    EntitlementActors.SENIORS.account(),
+                    EntitlementActors.JUNIORS.account()));
         }
         List<AccountId> others = List.of(
                 cast.clerk,

@@ -55,7 +55,8 @@ class PayoutRulesTest extends EntitlementFixture {
         harness.order(PAYERS, new PayOut(id, Amount.of(1_000), BANK_ACCOUNT));
         assertReverts(new WrongPeriod(1), () -> harness.call(clerk, new NoteDebit(id, hash("debit"))));
         assertReverts(
-                new AboveTotal(Amount.of(1_000)), () -> harness.order(PAYERS, new ClosePeriod(DELFT, 1, Amount.of(999))));
+                new AboveTotal(Amount.of(1_000)),
+                () -> harness.order(PAYERS, new ClosePeriod(DELFT, 1, Amount.of(999))));
         ClosePeriod close = new ClosePeriod(DELFT, 1, Amount.of(1_000));
         harness.order(PAYERS, close);
         assertThat(harness.events()).contains(new PeriodClosed(DELFT, 1, 1, Amount.of(1_000)));

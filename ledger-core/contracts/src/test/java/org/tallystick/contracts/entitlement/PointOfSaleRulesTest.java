@@ -62,7 +62,8 @@ class PointOfSaleRulesTest extends EntitlementFixture {
         assertReverts(new NoRight(), () -> pay(shop, shop, Mode.EXACT, Product.ANY, 100));
         Signed<Pass> pass = pass(phone, Mode.EXACT, cents(8_000));
         assertReverts(
-                new StatementRejected(StatementRejected.Cause.OTHER_SUBMITTER), () -> harness.call(other, Pay.of(pass)));
+                new StatementRejected(StatementRejected.Cause.OTHER_SUBMITTER),
+                () -> harness.call(other, Pay.of(pass)));
         assertReverts(new OtherAmount(cents(8_000)), () -> harness.call(shop, sale(pass, 5_000)));
         assertReverts(new OtherAmount(cents(8_000)), () -> harness.call(shop, sale(pass, 8_001)));
         assertThat(harness.call(shop, Pay.of(pass))).isEqualTo(Booking.PAID);
@@ -174,7 +175,8 @@ class PointOfSaleRulesTest extends EntitlementFixture {
                     .isEqualTo(new AtTill(SCHEME, Medium.PHONE, Optional.empty()));
             assertReverts(new NotEnoughLeft(), () -> pay(card, shop, Mode.EXACT, Product.ANY, 30_001));
             assertReverts(
-                    new OtherAmount(cents(2)), () -> harness.call(shop, sale(pass(card, Mode.UP_TO, cents(2)), 20_000)));
+                    new OtherAmount(cents(2)),
+                    () -> harness.call(shop, sale(pass(card, Mode.UP_TO, cents(2)), 20_000)));
         }
         assertReverts(new NotAdmitted(), () -> harness.query(new ScanOf(phone, thirdParty, harness.now())));
         assertThat(harness.query(new ScanOf(coupon("coupon", 500), shop, harness.now()))

@@ -77,7 +77,8 @@ class RefundRulesTest extends EntitlementFixture {
         harness.order(PAYERS, new Repay(payee, Amount.of(400), hash("credit")));
         assertReverts(new EntryUsed(), () -> harness.order(PAYERS, new Repay(payee, Amount.of(400), hash("credit"))));
         assertReverts(
-                new NotOpen(Amount.of(600)), () -> harness.order(PAYERS, new Repay(payee, Amount.of(601), hash("more"))));
+                new NotOpen(Amount.of(600)),
+                () -> harness.order(PAYERS, new Repay(payee, Amount.of(601), hash("more"))));
         assertThat(budget()).isEqualTo(budget(30_000, 0, 1_000, 400));
         assertThat(balance()).isEqualTo(balance(0, 600, 1_000, 400));
     }

@@ -127,7 +127,9 @@ final class RelatedCallValues {
     }
 
     static Rules rulesOf(Scheme scheme) {
-        return scheme.equals(EntitlementActors.USES) ? Rules.uses(PRICE) : Rules.money().withClaims();
+        return scheme.equals(EntitlementActors.USES)
+                ? Rules.uses(PRICE)
+                : Rules.money().withClaims();
     }
 
     private PayoutId payoutFor(Class<?> aim, EntitlementActors cast, EntitlementBooks books) {

@@ -86,7 +86,8 @@ class StaleOrdersTest extends EntitlementFixture {
     @Test
     void itsOwnActsDoNotCountAndHideNoOther() throws Exception {
         harness.orderAll(ISSUERS, new BlockRight(child), new UnblockRight(child));
-        assertOvertaken(() -> harness.call(clerk, new BlockRight(child)), new BlockRight(child), new UnblockRight(child));
+        assertOvertaken(
+                () -> harness.call(clerk, new BlockRight(child)), new BlockRight(child), new UnblockRight(child));
     }
 
     @Test

@@ -29,7 +29,9 @@ final class AnchorCommands {
 
     private AnchorCommands() {}
 
-    @Command(name = "add-anchor", description = "Add an anchor to a proof file, or add the renewals of its existing anchor.")
+    @Command(
+            name = "add-anchor",
+            description = "Add an anchor to a proof file, or add the renewals of its existing anchor.")
     static final class AddAnchor implements Remote {
         @Parameters(paramLabel = "FILE", description = "The proof file, of any age.")
         private Path file;
@@ -73,7 +75,8 @@ final class AnchorCommands {
             ProofResult result =
                     node.ledger().prove(ProofRequest.history(older.size())).join();
             if (result instanceof ProofResult.NotFinalYet) {
-                String text = "This node has fewer than the " + older.size() + " blocks of the anchor. It is behind, or the history was truncated.";
+                String text = "This node has fewer than the " + older.size()
+                        + " blocks of the anchor. It is behind, or the history was truncated.";
                 return Reply.of(Exit.ATTENTION, text).with("history", "SHORTER");
             }
             if (!(result instanceof ProofResult.Created made)) {
@@ -81,7 +84,8 @@ final class AnchorCommands {
             }
             Continuity continuity = AnchorVerifier.compare(older, made.proof());
             Exit exit = continuity == Continuity.EXTENDED ? Exit.OK : Exit.ATTENTION;
-            return Reply.of(exit, describeContinuity(continuity, older, made.proof())).with("history", continuity);
+            return Reply.of(exit, describeContinuity(continuity, older, made.proof()))
+                    .with("history", continuity);
         }
     }
 

@@ -96,7 +96,9 @@ final class AnchoringCommand implements Remote {
         if (ledger.genesis().lists(MembersContract.ID)
                 && organisationOf(service.account(), ledger).isEmpty()) {
             String organisation = organisationOf(node.settings().client(ledger).id(), ledger)
-                    .orElseThrow(() -> Exit.REJECTED.because("this node's account belongs to no organisation; have the account " + service.account() + " admitted first"));
+                    .orElseThrow(() ->
+                            Exit.REJECTED.because("this node's account belongs to no organisation; have the account "
+                                    + service.account() + " admitted first"));
             calls.add(new MembersContract.AdmitAccount(organisation, service.account()));
         }
         calls.add(service.mandate());
@@ -136,7 +138,8 @@ final class AnchoringCommand implements Remote {
         for (Entry receipt : receipts) {
             boolean isToken = receipt.stamp().kind().equals(WitnessTrust.RFC_3161);
             String name = anchor.size() + "-" + receipt.number() + (isToken ? ".tst" : ".receipt");
-            AtomicFileWriter.write(export.resolve(name), receipt.stamp().evidence().toArray());
+            AtomicFileWriter.write(
+                    export.resolve(name), receipt.stamp().evidence().toArray());
             names.add(name);
         }
         return names;

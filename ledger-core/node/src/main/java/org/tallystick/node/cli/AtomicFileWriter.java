@@ -39,7 +39,8 @@ final class AtomicFileWriter {
         Path lockFile = target.resolveSibling("." + target.getFileName() + ".lock");
         try (FileChannel lock = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (!tryLock(lock)) {
-                throw Exit.IN_USE.because("another command is updating " + file + "; nothing was done, so repeat this one");
+                throw Exit.IN_USE.because(
+                        "another command is updating " + file + "; nothing was done, so repeat this one");
             }
             return change.run();
         }

@@ -43,13 +43,15 @@ record CallerFiles(Path workingDirectory, Map<String, String> identities, List<C
         if (name.isEmpty()) { // as from a variable that is not set; it would mean the working directory
             throw Exit.USAGE.because("the name of a file or directory is empty");
         } else if (name.equals("-")) { // otherwise a pipe would receive the status message instead of a backup
-            throw Exit.USAGE.because("- (standard input or output) is not supported here; nothing was done. Name a file");
+            throw Exit.USAGE.because(
+                    "- (standard input or output) is not supported here; nothing was done. Name a file");
         }
         recordIdentity(name);
         Path file = workingDirectory.resolve(name);
         if (!identities.get(name).equals(identify(file))) {
-            throw Exit.USAGE.because(name + " resolves to a different file in the node's process, as pipes and private directories do;"
- + " nothing was done. Name a regular file that both processes can access");
+            throw Exit.USAGE.because(
+                    name + " resolves to a different file in the node's process, as pipes and private directories do;"
+                            + " nothing was done. Name a regular file that both processes can access");
         }
         return file;
     }

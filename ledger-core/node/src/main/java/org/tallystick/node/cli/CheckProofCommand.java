@@ -218,7 +218,8 @@ final class CheckProofCommand {
     }
 
     private Optional<AnchorVerdict> verifyAnchor(
-            VerificationResult.Verified verified, Optional<AnchorEvidence> evidence) throws IOException, ProofRejectedException {
+            VerificationResult.Verified verified, Optional<AnchorEvidence> evidence)
+            throws IOException, ProofRejectedException {
         Optional<AnchorVerdict> anchor = witnesses.verify(verified, evidence);
         if (anchor.orElse(null) instanceof AnchorVerdict.Rejected rejected) {
             throw new ProofRejectedException(BAD_ANCHOR, rejected.message());
@@ -259,7 +260,8 @@ final class CheckProofCommand {
             isOfSameHistory = continuity == Continuity.EXTENDED;
         }
         if (nextCheckpointFile != null && isOfSameHistory) {
-            AtomicFileWriter.write(nextCheckpointFile, verified.checkpoint().toBytes().toArray());
+            AtomicFileWriter.write(
+                    nextCheckpointFile, verified.checkpoint().toBytes().toArray());
         }
         verdict = verdict.provided(isOfSameHistory, ProofVerdict.NOT_EXTENDED);
 

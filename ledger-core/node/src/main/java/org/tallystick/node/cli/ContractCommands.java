@@ -296,10 +296,13 @@ final class ContractCommands {
         }
 
         /** Parses a call; its personal records go to the depositor. */
-        private ParsedOperation parseCall(RunningNode node, List<String> callArgs, Function<DepositDraft, Deposit> depositor)
+        private ParsedOperation parseCall(
+                RunningNode node, List<String> callArgs, Function<DepositDraft, Deposit> depositor)
                 throws MalformedException {
             return ParsedOperation.of(
-                    node, AttachmentArguments.deposited(node, callArgs, program::file, depositor), ContractSchema::calls);
+                    node,
+                    AttachmentArguments.deposited(node, callArgs, program::file, depositor),
+                    ContractSchema::calls);
         }
 
         private Deposit deposit(RunningNode node, DepositDraft draft) {
@@ -334,7 +337,9 @@ final class ContractCommands {
             }
             Object answer = query.decodeResult(result.resultOrThrow());
             long height = ((QueryResult.Answer) result).at().height();
-            return Reply.ok(formatResult(answer)).with("height", Long.toString(height)).with("value", answer);
+            return Reply.ok(formatResult(answer))
+                    .with("height", Long.toString(height))
+                    .with("value", answer);
         }
     }
 }

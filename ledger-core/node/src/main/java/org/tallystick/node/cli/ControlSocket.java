@@ -254,7 +254,8 @@ final class ControlSocket {
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
         } catch (TimeoutException e) {
-            throw Exit.NOT_READY.because("the node is unresponsive, or busy with too many other commands; nothing was sent");
+            throw Exit.NOT_READY.because(
+                    "the node is unresponsive, or busy with too many other commands; nothing was sent");
         } finally {
             if (!isGreeted) {
                 node.close(); // unblocks the thread
@@ -297,7 +298,12 @@ final class ControlSocket {
 
     /** Runs a command on the node, prints its output locally, and returns its exit code. */
     static int send(
-            NodeSettings settings, Duration startupTimeout, CallerFiles files, List<String> args, Writer out, Writer err)
+            NodeSettings settings,
+            Duration startupTimeout,
+            CallerFiles files,
+            List<String> args,
+            Writer out,
+            Writer err)
             throws InterruptedException {
         if (files.code().size() > MAX_CONTRACTS) {
             throw Exit.USAGE.because("a command takes at most " + MAX_CONTRACTS + " contracts; choose with --only");

@@ -18,7 +18,8 @@ final class DirectoryOwner {
             for (Path path : pathsOfOwner(settings)) {
                 String owner = Files.getOwner(path).getName();
                 if (!owner.equals("root")) {
-                    throw Exit.USAGE.because(path + " belongs to " + owner + ", who could not use files created by root; run this command as that user");
+                    throw Exit.USAGE.because(path + " belongs to " + owner
+                            + ", who could not use files created by root; run this command as that user");
                 }
             }
         }

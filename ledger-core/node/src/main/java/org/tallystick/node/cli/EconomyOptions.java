@@ -21,7 +21,10 @@ final class EconomyOptions {
     @Option(names = "--token", paramLabel = "SYMBOL", description = "Create an open network with fees in this token.")
     private String symbol;
 
-    @Option(names = "--balance", paramLabel = "AMOUNT", description = "Initial balance per founding member. Default: 10^12.")
+    @Option(
+            names = "--balance",
+            paramLabel = "AMOUNT",
+            description = "Initial balance per founding member. Default: 10^12.")
     private Long balance;
 
     @Option(
@@ -30,7 +33,10 @@ final class EconomyOptions {
             description = "Enable proof of stake, with this amount bonded per founding member.")
     private Long stake;
 
-    @Option(names = "--commission", paramLabel = "PERCENT", description = "Commission of each founding member. Default: 10.")
+    @Option(
+            names = "--commission",
+            paramLabel = "PERCENT",
+            description = "Commission of each founding member. Default: 10.")
     private Integer commission;
 
     @Option(names = "--min-stake", paramLabel = "AMOUNT", description = "Minimum self-stake. Default: 10^9.")
@@ -42,13 +48,19 @@ final class EconomyOptions {
     @Option(names = "--unbonding", paramLabel = "TIME", description = "Unbonding period. Default: 336h.")
     private String unbonding;
 
-    @Option(names = "--election-interval", paramLabel = "TIME", description = "Minimum time between epochs. Default: 1h.")
+    @Option(
+            names = "--election-interval",
+            paramLabel = "TIME",
+            description = "Minimum time between epochs. Default: 1h.")
     private String electionInterval;
 
     @Option(names = "--round", paramLabel = "TIME", description = "Window in which a validator must sign. Default: 1m.")
     private String round;
 
-    @Option(names = "--missed-rounds", paramLabel = "N", description = "Consecutive missed rounds before suspension. Default: 60.")
+    @Option(
+            names = "--missed-rounds",
+            paramLabel = "N",
+            description = "Consecutive missed rounds before suspension. Default: 60.")
     private Integer missedRounds;
 
     @Option(names = "--slash", paramLabel = "PERCENT", description = "Stake burned for equivocation. Default: 10.")

@@ -29,7 +29,10 @@ import picocli.CommandLine.Option;
 final class JarOptions {
     private static final int MAX_JAR_BYTES = 256 << 20;
 
-    @Option(names = "--only", paramLabel = "CLASS", description = "Include only this contract from the jar. Repeatable.")
+    @Option(
+            names = "--only",
+            paramLabel = "CLASS",
+            description = "Include only this contract from the jar. Repeatable.")
     private List<String> only = new ArrayList<>();
 
     @Option(

@@ -65,7 +65,9 @@ final class NetworkSetupCommands {
         new NodeSettings("--", Map.of(setting, value)).transport();
     }
 
-    @Command(name = "init", description = "Create a node's directory, its keys, and a member card with the public keys.")
+    @Command(
+            name = "init",
+            description = "Create a node's directory, its keys, and a member card with the public keys.")
     static final class Init implements Local {
         @Parameters(paramLabel = "NAME", description = "The organisation's name.")
         private String name;
@@ -93,8 +95,9 @@ final class NetworkSetupCommands {
                 writeText(settings.file(Tallystick.FILE), SettingsTemplate.of(settings, listen));
             }
             writeText(file, JsonText.print(card.json()));
-            String advice = "Send " + file + " to the others; it has only public keys.\nBack up the .p12 files, and store the passphrase"
- + " separately.";
+            String advice = "Send " + file
+                    + " to the others; it has only public keys.\nBack up the .p12 files, and store the passphrase"
+                    + " separately.";
             if (!DeviceSigner.isAddress(settings.text(Setting.RECOVERY_KEY))) {
                 advice += "\nThen take " + settings.path(Setting.RECOVERY_KEY) + " off this machine.";
             }
@@ -126,7 +129,10 @@ final class NetworkSetupCommands {
                 description = "For dates: Europe/Amsterdam, or a POSIX TZ rule. Default: UTC.")
         private String timeZone = "UTC";
 
-        @Option(names = "--jar", paramLabel = "JAR", description = "Include this jar's contracts in the genesis. Repeatable.")
+        @Option(
+                names = "--jar",
+                paramLabel = "JAR",
+                description = "Include this jar's contracts in the genesis. Repeatable.")
         private List<Path> jars = new ArrayList<>();
 
         @CommandLine.Mixin
@@ -171,7 +177,8 @@ final class NetworkSetupCommands {
                     .build();
             GenesisFile.save(out, genesis);
             Hash id = GenesisCodec.chainId(genesis);
-            return Reply.ok(summary(genesis) + "Send " + out + " to all members, and confirm its id over a separate channel:\n" + id)
+            return Reply.ok(summary(genesis) + "Send " + out
+                            + " to all members, and confirm its id over a separate channel:\n" + id)
                     .with("id", id);
         }
     }
@@ -292,7 +299,10 @@ final class NetworkSetupCommands {
 
     @Command(name = "keys", description = "Show the public keys, generate a key, or export the account key.")
     static final class ShowKeys implements Local {
-        @Option(names = "--new", paramLabel = "FILE", description = "Generate a key for another account, for use with --key.")
+        @Option(
+                names = "--new",
+                paramLabel = "FILE",
+                description = "Generate a key for another account, for use with --key.")
         private Path newKeyFile;
 
         @Option(

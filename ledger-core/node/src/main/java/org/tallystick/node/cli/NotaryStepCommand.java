@@ -97,7 +97,10 @@ final class NotaryStepCommand implements Remote {
             List<String> words = new ArrayList<>(List.of("--json", NAME, step.name()));
             words.addAll(signing);
             words.addAll(options);
-            return JsonText.parse(program.executeOnNode(words)).members().get(ANSWER).text();
+            return JsonText.parse(program.executeOnNode(words))
+                    .members()
+                    .get(ANSWER)
+                    .text();
         }
     }
 

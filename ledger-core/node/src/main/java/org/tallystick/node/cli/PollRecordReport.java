@@ -70,7 +70,8 @@ record PollRecordReport(
                         : ", and " + record.replacedBallots() + " replaced by a later one"));
         lines.add("Last event:  " + record.lastEvent().toHex());
         lines.add("Ledger:      "
-                + proof.map(PollRecordReport::describeLedgerBinding).orElse("not checked; give --proof and --genesis for that"));
+                + proof.map(PollRecordReport::describeLedgerBinding)
+                        .orElse("not checked; give --proof and --genesis for that"));
         chainId().ifPresent(id -> lines.add("Chain id:    " + id));
         proof.ifPresent(verified -> verified.recoveries()
                 .forEach(recovery ->

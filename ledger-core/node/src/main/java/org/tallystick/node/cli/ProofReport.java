@@ -137,8 +137,8 @@ final class ProofReport {
         String loss = state.loss()
                 .map(at -> " That does not cover the store that it declared lost on " + at + ".")
                 .orElse("");
-        lines.add("- " + SafeText.quote(custodian.organisation()) + " (node " + new NodeId(custodian.node()).shortHex() + ") "
-                + signed + loss);
+        lines.add("- " + SafeText.quote(custodian.organisation()) + " (node " + new NodeId(custodian.node()).shortHex()
+                + ") " + signed + loss);
     }
 
     private void claim(Claim claim) {
@@ -294,7 +294,8 @@ final class ProofReport {
                     + " ends its epoch. A checkpoint saved from this proof still trusts the validators"
                     + " and governors of that epoch.");
         }
-        lines.add("The time is the block timestamp, which the validators accepted as at most seconds ahead of their clocks.");
+        lines.add(
+                "The time is the block timestamp, which the validators accepted as at most seconds ahead of their clocks.");
     }
 
     private static String time(long millis) {

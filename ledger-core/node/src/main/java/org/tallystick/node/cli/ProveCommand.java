@@ -99,7 +99,8 @@ final class ProveCommand implements Remote {
         if (isTransactionId) {
             return ProofRequest.transaction(Hash.fromHex(args.get(0)));
         }
-        ContractCommands.ParsedOperation query = ContractCommands.ParsedOperation.of(node, args, ContractSchema::queries);
+        ContractCommands.ParsedOperation query =
+                ContractCommands.ParsedOperation.of(node, args, ContractSchema::queries);
         return ProofRequest.answer(query.contract(), query.encoded());
     }
 

@@ -146,7 +146,7 @@ final class RecoverCommand implements Remote {
             Hash id = statement.id(GenesisCodec.chainId(program.settings().genesis()));
             String text = "Signed recovery " + id
                     + ".\nPass it on only if a governor whose node you trust was shown the same id.\nIt resumes"
- + " after block " + statement.height() + " " + statement.block() + ", at the time "
+                    + " after block " + statement.height() + " " + statement.block() + ", at the time "
                     + Instant.ofEpochMilli(statement.timestamp()) + ", with:"
                     + describe(statement.config());
             return Reply.ok(text)
@@ -177,7 +177,8 @@ final class RecoverCommand implements Remote {
         RecoveryStatement statement = new RecoveryStatement(head.height(), head.hash(), timestamp, next);
         RecoveryCertificate certificate = given.add(statement, node.settings());
         Hash id = statement.id(ledger.chainId());
-        int missing = activeGovernance.recoveryThreshold() - certificate.signatures().size();
+        int missing =
+                activeGovernance.recoveryThreshold() - certificate.signatures().size();
         if (missing > 0) {
             String text = "Signed recovery " + id + " for block " + head.height() + ". Pass " + given.file
                     + " on; signatures missing: " + missing + ".";

@@ -35,13 +35,13 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
         @Option(names = "--key", paramLabel = "FILE", description = "Sign with this key file instead of the account's.")
         private Path key;
 
-        @Option(names = "--fee-limit", paramLabel = "AMOUNT", description = "Maximum fee per call, on a ledger with fees.")
+        @Option(
+                names = "--fee-limit",
+                paramLabel = "AMOUNT",
+                description = "Maximum fee per call, on a ledger with fees.")
         private Long feeLimit;
 
-        @Option(
-                names = "--tip",
-                paramLabel = "PRICE",
-                description = "Priority tip per unit, on a ledger with fees.")
+        @Option(names = "--tip", paramLabel = "PRICE", description = "Priority tip per unit, on a ledger with fees.")
         private long tip;
 
         /** The client that signs at a node; throws if calls cannot become final there now. */

@@ -39,7 +39,7 @@ final class SettingsTemplate {
     }
 
     private static String entry(String description, String key, String defaultValue, String value) {
-        return "# " + description + ".\n" + (value.equals(defaultValue) ? "#" : "") + key + "=" + value.replace("\\", "\\\\")
-                + "\n";
+        return "# " + description + ".\n" + (value.equals(defaultValue) ? "#" : "") + key + "="
+                + value.replace("\\", "\\\\") + "\n";
     }
 }

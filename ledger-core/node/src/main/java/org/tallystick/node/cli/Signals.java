@@ -30,7 +30,8 @@ final class Signals {
             MethodHandle handle = MethodHandles.dropArguments(run, 0, Object.class);
             install(List.of("TERM", "INT"), MethodHandleProxies.asInterfaceInstance(handlerType(), handle));
         } catch (ReflectiveOperationException e) {
-            LoggerFactory.getLogger(Signals.class).warn("SIGTERM will terminate this node without a graceful shutdown: {}", e.toString());
+            LoggerFactory.getLogger(Signals.class)
+                    .warn("SIGTERM will terminate this node without a graceful shutdown: {}", e.toString());
         }
     }
 

@@ -89,8 +89,8 @@ final class StoreCommands {
             Path store = settings.storage().directory();
             if (settings.storage().hasDatabase()
                     || PARTS.stream().map(store::resolve).anyMatch(Files::exists)) {
-                throw Exit.IN_USE.because(
-                        store + " has a store; stop the node and move it away first (for a mount point, move its contents)");
+                throw Exit.IN_USE.because(store
+                        + " has a store; stop the node and move it away first (for a mount point, move its contents)");
             }
             if (!Files.exists(file)) {
                 throw new NoSuchFileException(file.toString());

@@ -63,7 +63,10 @@ final class TemplateCommand implements Local {
                     "An empty block after this idle time, such as PT12H, for ledgers that others follow. Default: none.")
     private Duration heartbeat;
 
-    @Option(names = "--jar", paramLabel = "JAR", description = "Include this jar's contracts in each genesis. Repeatable.")
+    @Option(
+            names = "--jar",
+            paramLabel = "JAR",
+            description = "Include this jar's contracts in each genesis. Repeatable.")
     private List<Path> jars = new ArrayList<>();
 
     @CommandLine.Mixin

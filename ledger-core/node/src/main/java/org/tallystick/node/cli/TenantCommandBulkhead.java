@@ -36,7 +36,8 @@ final class TenantCommandBulkhead {
         while (running.getOrDefault(tenant, 0) >= maxConcurrent) {
             long left = deadline - System.nanoTime();
             if (left <= 0) {
-                throw Exit.NOT_READY.because(tenant + " is busy with " + maxConcurrent + " other commands; nothing was done");
+                throw Exit.NOT_READY.because(
+                        tenant + " is busy with " + maxConcurrent + " other commands; nothing was done");
             }
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }

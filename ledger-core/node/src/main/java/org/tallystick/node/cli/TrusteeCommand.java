@@ -85,8 +85,8 @@ final class TrusteeCommand implements Remote {
         Hash hash = new Poll().hashOf(terms);
         String next =
                 head.phase().isPreparing() ? "\nTo approve:\ntallystick trustee " + poll + " --approve " + hash : "";
-        return Reply.ok(PollTermsText.of(terms) + "\n\n" + consents(node) + "Now: " + describeStatus(ledger, head, terms)
-                        + "." + next)
+        return Reply.ok(PollTermsText.of(terms) + "\n\n" + consents(node) + "Now: "
+                        + describeStatus(ledger, head, terms) + "." + next)
                 .with("poll", poll)
                 .with("terms", hash)
                 .with("phase", head.phase())

@@ -212,8 +212,7 @@ final class VoteCommand implements Remote {
                         .map(open -> progress(open, status))
                         .orElse("It is no longer open.");
         if (executed && !preview.releases().isEmpty()) {
-            state +=
-                    " It takes effect when a quorum of validators has\nannounced it; tallystick status shows that.";
+            state += " It takes effect when a quorum of validators has\nannounced it; tallystick status shows that.";
         }
         return Reply.ok(preview + "\n" + consentAdvice(node, preview, approvals, status.governance()) + state)
                 .with("id", id)

@@ -122,7 +122,8 @@ final class StartedNodes {
             throw new IllegalStateException(name + " has ended: " + crash.get());
         }
         return node.progress()
-                .orElseThrow(() -> new IllegalStateException(name + " runs a program that does not report its progress"));
+                .orElseThrow(
+                        () -> new IllegalStateException(name + " runs a program that does not report its progress"));
     }
 
     /** The state of each node, on one line. */

@@ -100,7 +100,8 @@ class HiddenAuthorityTest extends Terminal {
         Economy economy = Economy.of(
                         "TOK", Map.of(own.governor().account(), Amount.of(5), AUTHORS_ACCOUNT, Amount.of(5)))
                 .withStaking(StakingTerms.DEFAULT, operators);
-        Genesis genesis = genesisBuilder.validator(AUTHOR)
+        Genesis genesis = genesisBuilder
+                .validator(AUTHOR)
                 .node(new NodeId(key("reads").publicKey()))
                 .economy(economy)
                 .build();

@@ -96,7 +96,8 @@ class HostEnvironmentErrorsTest extends Terminal {
     void commandsThatWaitForOneTenantLeaveCapacityForTheOperator() throws IOException {
         host.add(
                 "stuck",
-                NodeSettings.singleNodeGenesis(settings.identity(), settings.account().publicKey(), List.of()),
+                NodeSettings.singleNodeGenesis(
+                        settings.identity(), settings.account().publicKey(), List.of()),
                 Map.of());
         host.suspend("stuck");
         try (ServerSocketChannel control = ControlSocket.listen(settings)) {

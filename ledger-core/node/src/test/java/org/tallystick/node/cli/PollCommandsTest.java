@@ -66,9 +66,7 @@ class PollCommandsTest {
                 new Versions(List.of(), List.of(new Release("poll", 1, Optional.of(Hash.ZERO), 0)), List.of());
 
         assertThat(PollCommands.whyNoPolls(Versions.NONE)).contains("propose polls");
-        assertThat(PollCommands.whyNoPolls(decided))
-                .contains("not active yet")
-                .doesNotContain("propose");
+        assertThat(PollCommands.whyNoPolls(decided)).contains("not active yet").doesNotContain("propose");
     }
 
     @Test

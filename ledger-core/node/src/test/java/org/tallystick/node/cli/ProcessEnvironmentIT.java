@@ -148,7 +148,8 @@ class ProcessEnvironmentIT extends Terminal {
     private void theNodeNeverTakesItsOwnStreamsForTheCallers() throws Exception {
         assertThat(run("cat a/card.json | tallystick propose admit /dev/stdin", Exit.USAGE))
                 .contains("a different file in the node's process");
-        assertThat(type("a", "backup /proc/self/cwd/elsewhere").err()).contains("a different file in the node's process");
+        assertThat(type("a", "backup /proc/self/cwd/elsewhere").err())
+                .contains("a different file in the node's process");
     }
 
     private void aHugeArrayEndsOnlyItsQueryOrCall() {

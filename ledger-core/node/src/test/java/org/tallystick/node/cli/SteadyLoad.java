@@ -86,7 +86,8 @@ final class SteadyLoad implements AutoCloseable {
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(json))
                 .build();
-        String response = http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+        String response =
+                http.send(request, HttpResponse.BodyHandlers.ofString()).body();
         JsonNode receipt = JsonText.parse(response).members().get("receipt");
         if (receipt == null) {
             throw new AssertionError("a call did not become final: " + response);

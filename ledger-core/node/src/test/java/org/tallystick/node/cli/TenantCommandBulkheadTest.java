@@ -14,6 +14,7 @@ class TenantCommandBulkheadTest {
         assertThatThrownBy(() -> bulkhead.run("assen", () -> bulkhead.run("assen", () -> "second")))
                 .hasMessage("assen is busy with 1 other commands; nothing was done");
 
-        assertThat(bulkhead.run("assen", () -> bulkhead.run("breda", () -> "done"))).isEqualTo("done");
+        assertThat(bulkhead.run("assen", () -> bulkhead.run("breda", () -> "done")))
+                .isEqualTo("done");
     }
 }

@@ -17,7 +17,7 @@ class TenantsGuideIT extends Terminal {
     private static final Pattern COMMAND = Pattern.compile("(?m)^(\\w+)\\$ +(\\S+) (.*?)(?: +#.*)?$");
 
     /** Maps the guide's placeholders to this run's addresses and ids. */
-    private final Map<String, String> placecustodians = new HashMap<>();
+    private final Map<String, String> placeholders = new HashMap<>();
 
     private final Map<String, String> outputs = new HashMap<>();
 
@@ -27,17 +27,17 @@ class TenantsGuideIT extends Terminal {
         for (String address :
                 List.of("assen.example:30303", "breda.example:30303", "spare.example:30303", "spare.example:30304")) {
             String free = freeAddress();
-            while (placecustodians.containsValue(free)) {
+            while (placeholders.containsValue(free)) {
                 free = freeAddress();
             }
-            placecustodians.put(address, free);
+            placeholders.put(address, free);
         }
         Jars.build(directory.resolve("app.jar"), Jars.counter(1));
 
         Matcher command = COMMAND.matcher(Files.readString(Path.of("../docs/run/tenants.md")));
         while (command.find()) {
             String words = command.group(3);
-            for (Map.Entry<String, String> placeholder : placecustodians.entrySet()) {
+            for (Map.Entry<String, String> placeholder : placeholders.entrySet()) {
                 words = words.replace(placeholder.getKey(), placeholder.getValue());
             }
             if (command.group(2).equals("scp")) {
@@ -63,8 +63,8 @@ class TenantsGuideIT extends Terminal {
     private void typeAt(String host, String words) throws Exception {
         if (words.equals("run")) {
             if (host.equals("spare")) {
-                environment.put("TALLYSTICK_LISTEN", placecustodians.get("spare.example:30303"));
-                environment.put("TALLYSTICK_HOST_LISTEN", placecustodians.get("spare.example:30304"));
+                environment.put("TALLYSTICK_LISTEN", placeholders.get("spare.example:30303"));
+                environment.put("TALLYSTICK_HOST_LISTEN", placeholders.get("spare.example:30304"));
             }
             environment.put("TALLYSTICK_GATEWAY_LISTEN", "127.0.0.1:0");
             start(host);
@@ -77,12 +77,12 @@ class TenantsGuideIT extends Terminal {
             outputs.put(host + " " + words.split(" ", -1)[1], ok(host, words));
         }
         if (words.startsWith("init assen")) {
-            placecustodians.put("ACCOUNT", member("account", host, "keys"));
+            placeholders.put("ACCOUNT", member("account", host, "keys"));
         } else if (words.startsWith("init")) {
-            placecustodians.put("assen.json", "assen/card.json");
-            placecustodians.put("breda.json", "breda/card.json");
+            placeholders.put("assen.json", "assen/card.json");
+            placeholders.put("breda.json", "breda/card.json");
         } else if (words.startsWith("tenant found")) {
-            placecustodians.put("ID", member("id", host, "tenant show pair"));
+            placeholders.put("ID", member("id", host, "tenant show pair"));
         }
     }
 
@@ -92,7 +92,7 @@ class TenantsGuideIT extends Terminal {
         assertThat(type("assen", "tenant found pair towns.json assen breda").err())
                 .contains("has moved to");
         assertThat(type("assen", "tenant found solo towns.json breda").err()).contains("name your own organisation");
-        assertThat(ok("breda", "tenant show pair")).containsPattern("/ledgers/pair/#.*" + placecustodians.get("ID"));
+        assertThat(ok("breda", "tenant show pair")).containsPattern("/ledgers/pair/#.*" + placeholders.get("ID"));
         assertThat(type("breda", "-t pair verify").err()).contains("tenant suspend pair");
         assertThat(type("breda", "tenant found solo absent.json breda").err()).contains("there is no template");
         assertThat(type("breda", "tenant set pair gateway.readers=ACCOUNT").err())

@@ -157,7 +157,8 @@ public final class DeviceWorker {
         byte[] trial = SELF_TEST_MESSAGE.getBytes(StandardCharsets.US_ASCII);
         Bytes first = signVerified(trial);
         if (!first.equals(signVerified(trial))) {
-            throw new DeviceException("its signatures are not deterministic; RFC 8032 requires that, and derived secrets depend on it");
+            throw new DeviceException(
+                    "its signatures are not deterministic; RFC 8032 requires that, and derived secrets depend on it");
         }
         return device.keepAlive();
     }

@@ -44,7 +44,9 @@ final class PinGuard {
         Path marker = markerFor(token);
         List<String> rejections = read(marker);
         try {
-            if (version.equals(rejectedVersion) || rejections.contains(version) || rejections.size() >= MAX_REJECTIONS) {
+            if (version.equals(rejectedVersion)
+                    || rejections.contains(version)
+                    || rejections.size() >= MAX_REJECTIONS) {
                 throw rejected("the token has rejected the PIN", marker, rejections);
             } else if (token.isNearlyLocked()) {
                 throw new DeviceException(
@@ -59,7 +61,8 @@ final class PinGuard {
                 throw fault;
             }
             rejectedVersion = version;
-            List<String> all = Stream.concat(rejections.stream(), Stream.of(version)).toList();
+            List<String> all =
+                    Stream.concat(rejections.stream(), Stream.of(version)).toList();
             add(marker, version);
             throw rejected("the token has rejected the PIN (" + fault.getMessage() + ")", marker, all);
         } finally {

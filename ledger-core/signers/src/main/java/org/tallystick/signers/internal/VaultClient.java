@@ -70,8 +70,8 @@ final class VaultClient {
             Reply reply = timed.run("tallystick-signer-vault", limit, () -> send(connection, timed, body));
             last = connection; // an abandoned connection closes itself
             if (reply.status() != HttpURLConnection.HTTP_OK) {
-                throw new DeviceException(
-                        describeStatus(reply.status(), path) + errorsIn(reply.body().toArray(), token));
+                throw new DeviceException(describeStatus(reply.status(), path)
+                        + errorsIn(reply.body().toArray(), token));
             }
             return JsonText.parse(reply.body().toArray());
         } catch (IOException e) {
@@ -91,7 +91,8 @@ final class VaultClient {
         int status = timed.status();
         try (InputStream response =
                 status == HttpURLConnection.HTTP_OK ? connection.getInputStream() : connection.getErrorStream()) {
-            return new Reply(status, response == null ? Bytes.EMPTY : Bytes.wrap(timed.read(response, MAX_RESPONSE_BYTES)));
+            return new Reply(
+                    status, response == null ? Bytes.EMPTY : Bytes.wrap(timed.read(response, MAX_RESPONSE_BYTES)));
         }
     }
 

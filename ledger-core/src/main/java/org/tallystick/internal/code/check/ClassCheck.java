@@ -119,7 +119,8 @@ final class ClassCheck extends ClassVisitor {
             }
         }
         if (site.members().ancestors(type.name()).size() > MemberResolver.MAX_ANCESTORS) {
-            site.reject("more than " + MemberResolver.MAX_ANCESTORS + " supertypes", "use fewer classes and interfaces");
+            site.reject(
+                    "more than " + MemberResolver.MAX_ANCESTORS + " supertypes", "use fewer classes and interfaces");
         }
     }
 

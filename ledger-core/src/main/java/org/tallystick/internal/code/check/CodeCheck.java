@@ -122,6 +122,8 @@ public final class CodeCheck {
     /** The exception is left out, since its text may differ between JDKs. */
     private static void rejectAsMalformed(String name, Problems problems) {
         problems.add(
-                new SourceLocation(name, 0), "a class file that is malformed, or too complex to check", COMPILE_WITH_JAVAC);
+                new SourceLocation(name, 0),
+                "a class file that is malformed, or too complex to check",
+                COMPILE_WITH_JAVAC);
     }
 }

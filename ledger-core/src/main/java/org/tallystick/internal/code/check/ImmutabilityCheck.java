@@ -204,11 +204,12 @@ public final class ImmutabilityCheck {
     private void reject(Reachable reachable) {
         Class<?> type = reachable.value().getClass();
         if (type.isHidden()) {
-            problems.add(
-                    reachable.holder() + " holds a function of the JDK, which hides what it has captured: write a lambda");
+            problems.add(reachable.holder()
+                    + " holds a function of the JDK, which hides what it has captured: write a lambda");
         } else {
             String name = type.isArray() ? "an array" : "an object of " + type.getName();
-            problems.add(reachable.holder() + " holds " + name + ", which can change between calls: " + Advice.CONSTANTS);
+            problems.add(
+                    reachable.holder() + " holds " + name + ", which can change between calls: " + Advice.CONSTANTS);
         }
     }
 

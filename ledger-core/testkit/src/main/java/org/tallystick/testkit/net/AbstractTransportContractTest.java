@@ -136,8 +136,9 @@ public abstract class AbstractTransportContractTest {
     void closeAllAndAssertNoViolations() {
         nodes.forEach(TestNode::close);
         nodes.forEach(node -> assertThat(node.listener().violations()).isEmpty());
-        nodes.forEach(
-                node -> assertThat(node.listener().up()).as("notified of the disconnection").isEmpty());
+        nodes.forEach(node -> assertThat(node.listener().up())
+                .as("notified of the disconnection")
+                .isEmpty());
     }
 
     @Test

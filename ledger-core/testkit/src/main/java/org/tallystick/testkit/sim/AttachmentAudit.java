@@ -37,8 +37,8 @@ final class AttachmentAudit {
         List<SimCustodian> running =
                 sim.all().stream().filter(SimCustodian::isRunning).toList();
         List<Hash> available = register.retained().stream()
-                .filter(commitment ->
-                        running.stream().anyMatch(custodian -> custodian.volume().stores(commitment)))
+                .filter(commitment -> running.stream()
+                        .anyMatch(custodian -> custodian.volume().stores(commitment)))
                 .toList();
         List<String> open = new ArrayList<>();
         for (SimCustodian custodian : running) {
@@ -85,8 +85,8 @@ final class AttachmentAudit {
     void checkConfirmations() {
         for (long height = 1; height <= register.height(); height++) {
             long wanted = height;
-            FinalBlock block = sim.await(
-                            sim.request(register.machine(), ledger -> ledger.chain().block(wanted)))
+            FinalBlock block = sim.await(sim.request(
+                            register.machine(), ledger -> ledger.chain().block(wanted)))
                     .orElseThrow();
             for (SignedTransaction transaction : block.block().transactions()) {
                 if (transaction.body().contract().equals(AttachmentsContract.ID)
@@ -114,10 +114,14 @@ final class AttachmentAudit {
         long signedAt = custodian.signedAt(transaction.signatures().get(0).signature());
         for (ErasureOrder order : register.orders().subList(0, (int) confirm.upTo())) {
             String confirmation = "n" + custodian.machine() + " has confirmed turn " + order.turn();
-            if (order.commitments().stream().anyMatch(erased -> custodian.volume().hadTraceSince(erased, signedAt))) {
+            if (order.commitments().stream()
+                    .anyMatch(erased -> custodian.volume().hadTraceSince(erased, signedAt))) {
                 violation(confirmation + ", but had a file or key of it afterwards");
             }
-            if (custodian.notifiedAt(order.turn()).filter(notifiedAt -> notifiedAt <= signedAt).isEmpty()) {
+            if (custodian
+                    .notifiedAt(order.turn())
+                    .filter(notifiedAt -> notifiedAt <= signedAt)
+                    .isEmpty()) {
                 violation(confirmation + " before its host had deleted what it derived");
             }
         }

@@ -56,7 +56,8 @@ public final class AttachmentRun {
     private AttachmentRun(Scenario scenario, SimEngine engine) {
         SplittableRandom random = new SplittableRandom(scenario.seed());
         this.scenario = scenario;
-        this.custodians = new SimCustodians(scenario.shape(), engine, hasFaultOf(FaultType.Scope.RULES), random.nextLong());
+        this.custodians =
+                new SimCustodians(scenario.shape(), engine, hasFaultOf(FaultType.Scope.RULES), random.nextLong());
         this.cluster = custodians.cluster();
         this.transfers = new SimWorkload(cluster, 1, 1, TRANSFER_PAUSE.toNanos(), random.nextLong());
         this.workload = new AttachmentWorkload(custodians, random.nextLong());

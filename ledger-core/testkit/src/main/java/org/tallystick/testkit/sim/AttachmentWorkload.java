@@ -226,7 +226,9 @@ final class AttachmentWorkload {
         List<Integer> next = pickCustodians();
         atRandomNode(
                 allMachines(),
-                machine -> custodians.call(machine, custodians.setCustodiansCall(next)).thenRun(() -> named = next));
+                machine -> custodians
+                        .call(machine, custodians.setCustodiansCall(next))
+                        .thenRun(() -> named = next));
     }
 
     /** Corrupts one file, or destroys the volume, whose loss the operator then declares. */
@@ -241,7 +243,8 @@ final class AttachmentWorkload {
         }
         atRandomNode(
                 allMachines(),
-                machine -> custodians.request(machine, ledger -> ledger.query(new DutiesOf(custodian.account())))
+                machine -> custodians
+                        .request(machine, ledger -> ledger.query(new DutiesOf(custodian.account())))
                         .thenAccept(tasks -> cluster.scheduler().after(1, () -> loseVolume(custodian, tasks.store()))));
     }
 

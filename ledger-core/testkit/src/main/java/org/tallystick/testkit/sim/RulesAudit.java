@@ -49,7 +49,8 @@ final class RulesAudit {
         if (call instanceof AccountsContract.ChangeKeys change && receipt.succeeded()) {
             keys.put(body.sender(), change.keys().keys());
         } else if (call instanceof SimCounter.Count count) {
-            int executed = receipt.outcome() instanceof Outcome.Succeeded good ? codec.decodeResult(count, good.result()) : 0;
+            int executed =
+                    receipt.outcome() instanceof Outcome.Succeeded good ? codec.decodeResult(count, good.result()) : 0;
             if (executed < version || receipt.height() < releasedFrom.getOrDefault(executed, Long.MAX_VALUE)) {
                 violation.accept("SAFETY: version " + executed + " of the counter is not active for " + receipt);
             }

@@ -68,17 +68,30 @@ public record Scenario(
             long heights,
             long minDuration,
             List<SimFault> faults) {
-        this(seed, shape, network, accounts, lanes, pause, maliciousClient, heights, minDuration, faults, Optional.empty());
+        this(
+                seed,
+                shape,
+                network,
+                accounts,
+                lanes,
+                pause,
+                maliciousClient,
+                heights,
+                minDuration,
+                faults,
+                Optional.empty());
     }
 
     /** Returns a copy with other faults. */
     public Scenario with(List<SimFault> others) {
-        return new Scenario(seed, shape, network, accounts, lanes, pause, maliciousClient, heights, minDuration, others, outage);
+        return new Scenario(
+                seed, shape, network, accounts, lanes, pause, maliciousClient, heights, minDuration, others, outage);
     }
 
     /** Returns a copy with another outage, or none. */
     public Scenario with(Optional<SimOutage> other) {
-        return new Scenario(seed, shape, network, accounts, lanes, pause, maliciousClient, heights, minDuration, faults, other);
+        return new Scenario(
+                seed, shape, network, accounts, lanes, pause, maliciousClient, heights, minDuration, faults, other);
     }
 
     /** How many validators are faulty, have lost their votes, or are dead when an outage ends. */
@@ -94,7 +107,8 @@ public record Scenario(
     /** Returns a copy with another cluster. */
     public Scenario with(SimCluster.Shape other) {
         Optional<SimOutage> there = outage.map(each -> each.among(other.validators()));
-        return new Scenario(seed, other, network, accounts, lanes, pause, maliciousClient, heights, minDuration, faults, there);
+        return new Scenario(
+                seed, other, network, accounts, lanes, pause, maliciousClient, heights, minDuration, faults, there);
     }
 
     /**
@@ -276,7 +290,9 @@ public record Scenario(
                     type.draw(random),
                     storm ? stormHeight + random.nextInt(3) : 1 + random.nextLong(heights - 1),
                     random.nextLong(storm ? 3_000_000_000L : 30_000_000),
-                    (long) (1e6 * Math.pow(random.nextInt(12) == 0 ? MAX_FAULT_MS : USUAL_MAX_FAULT_MS, random.nextDouble())),
+                    (long) (1e6
+                            * Math.pow(
+                                    random.nextInt(12) == 0 ? MAX_FAULT_MS : USUAL_MAX_FAULT_MS, random.nextDouble())),
                     machine,
                     random.nextLong(Long.MAX_VALUE))));
         }

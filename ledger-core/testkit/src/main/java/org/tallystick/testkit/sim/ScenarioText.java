@@ -24,8 +24,7 @@ public final class ScenarioText {
         for (String word : text.trim().split("\\s+")) {
             int equals = word.indexOf('=');
             if (equals < 0 || fields.put(word.substring(0, equals), word.substring(equals + 1)) != null) {
-                throw new IllegalArgumentException(
-                        "\"" + word + "\" is not name=value, or its name is repeated");
+                throw new IllegalArgumentException("\"" + word + "\" is not name=value, or its name is repeated");
             }
         }
     }
@@ -46,7 +45,8 @@ public final class ScenarioText {
                 + shape.parameters().maxBlockTransactions() + " settings="
                 + HexFormat.of().formatHex(shape.parameters().engineSettings().toArray()) + " network="
                 + scenario.network().text() + " accounts=" + scenario.accounts() + " lanes=" + scenario.lanes()
-                + " pause=" + scenario.pause() + " rogue=" + scenario.maliciousClient() + " heights=" + scenario.heights()
+                + " pause=" + scenario.pause() + " rogue=" + scenario.maliciousClient() + " heights="
+                + scenario.heights()
                 + " lasting=" + scenario.minDuration() + " faults=" + faults
                 + scenario.outage().map(outage -> " outage=" + outage.text()).orElse("");
     }

@@ -84,8 +84,8 @@ final class SimAudit {
     }
 
     private void readBlock(SimMachine machine, long height) {
-        FinalBlock block =
-                awaitResponse(machine, () -> machine.ledger().chain().block(height)).orElse(null);
+        FinalBlock block = awaitResponse(machine, () -> machine.ledger().chain().block(height))
+                .orElse(null);
         if (block == null || block.height() != height) {
             violation("n" + machine.number() + " has no block " + height + " below its head");
             return;
@@ -166,14 +166,16 @@ final class SimAudit {
         long step = Math.max(1, height / 8);
         for (long h = height; h > 0; h -= step) {
             long at = h;
-            FinalBlock here = awaitResponse(first, () -> first.ledger().chain().block(at)).orElse(null);
+            FinalBlock here =
+                    awaitResponse(first, () -> first.ledger().chain().block(at)).orElse(null);
             FinalBlock there =
                     awaitResponse(other, () -> other.ledger().chain().block(at)).orElse(null);
             if (here == null
                     || there == null
                     || !here.block().equals(there.block())
                     || !here.receipts().equals(there.receipts())) {
-                violation("SAFETY: n" + first.number() + " and n" + other.number() + " return different blocks at " + h);
+                violation(
+                        "SAFETY: n" + first.number() + " and n" + other.number() + " return different blocks at " + h);
             }
         }
     }
@@ -185,9 +187,7 @@ final class SimAudit {
             for (AccountId owner : workload.accounts()) {
                 long amount = awaitResponse(
                                 machine,
-                                () -> machine.ledger()
-                                        .state()
-                                        .query(new TokenContract.BalanceOf(asset, owner), height))
+                                () -> machine.ledger().state().query(new TokenContract.BalanceOf(asset, owner), height))
                         .units();
                 sum += amount;
                 long expected = balances.getOrDefault(List.of(asset, owner), 0L);
@@ -196,8 +196,8 @@ final class SimAudit {
                             + expected);
                 }
             }
-            Optional<TokenContract.Asset> issued =
-                    awaitResponse(machine, () -> machine.ledger().state().query(new TokenContract.AssetOf(asset), height));
+            Optional<TokenContract.Asset> issued = awaitResponse(
+                    machine, () -> machine.ledger().state().query(new TokenContract.AssetOf(asset), height));
             if (sum
                     != issued.map(TokenContract.Asset::supply)
                             .orElse(Amount.ZERO)

@@ -67,8 +67,8 @@ public final class SimCaller {
                             () -> machine.ledger().submit(transaction)));
         }
         List<Receipt> receipts = new ArrayList<>();
-        lastFirst.forEach(transaction ->
-                receipts.add(0, awaitResponse(ledger -> ledger.submit(transaction).thenApply(SubmitResult::receiptOrThrow))));
+        lastFirst.forEach(transaction -> receipts.add(
+                0, awaitResponse(ledger -> ledger.submit(transaction).thenApply(SubmitResult::receiptOrThrow))));
         return receipts;
     }
 

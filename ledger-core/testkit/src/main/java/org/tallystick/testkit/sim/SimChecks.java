@@ -41,7 +41,8 @@ public final class SimChecks implements SimDisk.Observer {
     private final boolean[] hasLostDisk;
     private SimProbe probe;
     private SimForensics forensics;
-    private final NavigableMap<Long, List<Bytes>> faultyCertificates = new TreeMap<>(); // certificates of faulty nodes, by height
+    private final NavigableMap<Long, List<Bytes>> faultyCertificates =
+            new TreeMap<>(); // certificates of faulty nodes, by height
     private boolean forked;
     private long evidenceCount;
     private long lastBlockAt;
@@ -163,7 +164,9 @@ public final class SimChecks implements SimDisk.Observer {
         for (WriteBatch.Change change : batch.changes()) {
             if (change.column() == ColumnFamily.CERTIFICATES && change.value() != null) {
                 long height = ByteBuffer.wrap(change.key()).getLong();
-                faultyCertificates.computeIfAbsent(height, at -> new ArrayList<>()).add(Bytes.copyOf(change.value()));
+                faultyCertificates
+                        .computeIfAbsent(height, at -> new ArrayList<>())
+                        .add(Bytes.copyOf(change.value()));
             }
         }
     }
@@ -174,7 +177,10 @@ public final class SimChecks implements SimDisk.Observer {
      */
     void diverged(long height) {
         forked = true;
-        faultyCertificates.tailMap(height, true).values().forEach(certificates -> certificates.forEach(forensics::observe));
+        faultyCertificates
+                .tailMap(height, true)
+                .values()
+                .forEach(certificates -> certificates.forEach(forensics::observe));
     }
 
     /** Records which machine votes with a key. */

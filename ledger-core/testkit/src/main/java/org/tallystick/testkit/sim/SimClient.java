@@ -149,7 +149,9 @@ final class SimClient {
 
     /** Occasionally too few, so that a transfer runs out of resources. */
     private long resources() {
-        return !isIssue() && random.nextInt(16) == 0 ? INSUFFICIENT_UNITS + random.nextInt(INSUFFICIENT_UNITS) : SUFFICIENT_UNITS;
+        return !isIssue() && random.nextInt(16) == 0
+                ? INSUFFICIENT_UNITS + random.nextInt(INSUFFICIENT_UNITS)
+                : SUFFICIENT_UNITS;
     }
 
     private Bytes call() {

@@ -131,8 +131,8 @@ public final class SimCustodians {
     public void createClass(List<Integer> custodians) {
         AccessContract.Holder controller =
                 new AccessContract.Holder(AttachmentsContract.CONTROLLER, clerkId(), dataClass.organisation());
-        List<Call<?>> calls =
-                List.of(new AccessContract.Grant(controller, AccessContract.Terms.UNLIMITED), setCustodiansCall(custodians));
+        List<Call<?>> calls = List.of(
+                new AccessContract.Grant(controller, AccessContract.Terms.UNLIMITED), setCustodiansCall(custodians));
         cluster.governors().decide(new SimGovernors.Goal() {
             @Override
             public List<Call<?>> changes(LedgerConfig active) {
@@ -145,8 +145,8 @@ public final class SimCustodians {
             }
         });
         if (!cluster.runUntil(cluster::areGoalsReached, TIMEOUT.toNanos())) {
-            throw new AssertionError(
-                    "the data class was not created; violations: " + cluster.checks().violations());
+            throw new AssertionError("the data class was not created; violations: "
+                    + cluster.checks().violations());
         }
     }
 

@@ -89,7 +89,10 @@ public final class SimOperators {
         key = 1 - key;
         AccountsContract.Keys keys = new AccountsContract.Keys(
                 List.of(clerkKey(cluster.crypto(), key).publicKey()), 1, List.of());
-        addGoal(now -> List.of(new AccountsContract.ChangeKeys(keys)), new AccountsContract.KeysOf(clerk()), keys::equals);
+        addGoal(
+                now -> List.of(new AccountsContract.ChangeKeys(keys)),
+                new AccountsContract.KeysOf(clerk()),
+                keys::equals);
     }
 
     private <R> void addGoal(SimGovernors.Goal calls, Query<R> query, Predicate<R> fulfilled) {

@@ -33,7 +33,8 @@ public record SimOutage(Kind kind, long number, long duration, List<Integer> dea
     private static final double MAX_DELAY = 60 * SECOND;
     private static final double MAX_PAIRING = 20 * SECOND;
     private static final double MAX_DURATION = 86_400 * SECOND;
-    private static final double MAX_DURATION_WITH_TRAFFIC = 1_800 * SECOND; // simulated time is expensive while messages flow
+    private static final double MAX_DURATION_WITH_TRAFFIC =
+            1_800 * SECOND; // simulated time is expensive while messages flow
     private static final long LIFETIME_MS = 30L * 86_400_000;
 
     /** Copies the list, and rejects what is shorter than a nanosecond. */

@@ -163,7 +163,8 @@ public final class SimRun {
         }
         int minCulprits = engine.maxFaulty(scenario.shape().validators()) + 1;
         if (checks.isForked() && forensics.culprits().size() < minCulprits) {
-            checks.violation("SAFETY: a fork, and only " + forensics.culprits() + " of at least " + minCulprits + " convicted");
+            checks.violation(
+                    "SAFETY: a fork, and only " + forensics.culprits() + " of at least " + minCulprits + " convicted");
         }
         return new Blame(
                 List.copyOf(checks.violations()),

@@ -170,7 +170,8 @@ public record StakeScenario(
             moves.add(new Move(height(random), Kind.DELEGATE, random.nextInt(suspects), suspectBudget));
         }
         if (shape.observers() > 0) {
-            moves.add(new Move(height(random), Kind.JOIN, shape.validators(), MIN_STAKE + random.nextLong(permanentStake)));
+            moves.add(new Move(
+                    height(random), Kind.JOIN, shape.validators(), MIN_STAKE + random.nextLong(permanentStake)));
         }
         return moves;
     }

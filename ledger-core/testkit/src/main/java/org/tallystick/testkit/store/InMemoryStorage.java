@@ -206,7 +206,8 @@ public final class InMemoryStorage implements Storage {
     void requireReadable(ColumnFamily column, byte[] key) {
         Set<Bytes> corruptKeys = unreadable.get(column);
         if (corruptKeys != null && corruptKeys.contains(Bytes.copyOf(key))) {
-            throw new StorageException(StorageException.Kind.CORRUPT, "simulated fault: a record of " + column + " is corrupt");
+            throw new StorageException(
+                    StorageException.Kind.CORRUPT, "simulated fault: a record of " + column + " is corrupt");
         }
     }
 

@@ -90,8 +90,8 @@ class LoneOfficerTest {
         town = new StaffedOffice();
         ContractTestHarness harness = town.harness;
         harness.admit(ATTACKER_OFFICE.account(), "gouda");
-        AccountId outsider =
-                harness.grant(harness.admit(harness.account("outsider"), "gouda"), ApprovalsContract.REGISTRAR, "gouda");
+        AccountId outsider = harness.grant(
+                harness.admit(harness.account("outsider"), "gouda"), ApprovalsContract.REGISTRAR, "gouda");
         keys = List.of(
                 town.anna,
                 town.officer("anna's phone", "anna"),
@@ -101,7 +101,8 @@ class LoneOfficerTest {
                 town.signedIn("a made-up login", "alias", OFFICE.role(), Terms.UNLIMITED));
         senders = List.of(town.relay, town.registrar, outsider);
         for (AccountId key : keys) {
-            harness.decide(new AccessContract.GrantToGuest(new Holder(ATTACKER_OFFICE.role(), key, "gouda"), Terms.UNLIMITED));
+            harness.decide(
+                    new AccessContract.GrantToGuest(new Holder(ATTACKER_OFFICE.role(), key, "gouda"), Terms.UNLIMITED));
             harness.call(outsider, new Enrol("gouda", key, key.hash()));
             harness.decide(new AppointDevice("gouda", key));
         }
@@ -146,7 +147,8 @@ class LoneOfficerTest {
     private Prepare prepare() {
         List<Step> steps = Collections.nCopies(
                 1 + random.nextInt(2), step(any(List.of(new Till.Pay(1), new Till.Noise(1, Bytes.EMPTY)))));
-        PrepareOrder statement = town.preparation(any(List.of(OFFICE, OFFICE, ATTACKER_OFFICE)), steps, town.tomorrow());
+        PrepareOrder statement =
+                town.preparation(any(List.of(OFFICE, OFFICE, ATTACKER_OFFICE)), steps, town.tomorrow());
         AccountId signer = any(keys);
         runs.addAll(ApprovalsContract.runsOf(statement.id(ContractTestHarness.CHAIN, signer), steps));
         return new Prepare(town.harness.sign(signer, statement));
@@ -154,7 +156,9 @@ class LoneOfficerTest {
 
     private ApproveOrder approvalOf(Hash id) throws ContractRevert {
         Optional<Order> order = town.harness.query(new OrderOf(id));
-        Office named = random.nextInt(4) == 0 ? ATTACKER_OFFICE : order.map(Order::office).orElse(OFFICE);
+        Office named = random.nextInt(4) == 0
+                ? ATTACKER_OFFICE
+                : order.map(Order::office).orElse(OFFICE);
         return town.approval(named, id, order.map(Order::hash).orElse(id));
     }
 

@@ -149,10 +149,11 @@ class SigningRulesTest {
         Hash id = town.prepare(town.anna, PAY);
         Hash hash = town.order(id).hash();
         Signed<ApproveOrder> ofOtherSteps = harness.sign(town.bram, town.approval(OFFICE, id, person("other")));
-        Signed<ApproveOrder> ofOtherOffice = harness.sign(town.bram, town.approval(new Office("clerk", SCOPE), id, hash));
+        Signed<ApproveOrder> ofOtherOffice =
+                harness.sign(town.bram, town.approval(new Office("clerk", SCOPE), id, hash));
         Signed<ApproveOrder> ofOtherOrder = harness.sign(town.bram, town.approval(OFFICE, hash, hash));
-        Signed<ApproveOrder> ofOtherLedger =
-                StaffedOffice.APPROVALS.sign(hash, town.approval(OFFICE, id, hash), town.bram, harness.signer(town.bram));
+        Signed<ApproveOrder> ofOtherLedger = StaffedOffice.APPROVALS.sign(
+                hash, town.approval(OFFICE, id, hash), town.bram, harness.signer(town.bram));
 
         assertThat(Stream.of(ofOtherSteps, ofOtherOffice, ofOtherOrder, ofOtherLedger)
                         .map(signed -> reasonOf(() -> harness.call(town.relay, new Approve(signed)))))

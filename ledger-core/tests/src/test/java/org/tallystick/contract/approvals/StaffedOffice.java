@@ -135,7 +135,8 @@ final class StaffedOffice {
     }
 
     void reject(AccountId signer, Hash id) throws ContractRevert {
-        harness.call(relay, new Reject(harness.sign(signer, new RejectOrder(id, number++, tomorrow(), Optional.empty()))));
+        harness.call(
+                relay, new Reject(harness.sign(signer, new RejectOrder(id, number++, tomorrow(), Optional.empty()))));
     }
 
     /** The runs of an order that Anna has prepared and Bram has approved. */

@@ -89,7 +89,10 @@ abstract class AttachmentRegisterFixture extends GovernedHarnessFixture {
 
     private static SetClass namingAllNodes(DataClass dataClass, int cancellationHours) {
         return new SetClass(
-                dataClass, (int) TERM.toDays(), cancellationHours, List.of(key("town"), key("neighbour"), key("archive")));
+                dataClass,
+                (int) TERM.toDays(),
+                cancellationHours,
+                List.of(key("town"), key("neighbour"), key("archive")));
     }
 
     void setClass(DataClass dataClass, int cancellationHours) throws ContractRevert {

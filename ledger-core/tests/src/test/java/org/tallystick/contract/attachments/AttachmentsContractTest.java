@@ -245,7 +245,8 @@ class AttachmentsContractTest extends AttachmentRegisterFixture {
         long ofController = erase(bill);
         decide(new Erase(List.of(bill, erasedMeanwhile)));
         harness.call(officer, new CallOff(ofController));
-        assertThat(harness.query(new EntryOf(bill)).orElseThrow().pendingOrders()).containsExactly(ofController + 1);
+        assertThat(harness.query(new EntryOf(bill)).orElseThrow().pendingOrders())
+                .containsExactly(ofController + 1);
         harness.advance(PERIOD);
         harness.call(parent, new Expire("town"));
         assertThat(harness.query(new EntryOf(bill)).orElseThrow().erasure()).contains(ofController + 1);

@@ -40,7 +40,8 @@ class ReadersAndHoldsTest extends AttachmentRegisterFixture {
     private static final int MAX_HOLDS = 8;
 
     private AllowReading allow(String role, String purpose, Duration time) {
-        return new AllowReading(NOTES, new ReadGrant(role, purpose, harness.now().plus(time)));
+        return new AllowReading(
+                NOTES, new ReadGrant(role, purpose, harness.now().plus(time)));
     }
 
     private Registration read(Hash commitment, AccountId reader, String purpose) throws ContractRevert {

@@ -63,7 +63,8 @@ class RegistrationTest extends AttachmentRegisterFixture {
         assertReverts(MissingRole.class, parent, new SetClass(NOTES, 1, 0, List.of(key("town"), key("archive"))));
         for (List<String> nodes :
                 List.of(List.of("town", "town"), List.of("neighbour", "archive"), List.of("town", "stranger"))) {
-            List<PublicKey> keys = nodes.stream().map(GovernedHarnessFixture::key).toList();
+            List<PublicKey> keys =
+                    nodes.stream().map(GovernedHarnessFixture::key).toList();
             assertReverts(new NoCustody(), officer, new SetClass(NOTES, 1, 0, keys));
         }
     }
@@ -78,7 +79,8 @@ class RegistrationTest extends AttachmentRegisterFixture {
         Register direct = new Register(own, KIND, NOTES.name());
 
         assertCode("only-for-the-ledger", () -> harness.call(parent, direct));
-        assertCode("only-for-the-ledger", () -> harness.callAll(parent, Desks.naming(other, KIND, NOTES.name()), direct));
+        assertCode(
+                "only-for-the-ledger", () -> harness.callAll(parent, Desks.naming(other, KIND, NOTES.name()), direct));
         assertCode("only-for-the-ledger", () -> decide(new Register(ofGovernors, KIND, NOTES.name())));
         assertCode("refused", () -> harness.call(parent, Desks.refused(own)));
         assertThat(harness.query(new AttachmentRecords.EntriesFrom(0))).isEmpty();

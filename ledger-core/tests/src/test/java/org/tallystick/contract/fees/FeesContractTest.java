@@ -130,7 +130,8 @@ class FeesContractTest {
     void anUnfundedTransactionIsNotIncluded() {
         Fee greatest = new Fee(Amount.UNLIMITED, FeeTerms.MAX_PRICE, Optional.empty());
 
-        assertThatThrownBy(() -> harness.execute(signed(transfer(alice, bob, 1)))).hasMessageContaining("offers none");
+        assertThatThrownBy(() -> harness.execute(signed(transfer(alice, bob, 1))))
+                .hasMessageContaining("offers none");
         assertThatThrownBy(() -> harness.execute(signed(transfer(alice, bob, 1).fee(Fee.upTo(Amount.of(5_000))))))
                 .hasMessageContaining("offers at most 5000");
         assertThatThrownBy(() -> harness.execute(signed(transfer(alice, bob, 1).fee(greatest))))
@@ -150,8 +151,8 @@ class FeesContractTest {
                 .fee(Fee.upTo(Amount.of(1)))
                 .build();
 
-        assertThatThrownBy(() ->
-                        new ContractTestHarness(free).execute(TransactionCodec.sign(body, List.of(harness.signer(alice)))))
+        assertThatThrownBy(() -> new ContractTestHarness(free)
+                        .execute(TransactionCodec.sign(body, List.of(harness.signer(alice)))))
                 .hasMessageContaining("has no fees");
     }
 

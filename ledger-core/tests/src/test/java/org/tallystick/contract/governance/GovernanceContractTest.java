@@ -180,7 +180,8 @@ class GovernanceContractTest {
         assertRejected(GovernanceContract.NotDecided.class, () -> harness.call(anybody, call));
         assertThat(harness.query(new GovernanceContract.Due(harness.now(), height - 1)))
                 .isEmpty();
-        assertThat(harness.query(new GovernanceContract.Due(harness.now(), height))).containsExactly(call);
+        assertThat(harness.query(new GovernanceContract.Due(harness.now(), height)))
+                .containsExactly(call);
         harness.skip(height - harness.nextHeight());
         harness.call(anybody, call);
         assertThat(status().scheduled().orElseThrow().boundary()).isEqualTo(height + 1);
@@ -215,7 +216,8 @@ class GovernanceContractTest {
                 () -> ready(4, height + 5, ContractTestHarness.hashOf(height + 5), Duration.ofMinutes(1)));
         assertRejected(
                 GovernanceContract.NotReady.class,
-                () -> ready(4, height - 3, ContractTestHarness.hashOf(height - 3), Readiness.MAX_VALIDITY.plusSeconds(1)));
+                () -> ready(
+                        4, height - 3, ContractTestHarness.hashOf(height - 3), Readiness.MAX_VALIDITY.plusSeconds(1)));
         ready(4);
         assertThat(status().scheduled().orElseThrow().config().validators().size())
                 .isEqualTo(5);

@@ -57,7 +57,8 @@ class GovernorChangesTest {
                 .sorted(Comparator.comparing(Governor::account))
                 .toList();
         LedgerConfig config = new LedgerConfig(new ValidatorSet(0, List.of(validator("v", 0))), Parameters.DEFAULT);
-        harness.replaceState(GovernanceState.of(config.with(new Governance(governors, threshold, 3, delay.toMillis()))));
+        harness.replaceState(
+                GovernanceState.of(config.with(new Governance(governors, threshold, 3, delay.toMillis()))));
     }
 
     private GovernanceStatus status() throws ContractRevert {

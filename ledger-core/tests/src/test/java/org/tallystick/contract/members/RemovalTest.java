@@ -66,7 +66,8 @@ class RemovalTest {
             .toList();
 
     private final Genesis genesis = founding().closedNetwork().build();
-    private final ContractTestHarness harness = new ContractTestHarness(genesis, CONTRACTS.toArray(RecordContract[]::new));
+    private final ContractTestHarness harness =
+            new ContractTestHarness(genesis, CONTRACTS.toArray(RecordContract[]::new));
     private final AccountId assen = harness.account("assen");
     private final AccountId breda = harness.account("breda");
     private final AccountId clerk = harness.account("clerk");
@@ -436,8 +437,8 @@ class RemovalTest {
 
     private boolean runs(String call, int inDays) {
         try {
-            harness.query(
-                    new AccessContract.RequireRunning("token", call, harness.now().plus(Duration.ofDays(inDays))));
+            harness.query(new AccessContract.RequireRunning(
+                    "token", call, harness.now().plus(Duration.ofDays(inDays))));
             return true;
         } catch (ContractRevert e) {
             return false;

@@ -187,7 +187,8 @@ class RegistryContractTest extends GovernedHarnessFixture {
         harness.call(assen, announce);
 
         assertThat(isNews(announce)).isFalse();
-        assertThat(RegistryState.changesProgress(RegistryState.pendingReleases(state()), key("assen votes"), Bytes.utf8("no call")))
+        assertThat(RegistryState.changesProgress(
+                        RegistryState.pendingReleases(state()), key("assen votes"), Bytes.utf8("no call")))
                 .isFalse();
     }
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.contract.staking.ValidatorElection.Contender;
 import org.tallystick.contract.staking.StakingRecords.Seat;
+import org.tallystick.contract.staking.ValidatorElection.Contender;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ValidatorSet;
 

@@ -87,7 +87,8 @@ class AttachmentAccessLogTest {
     void readingsTakeCapacityInTheirOrganisationsShareUntilTheyExpire() throws IOException {
         volume.capacity.set(240_000);
         assertThatThrownBy(() -> flood(2_000)).hasMessageContaining("hostile has used up its quota");
-        assertThat(log.linesOf(AttachmentsContract.dayOf(now))).isGreaterThan(AttachmentAccessLog.GUARANTEED_LINES_PER_DAY);
+        assertThat(log.linesOf(AttachmentsContract.dayOf(now)))
+                .isGreaterThan(AttachmentAccessLog.GUARANTEED_LINES_PER_DAY);
         nextDay();
         read(BILL, "assessment", "town");
 
@@ -104,7 +105,8 @@ class AttachmentAccessLogTest {
     @Test
     void onePersonWhoReadsWithoutEndLeavesLinesToTheOthers() throws IOException {
         Map<String, Long> found = volume.open();
-        log = new AttachmentAccessLog(volume, found, new VolumeMarker(volume, found, VolumeMarkerRecord.NONE), shares, 900, () -> now);
+        log = new AttachmentAccessLog(
+                volume, found, new VolumeMarker(volume, found, VolumeMarkerRecord.NONE), shares, 900, () -> now);
         assertThatThrownBy(() -> readOwn("greedy", 900)).hasMessageContaining("used up");
 
         readOwn("modest", 20);
@@ -121,15 +123,19 @@ class AttachmentAccessLogTest {
         String flooded = today();
         nextDay();
         read(BILL, "appeal", "town");
-        assertThat(purposes(OTHER)).hasSize(AttachmentAccessLog.MAX_RESPONSE_LINES).startsWith("purpose 1");
-        assertThat(AttachmentAccessLog.isComplete(log.about(Set.of(OTHER)), START)).isFalse();
+        assertThat(purposes(OTHER))
+                .hasSize(AttachmentAccessLog.MAX_RESPONSE_LINES)
+                .startsWith("purpose 1");
+        assertThat(AttachmentAccessLog.isComplete(log.about(Set.of(OTHER)), START))
+                .isFalse();
 
         Map<String, Long> found = volume.open();
         volume.files.remove(flooded); // reading it would throw
         VolumeMarker marker = new VolumeMarker(volume, found, VolumeMarkerRecord.NONE);
         log = new AttachmentAccessLog(volume, found, marker, shares, AttachmentAccessLog.MAX_LINES_PER_DAY, () -> now);
         assertThat(purposes(BILL)).containsExactly("assessment", "appeal");
-        assertThat(AttachmentAccessLog.isComplete(log.about(Set.of(BILL)), START)).isTrue();
+        assertThat(AttachmentAccessLog.isComplete(log.about(Set.of(BILL)), START))
+                .isTrue();
     }
 
     @Test
@@ -170,6 +176,7 @@ class AttachmentAccessLogTest {
         read(BILL, "assessment", "town");
         read(BILL, "appeal", "town");
         volume.files.get(today())[0] ^= 1;
-        assertThat(AttachmentAccessLog.isComplete(log.about(Set.of(BILL)), START)).isFalse();
+        assertThat(AttachmentAccessLog.isComplete(log.about(Set.of(BILL)), START))
+                .isFalse();
     }
 }

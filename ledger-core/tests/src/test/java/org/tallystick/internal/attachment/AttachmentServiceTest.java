@@ -237,7 +237,8 @@ class AttachmentServiceTest {
         leaveCapacityFor(chunks + 2);
         Offerer custodian = new Offerer();
 
-        assertThat(SimulatedTime.failureOf(custodian.offer(chunks))).hasMessageContaining("archive has used up its quota");
+        assertThat(SimulatedTime.failureOf(custodian.offer(chunks)))
+                .hasMessageContaining("archive has used up its quota");
 
         assertThat(custodian.served).doesNotContain(0);
     }

@@ -34,7 +34,8 @@ class CustodianReconcilerTest {
                 parts,
                 Set.of("archive"),
                 new ErasureExecutor(parts, commitment -> false, commitment -> {}),
-                new AttachmentRegistryScanner(parts, unnamed, replicator, new CustodyAuditor(parts, Duration.ofDays(1))),
+                new AttachmentRegistryScanner(
+                        parts, unnamed, replicator, new CustodyAuditor(parts, Duration.ofDays(1))),
                 new ExpiredDepositSweeper(link, parts.runtime(), parts.registry(), parts.files(), unnamed),
                 new RetentionEnforcer(parts));
     }

@@ -380,7 +380,8 @@ class CustodianStoreTest {
         byte[] root = vault.root().orElseThrow();
         suffer(mishap);
         byte[] inVault = vault.root().orElseThrow();
-        assertThatThrownBy(() -> running.files().erase(List.of(goes))).isInstanceOf(KeyRing.VolumeChangedException.class);
+        assertThatThrownBy(() -> running.files().erase(List.of(goes)))
+                .isInstanceOf(KeyRing.VolumeChangedException.class);
         assertThatThrownBy(this::checkIn).isInstanceOf(KeyRing.VolumeChangedException.class);
         assertThat(vault.root().orElseThrow()).isEqualTo(inVault);
 
@@ -433,7 +434,8 @@ class CustodianStoreTest {
         }
         volume.files.put(DerivedDataLocations.FILE, whole);
         start();
-        assertThat(running.derived().containsAll(Set.of("a listener", "a table"))).isTrue();
+        assertThat(running.derived().containsAll(Set.of("a listener", "a table")))
+                .isTrue();
     }
 
     @Test

@@ -48,7 +48,8 @@ class CustodianTaskSchedulerTest {
                 new TransferLimiter(runtime),
                 store,
                 new CustodianClient(new SealedChannel(link::send, runtime, link.chainId()), runtime));
-        taskScheduler = new CustodianTaskScheduler(parts, options, new AttachmentCopier(parts), new UnreferencedDeposits(store.files()));
+        taskScheduler = new CustodianTaskScheduler(
+                parts, options, new AttachmentCopier(parts), new UnreferencedDeposits(store.files()));
         taskScheduler.start();
         time.pass(SECOND);
     }

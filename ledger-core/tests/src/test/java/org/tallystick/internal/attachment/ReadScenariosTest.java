@@ -34,7 +34,8 @@ class ReadScenariosTest extends CustodianScenarioFixture {
     }
 
     private OpenAttachment open(int machine, Hash commitment, AccountId reader, Signer... keys) {
-        return sim.await(sim.request(machine, ledger -> service(machine).readAsync(commitment, reader, "", List.of(keys))));
+        return sim.await(
+                sim.request(machine, ledger -> service(machine).readAsync(commitment, reader, "", List.of(keys))));
     }
 
     private List<Holding> about(int machine) {
@@ -50,7 +51,8 @@ class ReadScenariosTest extends CustodianScenarioFixture {
         assertThatThrownBy(() -> open(AUDITOR, commitment, sim.clerkId()))
                 .hasMessageContaining("needs the reader's keys");
         assertThatThrownBy(() -> open(AUDITOR, commitment, sim.clerkId(), nonMember))
-                .hasMessageContainingAll("no custodian delivered", "v1: a node that is not a custodian needs the reader's keys");
+                .hasMessageContainingAll(
+                        "no custodian delivered", "v1: a node that is not a custodian needs the reader's keys");
         assertThatThrownBy(() -> open(TOWN, commitment, AccountCodec.idOf(nonMember.publicKey())))
                 .hasMessageContaining("may not read");
     }

@@ -20,7 +20,6 @@ import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.block.BlockValidator.Verdict;
-import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;
@@ -31,6 +30,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.execution.LoadedVersions;
+import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.BlockHeader;
@@ -121,7 +121,8 @@ class BlockExecutionLimitTest {
     void votersAcceptACallThatTheyWouldLeaveOutThemselves() {
         List<EncodedTransaction> call = calls(1, 0.75);
 
-        assertThat(execution(ExecutionLimits.LEADER).add(call.get(0))).containsInstanceOf(Violation.ContractError.class);
+        assertThat(execution(ExecutionLimits.LEADER).add(call.get(0)))
+                .containsInstanceOf(Violation.ContractError.class);
         assertThat(verdictOn(call, false)).isInstanceOf(Verdict.Valid.class);
     }
 

@@ -88,8 +88,9 @@ class EpochTransitionStoreTest {
         assertThat(heights(0, 25)).containsExactly(9L, 19L);
         assertThat(heights(1, 25)).containsExactly(19L);
         assertThat(heights(2, 25)).isEmpty();
-        EpochTransition step =
-                EpochTransitionStore.between(store, 0, headers.get(12)).orElseThrow().get(0);
+        EpochTransition step = EpochTransitionStore.between(store, 0, headers.get(12))
+                .orElseThrow()
+                .get(0);
         assertThat(step.next()).isEqualTo(configs.get(1));
         assertThat(step.certificate()).isEqualTo(Bytes.utf8("proof of 9"));
     }
@@ -118,7 +119,8 @@ class EpochTransitionStoreTest {
             LedgerConfig next = new LedgerConfig(generators.validators(epoch, 1), Parameters.DEFAULT);
             chain.extend(ChainWorkload.lastOfEpoch(chain.head(), next), Bytes.utf8("proof"));
             reads.set(0);
-            assertThat(EpochTransitionStore.after(counting, chain.head().header())).contains(next);
+            assertThat(EpochTransitionStore.after(counting, chain.head().header()))
+                    .contains(next);
         }
 
         assertThat(reads).hasValueLessThan(10);

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.contract.Contract;
-import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.ExecutionLimitError;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.model.Bytes;
 
@@ -38,12 +38,15 @@ class HostileCodeTest {
 
     private static String ask(String name) throws Exception {
         Bytes query = Bytes.utf8("Ask\0" + name + "\0");
-        Bytes answer = new ExecutionLimiter(ExecutionLimits.LEADER).run(() -> HOSTILE.query(query, key -> Optional.empty()));
+        Bytes answer =
+                new ExecutionLimiter(ExecutionLimits.LEADER).run(() -> HOSTILE.query(query, key -> Optional.empty()));
         return CanonicalReader.of(answer).string("answer", 200);
     }
 
     private static void assertStopped(String name, String reason) {
-        assertThatExceptionOfType(ExecutionLimitError.class).isThrownBy(() -> ask(name)).withMessageContaining(reason);
+        assertThatExceptionOfType(ExecutionLimitError.class)
+                .isThrownBy(() -> ask(name))
+                .withMessageContaining(reason);
     }
 
     @ParameterizedTest

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.ExecutionLimitError;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.model.Bytes;
 import org.tallystick.samples.Hazards;
@@ -63,7 +63,8 @@ class InstrumentedCodeLimitsTest {
     })
     @Tag("slow")
     void stopsAndNamesTheLimitAndTheLine(Hazard hazard, String limit) {
-        ExecutionLimiter limiter = new ExecutionLimiter(new ExecutionLimits(5_000_000, 8 << 20, ExecutionLimits.VOTER.depth()));
+        ExecutionLimiter limiter =
+                new ExecutionLimiter(new ExecutionLimits(5_000_000, 8 << 20, ExecutionLimits.VOTER.depth()));
 
         assertThatExceptionOfType(ExecutionLimitError.class)
                 .isThrownBy(() -> limiter.run(() -> ask(hazard)))
@@ -76,7 +77,8 @@ class InstrumentedCodeLimitsTest {
         ExecutionLimiter limiter = ExecutionLimiter.forQuery();
 
         assertThatExceptionOfType(ExecutionLimitError.class)
-                .isThrownBy(() -> limiter.run(() -> catchThrowableOfType(ExecutionLimitError.class, () -> ask(Hazard.RECURSION))));
+                .isThrownBy(() -> limiter.run(
+                        () -> catchThrowableOfType(ExecutionLimitError.class, () -> ask(Hazard.RECURSION))));
         assertThatExceptionOfType(ExecutionLimitError.class).isThrownBy(() -> limiter.run(() -> decodeSlowly(0)));
     }
 

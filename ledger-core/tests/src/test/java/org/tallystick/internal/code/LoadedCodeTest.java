@@ -27,9 +27,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.contract.Contract;
-import org.tallystick.internal.limiter.ExecutionLimiter;
-import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.internal.code.check.MemberResolver;
+import org.tallystick.internal.limiter.ExecutionLimitError;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
@@ -229,9 +229,11 @@ class LoadedCodeTest {
         assertRejected(new ContractCode(PLAIN.id(), 2, schema, main, Bytes.EMPTY, PLAIN.classes()), "declared as");
         assertRejected(new ContractCode(PLAIN.id(), 1, schema, main, ASK, PLAIN.classes()), "settings differ");
         assertRejected(
-                new ContractCode(PLAIN.id(), 1, otherSchema, main, Bytes.EMPTY, PLAIN.classes()), "do not match the declared schema");
+                new ContractCode(PLAIN.id(), 1, otherSchema, main, Bytes.EMPTY, PLAIN.classes()),
+                "do not match the declared schema");
         assertRejected(
-                new ContractCode(PLAIN.id(), 1, schema, "shop.Plain$Ask", Bytes.EMPTY, PLAIN.classes()), "not a contract");
+                new ContractCode(PLAIN.id(), 1, schema, "shop.Plain$Ask", Bytes.EMPTY, PLAIN.classes()),
+                "not a contract");
     }
 
     @Test

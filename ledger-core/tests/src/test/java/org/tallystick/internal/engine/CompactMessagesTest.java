@@ -111,7 +111,9 @@ class CompactMessagesTest {
                 .isEmpty();
         assertThat(receiver.filled(SENDER, fill)).contains(message.message());
         assertThat(receiver.filled(SENDER, fill)).as("once").isEmpty();
-        assertThat(sender.handleRequest(OTHER, asked.get(0))).as("once a message").isEmpty();
+        assertThat(sender.handleRequest(OTHER, asked.get(0)))
+                .as("once a message")
+                .isEmpty();
     }
 
     @Test
@@ -191,7 +193,8 @@ class CompactMessagesTest {
         CompactSender restarted = new CompactSender(here, hash -> Optional.of(block), () -> NOW);
         assertThat(receiver.received(SENDER, restarted.compact(message()).orElseThrow()))
                 .isEmpty();
-        assertThat(receiver.filled(SENDER, restarted.handleRequest(OTHER, asked.get(1)).orElseThrow()))
+        assertThat(receiver.filled(
+                        SENDER, restarted.handleRequest(OTHER, asked.get(1)).orElseThrow()))
                 .contains(message().message());
     }
 

@@ -155,7 +155,9 @@ class ForkInquiryTest {
         pool.forks().retain(new Effect.KeepCertificate(OWN, false));
         for (int i = 0; i < 63 * 100; i++) {
             pool.forks()
-                    .received(unknownPeer(i % 63), ForkInquiryMessage.of(1, List.of()).encode());
+                    .received(
+                            unknownPeer(i % 63),
+                            ForkInquiryMessage.of(1, List.of()).encode());
         }
         scheduler.run(SECOND);
 
@@ -185,7 +187,8 @@ class ForkInquiryTest {
     @Test
     void aTestimonyHasOneForm() throws MalformedException {
         new CanonicalForm<ForkInquiryMessage>(
-                        testimony -> Bytes.wrap(testimony.encode()), bytes -> ForkInquiryMessage.decode(bytes.toArray()))
+                        testimony -> Bytes.wrap(testimony.encode()),
+                        bytes -> ForkInquiryMessage.decode(bytes.toArray()))
                 .check(ForkInquiryMessage.of(2, List.of(OWN, Bytes.EMPTY)), new Random(1));
     }
 

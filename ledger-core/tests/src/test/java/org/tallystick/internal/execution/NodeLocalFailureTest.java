@@ -21,7 +21,8 @@ import org.tallystick.testkit.RawContract;
 class NodeLocalFailureTest {
     private static final ContractId READER = new ContractId("reader");
 
-    private final StorageException corruption = new StorageException(StorageException.Kind.CORRUPT, "the disk is damaged");
+    private final StorageException corruption =
+            new StorageException(StorageException.Kind.CORRUPT, "the disk is damaged");
 
     /** Reads that fail on this node. */
     private enum Question {

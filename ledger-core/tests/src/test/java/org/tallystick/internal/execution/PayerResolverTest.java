@@ -86,7 +86,8 @@ class PayerResolverTest {
     }
 
     private void exhaustReserveOf(Transaction body) {
-        QuotaRecords.QuotaUse reserve = payers.quotaCharge(body, SIZE, state, 0).quotas().get(0);
+        QuotaRecords.QuotaUse reserve =
+                payers.quotaCharge(body, SIZE, state, 0).quotas().get(0);
         Map.Entry<Bytes, Bytes> row = QuotaState.charge(reserve, reserve.bytesLeft(), 0);
         rows.put(
                 HashedKey.of(StateKey.of(MembersContract.ID, row.getKey()), new StateKeys.Hasher()),
@@ -126,7 +127,8 @@ class PayerResolverTest {
         exhaustReserveOf(proposal);
 
         assertThat(payers.quotaCharge(proposal, SIZE, state, 0).payer()).isEqualTo(ASSEN);
-        assertThat(payers.quotaCharge(proposal, SIZE, state, Duration.ofMinutes(1).toMillis())
+        assertThat(payers.quotaCharge(
+                                proposal, SIZE, state, Duration.ofMinutes(1).toMillis())
                         .payer())
                 .isEqualTo(ownReserve(Purpose.GOVERNANCE, GOVERNOR));
     }

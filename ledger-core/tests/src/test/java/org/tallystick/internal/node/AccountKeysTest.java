@@ -44,7 +44,8 @@ class AccountKeysTest {
                     .resultOrThrow();
             assertThat(pending.get(20, TimeUnit.SECONDS))
                     .isEqualTo(new SubmitResult.Dropped(
-                            TransactionCodec.id(waits), "its account's keys have changed, or the account is no longer admitted"));
+                            TransactionCodec.id(waits),
+                            "its account's keys have changed, or the account is no longer admitted"));
 
             var issue = new TokenContract.Issue("EUR", alice.id(), Amount.of(5));
             assertThat(alice.call(issue).get(20, TimeUnit.SECONDS).submitted())

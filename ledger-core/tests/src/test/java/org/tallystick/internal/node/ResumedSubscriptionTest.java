@@ -70,7 +70,8 @@ class ResumedSubscriptionTest {
                 List.of(Position.after(1, LOST), Position.after(head, LOST), new Position(2, 1, Optional.of(LOST)))) {
             try (Subscription subscription = resume(lost)) {
                 assertThatThrownBy(subscription.ended()::join).hasCauseInstanceOf(HistoryMismatchException.class);
-                await().until(() -> ledger.health().describe().contains("terminated because this node's block " + lost.height()));
+                await().until(() ->
+                        ledger.health().describe().contains("terminated because this node's block " + lost.height()));
             }
         }
 

@@ -39,13 +39,14 @@ class StakingCallPlannerTest {
     }
 
     private Optional<Call<Void>> next(StakingCallPlanner node, int key) {
-        StakingCallPlanner.Situation situation =
-                new StakingCallPlanner.Situation(chain.state(), chain.config(), engine, evidence, chain.now(), steadyMs);
+        StakingCallPlanner.Situation situation = new StakingCallPlanner.Situation(
+                chain.state(), chain.config(), engine, evidence, chain.now(), steadyMs);
         return node.nextCall(situation, StakedChain.validator(key).key());
     }
 
     private Optional<String> warning(int key) {
-        return StakingCallPlanner.warning(chain.state(), StakedChain.validator(key).key())
+        return StakingCallPlanner.warning(
+                        chain.state(), StakedChain.validator(key).key())
                 .map(Health.Warning::suggestion);
     }
 

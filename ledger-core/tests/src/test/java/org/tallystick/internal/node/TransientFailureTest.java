@@ -41,12 +41,14 @@ class TransientFailureTest {
         TransientFailure trouble = TransientFailure.of(keyFailed).orElseThrow();
         assertThat(trouble.probeKey(List.of(key, new Away(MockSigner.numbered(2).publicKey()))))
                 .isEmpty();
-        TransientFailure still = trouble.probeKey(List.of(new Away(key.publicKey()))).orElseThrow();
+        TransientFailure still =
+                trouble.probeKey(List.of(new Away(key.publicKey()))).orElseThrow();
         assertThat(still.report(Optional.of(keyFailed))).isEqualTo(new StallReport.KeyUnavailable("sealed"));
     }
 
     @Test
     void aKeyThatHasJustFailedIsNotReportedAsADisk() {
-        assertThat(new TransientFailure("").report(Optional.of(keyFailed))).isInstanceOf(StallReport.KeyUnavailable.class);
+        assertThat(new TransientFailure("").report(Optional.of(keyFailed)))
+                .isInstanceOf(StallReport.KeyUnavailable.class);
     }
 }

@@ -51,7 +51,8 @@ class BlockServerTest {
                     case "schedule" -> null;
                     default -> throw new AssertionError(method);
                 });
-        server = new BlockServer(runtime, chain, (peer, response) -> note(response), (peer, reason) -> {}, height -> {});
+        server =
+                new BlockServer(runtime, chain, (peer, response) -> note(response), (peer, reason) -> {}, height -> {});
     }
 
     @AfterEach

@@ -242,7 +242,9 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         run(Duration.ofSeconds(1));
         assertThat(sentRequests).hasSize(DownloadScheduler.MAX_REQUESTS);
         assertThat(sentRequests).extracting(SentRequest::peer).doesNotHaveDuplicates();
-        assertThat(sentRequests).extracting(question -> question.request().from()).containsExactly(1L, 257L, 513L, 769L);
+        assertThat(sentRequests)
+                .extracting(question -> question.request().from())
+                .containsExactly(1L, 257L, 513L, 769L);
     }
 
     @Test
@@ -354,7 +356,9 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     @Test
     void whatIsBeingImportedIsNotFetchedAgain() {
         fetchFourRanges();
-        assertThat(sentRequests).extracting(question -> question.request().from()).containsExactly(1L, 257L, 513L, 769L);
+        assertThat(sentRequests)
+                .extracting(question -> question.request().from())
+                .containsExactly(1L, 257L, 513L, 769L);
     }
 
     @Test

@@ -86,8 +86,8 @@ class DownloadSchedulerTest {
                     assertThat(wanted.from()).isBetween(own + 1, own + DownloadScheduler.WINDOW);
                     assertThat(wanted.to()).isBetween(wanted.from(), target);
                     assertThat(open).noneMatch(range -> range.from() <= wanted.to() && wanted.from() <= range.to());
-                    DownloadScheduler.PendingRequest request =
-                            new DownloadScheduler.PendingRequest(++id, peer((int) (id % 50)), wanted.from(), wanted.to());
+                    DownloadScheduler.PendingRequest request = new DownloadScheduler.PendingRequest(
+                            ++id, peer((int) (id % 50)), wanted.from(), wanted.to());
                     plan.onRequested(request);
                     open.add(request);
                     assertThat(open).hasSizeLessThanOrEqualTo(DownloadScheduler.MAX_REQUESTS);

@@ -232,7 +232,9 @@ class RepairTest extends RepairTestBase {
     }
 
     private static int blocksIn(byte[] response) throws MalformedException {
-        return ((SyncCodec.BlocksMessage) SyncCodec.readResponse(response)).blocks().size();
+        return ((SyncCodec.BlocksMessage) SyncCodec.readResponse(response))
+                .blocks()
+                .size();
     }
 
     @Test

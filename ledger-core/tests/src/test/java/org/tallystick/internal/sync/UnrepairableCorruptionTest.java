@@ -42,14 +42,17 @@ class UnrepairableCorruptionTest extends RepairTestBase {
                     throw new IllegalStateException("a listener that fails keeps nothing from the next one");
                 })
                 .onStoreDamage(notified::add);
-        node = (hurried ? solo.runtime((name, fault) -> hurried(new SystemRuntime(name, fault))) : solo).openWithAutoRecovery();
+        node = (hurried ? solo.runtime((name, fault) -> hurried(new SystemRuntime(name, fault))) : solo)
+                .openWithAutoRecovery();
         assertThat(node.ready()).succeedsWithin(Duration.ofSeconds(20));
     }
 
     /** Returns a runtime that shortens long delays. */
     private static NodeRuntime hurried(NodeRuntime runtime) {
         return (NodeRuntime) Proxy.newProxyInstance(
-                UnrepairableCorruptionTest.class.getClassLoader(), new Class<?>[] {NodeRuntime.class}, (proxy, method, values) -> {
+                UnrepairableCorruptionTest.class.getClassLoader(),
+                new Class<?>[] {NodeRuntime.class},
+                (proxy, method, values) -> {
                     if (method.getName().equals("schedule")
                             && Duration.ofMinutes(2).compareTo((Duration) values[0]) < 0) {
                         values[0] = Duration.ofMillis(200);

@@ -112,7 +112,8 @@ final class Reconciler {
             String likeness =
                     String.join("|", conclusion.name(), booking.date(), booking.bankReference(), reference, amount);
             String key = likeness + "|" + occurrences.merge(likeness, 1, Integer::sum);
-            findings.add(new Finding(key, conclusion, reference, entry.location(), booking, amount, match.returnReason()));
+            findings.add(
+                    new Finding(key, conclusion, reference, entry.location(), booking, amount, match.returnReason()));
         }
 
         private Conclusion debit(Ordered transfer, Booking booking) {

@@ -32,7 +32,8 @@ import org.tallystick.node.NodeApplication;
 /** Registry of an application's components. Populated on one thread until {@link #seal}, and read-only afterwards. */
 final class ApplicationDefinition implements Application.Definition {
     /** An operation with its rule and its handler. The handler of a write gets a {@link WriteRequest}. */
-    record RegisteredOperation(Class<?> type, boolean isWrite, Access access, Handler<Object, Request, Object> handler) {
+    record RegisteredOperation(
+            Class<?> type, boolean isWrite, Access access, Handler<Object, Request, Object> handler) {
         String name() {
             return type.getSimpleName();
         }
@@ -181,7 +182,8 @@ final class ApplicationDefinition implements Application.Definition {
     public void publish(String folder, Function<String, Optional<Document>> source) {
         requireOpen();
         if (!folder.matches("[a-z-]+") || publications.putIfAbsent(folder, source) != null) {
-            throw new IllegalArgumentException(folder + " is taken, or contains characters other than lower-case letters and hyphens");
+            throw new IllegalArgumentException(
+                    folder + " is taken, or contains characters other than lower-case letters and hyphens");
         }
     }
 

@@ -85,7 +85,8 @@ public final class ApplicationService implements LedgerService, WebApplication {
                 .orElseThrow(() -> setup.settings().wrong(Setting.PROJECTION, "the application needs the projection"));
         ServiceAccount link = new ServiceAccount(organisation, values);
         String audits = values.text(Application.AUDITS);
-        ProjectedSqlTables lists = new ProjectedSqlTables(link, projection, new SqlConnections(projection.dataSource()));
+        ProjectedSqlTables lists =
+                new ProjectedSqlTables(link, projection, new SqlConnections(projection.dataSource()));
         RunningKit kit = new RunningKit(link, audits.isEmpty() ? organisation : audits, gateway::uri, lists);
         ApplicationDefinition definition = new ApplicationDefinition(kit, setup);
         application.accept(definition);
@@ -132,7 +133,8 @@ public final class ApplicationService implements LedgerService, WebApplication {
     }
 
     private ApplicationTask addTask(String name, Duration interval, BooleanSupplier work) {
-        ApplicationTask periodicTask = new ApplicationTask(name, interval, () -> kit.ledger().health().isRunning() && work.getAsBoolean());
+        ApplicationTask periodicTask =
+                new ApplicationTask(name, interval, () -> kit.ledger().health().isRunning() && work.getAsBoolean());
         periodicTasks.add(periodicTask);
         return periodicTask;
     }
@@ -213,7 +215,8 @@ public final class ApplicationService implements LedgerService, WebApplication {
                 .filter(index -> index.lag() > 0)
                 .map(index -> "The index of dossiers is being built; " + index.lag() + " changes are left.");
         Stream<String> failing = Stream.concat(
-                periodicTasks.stream().flatMap(periodicTask -> periodicTask.warning().stream()), orderTasks.warnings().stream());
+                periodicTasks.stream().flatMap(periodicTask -> periodicTask.warning().stream()),
+                orderTasks.warnings().stream());
         Stream<String> waiting = kit.indexes().stream().flatMap(index -> index.warnings().stream());
         return Stream.of(
                         failing,

@@ -50,7 +50,8 @@ record BuiltInOperations(RunningKit kit, ApplicationDefinition definition, Runna
         // Every write needs this, so it has no rate limit that unknown callers could exhaust. It costs one query.
         definition.read(AboutKit.class, Access.of(caller -> true), this::about);
         definition.read(AccountNames.class, readers, (operation, request) -> names(operation));
-        definition.read(ListOrders.class, readers, (operation, request) -> lists.orders(operation, ordersHiddenFrom(request)));
+        definition.read(
+                ListOrders.class, readers, (operation, request) -> lists.orders(operation, ordersHiddenFrom(request)));
         definition.read(OrderStanding.class, readers, (operation, request) -> visibleOrder(operation.order(), request));
         definition.read(ShowOrder.class, readers, (operation, request) -> {
             visibleOrder(operation.order(), request);
@@ -64,7 +65,8 @@ record BuiltInOperations(RunningKit kit, ApplicationDefinition definition, Runna
             visibleOrder(operation.order(), request);
             return views.apply(request).calls(operation);
         });
-        definition.read(ListJournal.class, oversight, (operation, request) -> lists.journal(operation, hiddenFrom(request)));
+        definition.read(
+                ListJournal.class, oversight, (operation, request) -> lists.journal(operation, hiddenFrom(request)));
         definition.read(ShowChange.class, oversight, (operation, request) -> change(changes, operation, request));
 
         definition.act(SubmitOrder.class, signatories, (write, request) -> {

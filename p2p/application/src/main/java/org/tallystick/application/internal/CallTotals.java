@@ -25,7 +25,8 @@ final class CallTotals {
 
     /** @param call empty if no schema describes it */
     void add(String contract, Optional<RecordValue> call) {
-        CallKey named = new CallKey(contract, call.map(value -> value.type().name()).orElse(""));
+        CallKey named =
+                new CallKey(contract, call.map(value -> value.type().name()).orElse(""));
         counts.merge(named, 1, Integer::sum);
         Map<AmountKey, BigInteger> own = sums.computeIfAbsent(named, unused -> new LinkedHashMap<>());
         call.ifPresent(value -> sum(new AmountKey("", ""), value, own));

@@ -64,7 +64,8 @@ final class CallerTransactionQuotas {
         synchronized (this) {
             startDay(now.truncatedTo(ChronoUnit.DAYS));
             long usedByKey = usedBy(user.key(), user.operation());
-            boolean hasItsPart = usedByKey >= left / KEY_DIVISOR || usedBy(user.key(), ALL_OPERATIONS) >= 2 * (left / KEY_DIVISOR);
+            boolean hasItsPart =
+                    usedByKey >= left / KEY_DIVISOR || usedBy(user.key(), ALL_OPERATIONS) >= 2 * (left / KEY_DIVISOR);
             if (usedByKey >= MIN_BYTES && hasItsPart) {
                 return false;
             }

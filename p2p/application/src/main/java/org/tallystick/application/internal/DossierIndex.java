@@ -65,7 +65,12 @@ final class DossierIndex {
     private volatile Optional<TermRow> malformed = Optional.empty();
     private volatile long lastReached = -1; // negative before the first check, and after a failure
 
-    DossierIndex(String organisation, ServiceAccount serviceAccount, DossierKindRegistry kinds, VersionReader reader, ProjectedSqlTables lists) {
+    DossierIndex(
+            String organisation,
+            ServiceAccount serviceAccount,
+            DossierKindRegistry kinds,
+            VersionReader reader,
+            ProjectedSqlTables lists) {
         this.serviceAccount = serviceAccount;
         this.kinds = kinds;
         this.reader = reader;
@@ -93,9 +98,10 @@ final class DossierIndex {
                                 + status.stored().commitment()
                                 + ". Restore one of its custodians. If no custodian has it any more, have the governors erase that attachment.");
         Stream<String> leftOut = malformed.stream()
-                .map(row -> "Searches omit versions that cannot be decoded as their kind, such as version " + row.version()
-                        + " of dossier " + row.dossier() + " of " + SafeText.line(terms.organisation())
-                        + ". Start a release that reads them, or have them erased.");
+                .map(row ->
+                        "Searches omit versions that cannot be decoded as their kind, such as version " + row.version()
+                                + " of dossier " + row.dossier() + " of " + SafeText.line(terms.organisation())
+                                + ". Start a release that reads them, or have them erased.");
         return Stream.concat(waiting, leftOut).toList();
     }
 
@@ -276,7 +282,8 @@ final class DossierIndex {
     private long indexBatch(Cursor from) throws SQLException {
         TermUpdate update = new TermUpdate();
         long change = from.change();
-        for (VersionStatus status : serviceAccount.query(new ChangesAfter(new Numbered(terms.organisation(), change)))) {
+        for (VersionStatus status :
+                serviceAccount.query(new ChangesAfter(new Numbered(terms.organisation(), change)))) {
             change++;
             boolean isOpen = reader.isReadable(status);
             if (isOpen || status.head().shelf() == Shelf.SHARED) { // an earlier version may have been sent to us
@@ -309,8 +316,7 @@ final class DossierIndex {
         boolean hasUse = stage == Stage.DRAFT || stage == Stage.CURRENT;
         if (!isFiling) {
             if (hasUse) {
-                kinds
-                        .typesOn(status.head().shelf())
+                kinds.typesOn(status.head().shelf())
                         .forEach(type -> update.removeTerm(
                                 terms.ofDrafts(type), status.stored().position()));
             } else {

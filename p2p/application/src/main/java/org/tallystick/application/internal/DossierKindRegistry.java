@@ -37,7 +37,8 @@ final class DossierKindRegistry {
     <T extends Record> Kind<T> of(Class<?> type) {
         Kind<?> kind = kinds.get(type.getSimpleName());
         if (kind == null || kind.type() != type) {
-            throw new IllegalArgumentException(type.getName() + " is not a registered kind of dossier; pass it to Definition.keep");
+            throw new IllegalArgumentException(
+                    type.getName() + " is not a registered kind of dossier; pass it to Definition.keep");
         }
         return (Kind<T>) kind;
     }

@@ -168,7 +168,11 @@ record DossierStore(
     public <T> Page<T> lookup(Index<T> by, Object value, long after, int max) {
         kinds.requireRegistered(by);
         return page(
-                by.type(), rowsAfter(searchable().terms().ofValue(by, value), max), distinctReader(by.type()), after, max);
+                by.type(),
+                rowsAfter(searchable().terms().ofValue(by, value), max),
+                distinctReader(by.type()),
+                after,
+                max);
     }
 
     @Override
@@ -187,7 +191,8 @@ record DossierStore(
     public <T extends Record> Page<T> newest(Class<T> kind, long before, int max) {
         String term = searchable().terms().ofKind(kinds.of(kind).type());
         long start = before == 0 ? Long.MAX_VALUE : before;
-        return page(kind, position -> searchable().rowsBefore(term, position, max + 1), distinctReader(kind), start, max);
+        return page(
+                kind, position -> searchable().rowsBefore(term, position, max + 1), distinctReader(kind), start, max);
     }
 
     private LongFunction<List<TermRow>> rowsAfter(String term, int max) {
@@ -233,7 +238,8 @@ record DossierStore(
     private <T> Optional<Version<T>> currentOf(TermRow row, Set<String> requested, Class<T> kind) {
         return statusOf(row).flatMap(status -> switch (VersionReader.stageOf(status)) {
             case CURRENT -> read(status, kind);
-            case REPLACED -> peek(row.dossier(), 0, kind).filter(version -> hasAny(requested, (Record) version.value()));
+            case REPLACED ->
+                peek(row.dossier(), 0, kind).filter(version -> hasAny(requested, (Record) version.value()));
             case DRAFT, DISCARDED -> Optional.empty();
         });
     }

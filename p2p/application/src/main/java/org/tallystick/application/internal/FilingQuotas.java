@@ -113,8 +113,9 @@ final class FilingQuotas {
         failed.removeIf(charge -> !usesCapacity(charge.filed().sheet()));
         List<FilingCharge> all = new ArrayList<>(inFlight);
         all.addAll(failed);
-        boolean hasCapacity =
-                payer instanceof StaffPayer ? hasCapacityForStaff(payer, all) : hasCapacityForKey(payer, bytesOf(charges), all);
+        boolean hasCapacity = payer instanceof StaffPayer
+                ? hasCapacityForStaff(payer, all)
+                : hasCapacityForKey(payer, bytesOf(charges), all);
         if (!hasCapacity || hasFailedTooOften(payer)) {
             throw new LedgerBusyException("too many filings are in flight, or have failed within an hour");
         }

@@ -30,12 +30,12 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Request;
 import org.tallystick.application.Staff;
 import org.tallystick.application.internal.ApplicationDefinition.RegisteredOperation;
+import org.tallystick.application.internal.CallerTransactionQuotas.OperationUser;
 import org.tallystick.application.internal.DossierWriter.Filer;
 import org.tallystick.application.internal.FilingQuotas.FilingPayer;
-import org.tallystick.application.internal.FilingQuotas.UnknownPayer;
 import org.tallystick.application.internal.FilingQuotas.KnownPayer;
 import org.tallystick.application.internal.FilingQuotas.StaffPayer;
-import org.tallystick.application.internal.CallerTransactionQuotas.OperationUser;
+import org.tallystick.application.internal.FilingQuotas.UnknownPayer;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;
@@ -136,7 +136,8 @@ final class OperationDispatcher {
         });
     }
 
-    private CompletableFuture<Bytes> whileInSync(RegisteredOperation operation, Supplier<CompletableFuture<Bytes>> work) {
+    private CompletableFuture<Bytes> whileInSync(
+            RegisteredOperation operation, Supplier<CompletableFuture<Bytes>> work) {
         if (!kit.ledger().health().isRunning()) { // stale state could cause a wrong rejection
             throw new LedgerBusyException("the node is not in sync with the network");
         }
@@ -154,7 +155,8 @@ final class OperationDispatcher {
         if (maxConcurrent == 0) {
             return work.get();
         }
-        OriginPermits ofOperation = concurrencyLimits.computeIfAbsent(operation.name(), name -> new OriginPermits(maxConcurrent));
+        OriginPermits ofOperation =
+                concurrencyLimits.computeIfAbsent(operation.name(), name -> new OriginPermits(maxConcurrent));
         if (!ofOperation.tryAcquire(caller.origin())) {
             throw new LedgerBusyException("too many concurrent calls of this operation");
         }
@@ -191,7 +193,9 @@ final class OperationDispatcher {
                     .admit(caller.caller(), caller.origin(), kit.now());
         } else if (access.perCaller() > 0) {
             knownCallerLimits
-                    .computeIfAbsent(operation.name(), name -> new OperationRateLimiter(MAX_KNOWN_CALLS_PER_MINUTE, access.perCaller()))
+                    .computeIfAbsent(
+                            operation.name(),
+                            name -> new OperationRateLimiter(MAX_KNOWN_CALLS_PER_MINUTE, access.perCaller()))
                     .admit(caller.caller(), caller.origin(), kit.now());
         }
         return isKnown;
@@ -246,9 +250,11 @@ final class OperationDispatcher {
      * A write by staff, or by an enrolled key that a rule accepts, is journalled even if it sends nothing else. Other callers'
      * writes need a marker only if they have an effect.
      */
-    private Bytes execute(RegisteredOperation operation, Object payload, Caller caller, Signed<Intent> signed, boolean isKnown) {
+    private Bytes execute(
+            RegisteredOperation operation, Object payload, Caller caller, Signed<Intent> signed, boolean isKnown) {
         FilingPayer payer = payerOf(caller);
-        List<String> unknownCallerOrigin = payer instanceof UnknownPayer unknownPayer ? unknownPayer.origin() : List.of();
+        List<String> unknownCallerOrigin =
+                payer instanceof UnknownPayer unknownPayer ? unknownPayer.origin() : List.of();
         OperationUser user = new OperationUser(caller.caller(), unknownCallerOrigin, operation.name());
         Operation.require(caller.isStaff() || transactionQuotas.hasCapacity(user, kit.now()), "TooMuchToday");
         IntentId id = new IntentId(caller.caller(), signed.statement().number());
@@ -291,14 +297,17 @@ final class OperationDispatcher {
         if (caller.isStaff()) {
             return new StaffPayer(caller.person().orElseThrow());
         }
-        return isAdmitted(key) || isKnownCaller.test(key) ? new KnownPayer(key) : new UnknownPayer(key, caller.origin());
+        return isAdmitted(key) || isKnownCaller.test(key)
+                ? new KnownPayer(key)
+                : new UnknownPayer(key, caller.origin());
     }
 
     /**
      * A rejection can disclose dossier content, such as who owns a number, so staff receive it only after their reads are
      * journalled.
      */
-    private <T> T journallingRejection(RegisteredOperation operation, Caller caller, Set<Hash> seen, Supplier<T> handler) {
+    private <T> T journallingRejection(
+            RegisteredOperation operation, Caller caller, Set<Hash> seen, Supplier<T> handler) {
         try {
             return handler.get();
         } catch (RuntimeException e) {
@@ -314,7 +323,8 @@ final class OperationDispatcher {
     }
 
     /** The future is complete, unless the handler is that of a long poll. */
-    private CompletableFuture<Bytes> run(RegisteredOperation operation, Object payload, Request request, Set<Hash> seen) {
+    private CompletableFuture<Bytes> run(
+            RegisteredOperation operation, Object payload, Request request, Set<Hash> seen) {
         return kit.seen().into(seen, () -> {
             try {
                 Object response = operation.handler().handle(payload, request);

@@ -129,8 +129,8 @@ public final class OperationSender {
     private String request(String path, Optional<Bytes> json, Consumer<HttpURLConnection> beforeAttempt) {
         AtomicReference<String> lastResponse = new AtomicReference<>();
         AtomicReference<String> lastFailure = new AtomicReference<>(UNREACHABLE);
-        Supplier<String> awaited = () ->
-                "a response from " + path + " (" + Objects.requireNonNullElse(lastResponse.get(), lastFailure.get()) + ")";
+        Supplier<String> awaited = () -> "a response from " + path + " ("
+                + Objects.requireNonNullElse(lastResponse.get(), lastFailure.get()) + ")";
         return until(awaited, retryTimeout, () -> {
             try {
                 Response response = sendOnce(path, json, beforeAttempt);

@@ -21,7 +21,8 @@ final class PerCallerExecutor {
 
     private final ExecutorService workers;
     private final int maxPerCaller;
-    private final Map<AccountId, CallerQueue> queues = new HashMap<>(); // guarded by this; only callers with running tasks
+    private final Map<AccountId, CallerQueue> queues =
+            new HashMap<>(); // guarded by this; only callers with running tasks
 
     PerCallerExecutor(ExecutorService workers, int maxPerCaller) {
         this.workers = workers;

@@ -57,8 +57,8 @@ final class RunningKit implements Kit {
             indexes.put(organisation, new DossierIndex(organisation, serviceAccount, dossierKinds, reader, lists));
             orders.put(organisation, new OrderStore(this, organisation));
         }
-        FilingQuotas shares =
-                new FilingQuotas(commitment -> serviceAccount.ledger().attachments().isUnreferenced(commitment), serviceAccount::now);
+        FilingQuotas shares = new FilingQuotas(
+                commitment -> serviceAccount.ledger().attachments().isUnreferenced(commitment), serviceAccount::now);
         this.writer = new DossierWriter(dossiersOf(serviceAccount.organisation()), shares);
         dossierKinds.add(Kind.of(StaffName.class).listed().searchedBy(staff -> List.of(staff.name())));
         dossierKinds.add(Kind.of(FiledOrder.class).listed());
@@ -152,7 +152,12 @@ final class RunningKit implements Kit {
     @Override
     public DossierStore dossiersOf(String organisation) {
         return new DossierStore(
-                organisation, serviceAccount, dossierKinds, reader, readTracker, Optional.ofNullable(indexes.get(organisation)));
+                organisation,
+                serviceAccount,
+                dossierKinds,
+                reader,
+                readTracker,
+                Optional.ofNullable(indexes.get(organisation)));
     }
 
     @Override
@@ -188,7 +193,8 @@ final class RunningKit implements Kit {
 
     void requireRegistered(OrderKind kind) {
         if (!orderKinds.containsKey(kind.name())) {
-            throw new IllegalArgumentException(kind.name() + " is not a registered kind of order; pass it to Definition.order");
+            throw new IllegalArgumentException(
+                    kind.name() + " is not a registered kind of order; pass it to Definition.order");
         }
     }
 

@@ -163,7 +163,8 @@ final class SqlConnections implements AutoCloseable {
                 statement.setQueryTimeout(0); // H2 applies it to the connection, which the host may use next
             }
             if (rows.size() > SqlTables.MAX_ROWS) {
-                throw new IllegalStateException("a query may return at most " + SqlTables.MAX_ROWS + " rows; use pagination");
+                throw new IllegalStateException(
+                        "a query may return at most " + SqlTables.MAX_ROWS + " rows; use pagination");
             }
             return rows;
         }

@@ -121,8 +121,7 @@ public final class TransactionSender {
     }
 
     private static LedgerBusyException mayBeFinal(RuntimeException rejection) {
-        return new LedgerBusyException(
-                "the transaction may be final, although a retry got " + rejection.getMessage());
+        return new LedgerBusyException("the transaction may be final, although a retry got " + rejection.getMessage());
     }
 
     private Transaction.Builder draft(FreeLane lane, ContractCodec codec, Call<?> call) {

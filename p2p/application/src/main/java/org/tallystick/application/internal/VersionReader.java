@@ -66,7 +66,8 @@ final class VersionReader {
     private boolean isReceived(VersionStatus status) {
         return status.head().shelf() == Shelf.SHARED
                 && !isOwn(status)
-                && serviceAccount.query(new AttachmentRecords.EntryOf(status.stored().commitment()))
+                && serviceAccount
+                        .query(new AttachmentRecords.EntryOf(status.stored().commitment()))
                         .map(entry -> entry.terms().subject())
                         .equals(Optional.of(AttachmentsContract.addressee(serviceAccount.organisation())));
     }
@@ -97,8 +98,7 @@ final class VersionReader {
         if (sheet.isEmpty()) {
             return Optional.empty();
         }
-        return kinds
-                .valueOf(sheet.get(), status.head().shelf())
+        return kinds.valueOf(sheet.get(), status.head().shelf())
                 .map(value -> new Version<>(
                         status.id().dossier().id(),
                         status.id().number(),
@@ -137,8 +137,10 @@ final class VersionReader {
 
     private Optional<LedgerAttachments.OpenAttachment> open(Hash commitment) {
         try {
-            return Optional.of(
-                    serviceAccount.ledger().attachments().read(commitment, serviceAccount.account(), DossierContract.PURPOSE, serviceAccount.key()));
+            return Optional.of(serviceAccount
+                    .ledger()
+                    .attachments()
+                    .read(commitment, serviceAccount.account(), DossierContract.PURPOSE, serviceAccount.key()));
         } catch (RevertedException e) {
             if (e.code().equals(AttachmentRecords.AlreadyErased.class.getSimpleName())) {
                 return Optional.empty();

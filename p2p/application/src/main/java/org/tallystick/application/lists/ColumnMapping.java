@@ -37,7 +37,8 @@ public record ColumnMapping(int headingLine, Map<String, List<Source>> sources) 
         /** Rejects a negative column, or a joiner longer than three characters. */
         public Source {
             if (column < 0 || joiner.length() > 3) {
-                throw new IllegalArgumentException("The column must not be negative, and a joiner has at most 3 characters");
+                throw new IllegalArgumentException(
+                        "The column must not be negative, and a joiner has at most 3 characters");
             }
         }
     }

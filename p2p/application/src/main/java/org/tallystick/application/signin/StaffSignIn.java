@@ -14,8 +14,8 @@ import org.tallystick.application.Application;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Staff;
-import org.tallystick.application.internal.signin.SignInService;
 import org.tallystick.application.internal.signin.SignInOptions;
+import org.tallystick.application.internal.signin.SignInService;
 import org.tallystick.application.internal.signin.StaffRoles;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Signed;
@@ -260,7 +260,7 @@ public final class StaffSignIn {
         if (provider instanceof DemoIdentityProvider madeUp && !isLocal && !madeUp.isAllowedInPublic()) {
             throw new IllegalStateException(
                     "the demo provider lets every visitor act as staff, and other machines can reach this"
- + " gateway; use a real provider, or set application.sign-in.made-up-in-public=true");
+                            + " gateway; use a real provider, or set application.sign-in.made-up-in-public=true");
         }
     }
 }

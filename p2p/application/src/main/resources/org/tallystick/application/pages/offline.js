@@ -19,7 +19,7 @@ function isUnreachable(response) {
 }
 
 /** @param {Request} request */
-async function askServer(request) {
+async function requestFromServer(request) {
   const response = await fetch(request).catch(() => Response.error());
   if (!isUnreachable(response)) {
     answers++;
@@ -30,15 +30,15 @@ async function askServer(request) {
 
 /**
  * Keeps waiting while other requests get responses, so that a slow connection does not mix cached and new modules.
- * @param {Promise<Response>} answer
+ * @param {Promise<Response>} reply
  * @returns {Promise<Response | undefined>} undefined if the server is silent
  */
-async function unlessSilent(answer) {
+async function unlessSilent(reply) {
   while (!isSilent) {
     const answersBefore = answers;
     /** @type {Promise<undefined>} */
-    const patience = new Promise((resolve) => setTimeout(resolve, TIMEOUT_MILLIS));
-    const response = await Promise.race([answer, patience]);
+    const timeout = new Promise((resolve) => setTimeout(resolve, TIMEOUT_MILLIS));
+    const response = await Promise.race([reply, timeout]);
     if (response) {
       return response;
     }
@@ -53,12 +53,12 @@ async function unlessSilent(answer) {
  * @returns {Promise<Response>}
  */
 async function respond(request) {
-  const answer = askServer(request);
+  const reply = requestFromServer(request);
   const copy = await caches.match(request);
   if (!copy) {
-    return answer;
+    return reply;
   }
-  const response = await unlessSilent(answer);
+  const response = await unlessSilent(reply);
   return response && !isUnreachable(response) ? response : copy;
 }
 

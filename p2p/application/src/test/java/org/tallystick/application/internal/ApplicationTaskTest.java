@@ -29,8 +29,7 @@ class ApplicationTaskTest {
             pauses.add(task.nextDelay().toSeconds());
         }
         assertThat(pauses).containsExactly(2L, 4L, 8L, 16L, 30L, 30L);
-        assertThat(task.warning())
-                .contains("The application cannot count: java.lang.IllegalStateException. Retrying.");
+        assertThat(task.warning()).contains("The application cannot count: java.lang.IllegalStateException. Retrying.");
 
         fails.set(false);
         task.attempt();
@@ -50,7 +49,8 @@ class ApplicationTaskTest {
 
     @Test
     void workThatARequestHasOvertakenIsRepeatedImmediatelyAndIsNoFault() {
-        for (RuntimeException lost : List.of(Operation.rejection("Overtaken"), new RevertedException("Overtaken", ""))) {
+        for (RuntimeException lost :
+                List.of(Operation.rejection("Overtaken"), new RevertedException("Overtaken", ""))) {
             ApplicationTask overtaken = failingWith(lost);
 
             overtaken.attempt();

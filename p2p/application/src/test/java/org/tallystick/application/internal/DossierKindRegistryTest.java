@@ -28,7 +28,8 @@ class DossierKindRegistryTest {
     void aSharedKindHasItsOwnShelfAndIsNeitherListedNorGuarded() {
         Kind<Payee> shared = Kind.of(Payee.class).shared();
 
-        assertThat(DossierKindRegistry.shelfOf(shared.searchedBy(payee -> List.of()))).isEqualTo(Shelf.SHARED);
+        assertThat(DossierKindRegistry.shelfOf(shared.searchedBy(payee -> List.of())))
+                .isEqualTo(Shelf.SHARED);
         assertThatThrownBy(shared::listed).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(shared::guarded).isInstanceOf(IllegalArgumentException.class);
     }

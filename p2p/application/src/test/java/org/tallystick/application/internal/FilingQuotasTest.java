@@ -14,9 +14,9 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.DossierContract.PrivateSheet;
 import org.tallystick.application.internal.FilingQuotas.FiledSheet;
 import org.tallystick.application.internal.FilingQuotas.FilingPayer;
-import org.tallystick.application.internal.FilingQuotas.UnknownPayer;
 import org.tallystick.application.internal.FilingQuotas.KnownPayer;
 import org.tallystick.application.internal.FilingQuotas.StaffPayer;
+import org.tallystick.application.internal.FilingQuotas.UnknownPayer;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Deposit;
@@ -91,7 +91,8 @@ class FilingQuotasTest {
         List<String> origin = List.of("network", "address");
 
         for (int caller = 0; caller < 40; caller++) {
-            assertThat(failWhileAllowed(new UnknownPayer(key(caller), origin), 0)).isEqualTo(FilingQuotas.MAX_PER_KEY);
+            assertThat(failWhileAllowed(new UnknownPayer(key(caller), origin), 0))
+                    .isEqualTo(FilingQuotas.MAX_PER_KEY);
         }
 
         assertThat(file(new UnknownPayer(key(-1), origin), 1 << 20)).isEqualTo("filed");

@@ -15,7 +15,8 @@ class KeyedTaskSchedulerTest {
     private final Set<String> broken = new HashSet<>();
     private final List<String> attempts = new ArrayList<>();
     private Duration now = Duration.ZERO;
-    private final KeyedTaskScheduler<String> scheduler = new KeyedTaskScheduler<>(this::taskOf, () -> Instant.EPOCH.plus(now));
+    private final KeyedTaskScheduler<String> scheduler =
+            new KeyedTaskScheduler<>(this::taskOf, () -> Instant.EPOCH.plus(now));
 
     private ApplicationTask taskOf(String key) {
         return new ApplicationTask("run " + key, Duration.ofSeconds(1), () -> {
@@ -88,6 +89,8 @@ class KeyedTaskSchedulerTest {
 
         scheduler.runRound(things);
 
-        assertThat(scheduler.warnings()).hasSize(6).endsWith(warningOf("e"), "See the log for 2 more failures of this kind.");
+        assertThat(scheduler.warnings())
+                .hasSize(6)
+                .endsWith(warningOf("e"), "See the log for 2 more failures of this kind.");
     }
 }

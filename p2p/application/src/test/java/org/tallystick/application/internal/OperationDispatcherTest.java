@@ -134,7 +134,8 @@ class OperationDispatcherTest {
     }
 
     private CompletableFuture<Bytes> read(AccountId caller, Access access, String json, Supplier<Object> handler) {
-        RegisteredOperation operation = new RegisteredOperation(Browse.class, false, access, (asked, request) -> handler.get());
+        RegisteredOperation operation =
+                new RegisteredOperation(Browse.class, false, access, (asked, request) -> handler.get());
         return dispatcher.dispatch(operation, new SignedInCaller(caller, List.of("address")), Bytes.utf8(json));
     }
 
@@ -252,8 +253,8 @@ class OperationDispatcherTest {
         Signed<Intent> signed =
                 new DossierContract().codec().sign(Hash.ZERO, unsigned.intent("town", "Complain"), GUEST, signer);
         SignedWrite write = new SignedWrite("{}", Hash.ZERO, 1, validUntil, signed.signatures());
-        RegisteredOperation operation =
-                new RegisteredOperation(Complain.class, true, access, (asked, request) -> handler.apply((WriteRequest) request));
+        RegisteredOperation operation = new RegisteredOperation(
+                Complain.class, true, access, (asked, request) -> handler.apply((WriteRequest) request));
         return dispatcher.dispatch(
                 operation, new SignedInCaller(GUEST, List.of("address")), Bytes.utf8(TypedJson.write(write)));
     }
@@ -331,11 +332,13 @@ class OperationDispatcherTest {
     @Test
     void anAttackersTinyValuesDoNotFillTheMemory() {
         Bytes json = Bytes.utf8("[" + "[[[[0]]]],".repeat(300_000) + "0]");
-        RegisteredOperation forbidden = new RegisteredOperation(Complain.class, true, Access.of(caller -> false), (asked, request) -> "");
+        RegisteredOperation forbidden =
+                new RegisteredOperation(Complain.class, true, Access.of(caller -> false), (asked, request) -> "");
         SignedInCaller nonMember = new SignedInCaller(GUEST, List.of("address"));
 
-        long allocated = Allocation.during(() -> assertThatThrownBy(() -> dispatcher.dispatch(forbidden, nonMember, json))
-                .isInstanceOf(IllegalArgumentException.class));
+        long allocated =
+                Allocation.during(() -> assertThatThrownBy(() -> dispatcher.dispatch(forbidden, nonMember, json))
+                        .isInstanceOf(IllegalArgumentException.class));
 
         assertThat(allocated).isLessThan(10L * json.size());
     }

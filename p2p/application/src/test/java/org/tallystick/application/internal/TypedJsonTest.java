@@ -75,7 +75,8 @@ class TypedJsonTest {
     @Test
     void limitsAndNullsInListsAreRejected() {
         String three = TypedJson.write(sample(List.of(new Dot(), new Dot(), new Dot())));
-        assertThatThrownBy(() -> TypedJson.read(Sample.class, three)).hasMessage("Sample.shapes must have at most 2 items");
+        assertThatThrownBy(() -> TypedJson.read(Sample.class, three))
+                .hasMessage("Sample.shapes must have at most 2 items");
         assertThatThrownBy(() -> TypedJson.read(Sample.class, three.replace("{\"_type\":\"Dot\"}", "null")))
                 .hasMessage("Sample.shapes[] is missing");
     }

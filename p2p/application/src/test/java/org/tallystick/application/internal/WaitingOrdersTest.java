@@ -148,7 +148,8 @@ class WaitingOrdersTest {
         Hash bed = anna.call(new PlaceBed(100));
         bram.approve(anna.prepare(new ErasePatient(bed)));
 
-        Throwable rejection = catchThrowable(() -> anna.call(new ReplaceBed(bed, DossierWriter.VERSIONS_PER_TRANSACTION - 1)));
+        Throwable rejection =
+                catchThrowable(() -> anna.call(new ReplaceBed(bed, DossierWriter.VERSIONS_PER_TRANSACTION - 1)));
 
         assertThat(kit.dossiers().lookup(BY_NUMBER, 100L))
                 .extracting(Version::id)

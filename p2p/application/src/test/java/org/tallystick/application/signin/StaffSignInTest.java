@@ -67,8 +67,8 @@ import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
-import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.AccessToken;
+import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
@@ -440,7 +440,8 @@ class StaffSignInTest {
         assertRejected(renewing, FOR_STAFF, "NotAllowed");
         DemoIdentityProvider.signIn(renewing, "Gijs");
         StaffRoles roles = new StaffRoles("Assen", Map.of("officer", Set.of()));
-        new SignInService(town, persons, nodes.key(TOWN, StaffSignIn.SIGNER), roles, Duration.ZERO).removeExpiredRoles();
+        new SignInService(town, persons, nodes.key(TOWN, StaffSignIn.SIGNER), roles, Duration.ZERO)
+                .removeExpiredRoles();
 
         assertThat(holdersOf("officer")).contains(renewing.account()).doesNotContain(left.account());
     }

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 
 /** Makes requests without a connection, and reads their outcomes. */

@@ -110,7 +110,8 @@ final class AgreementViews {
 
     AgreementView show(ShowAgreement show, Request request) {
         Party party = organisation.partyOf(request);
-        PartyAgreement file = fileOf(show.id(), party, ordersOf(party)).orElseThrow(() -> Operation.rejection("NoAgreement"));
+        PartyAgreement file =
+                fileOf(show.id(), party, ordersOf(party)).orElseThrow(() -> Operation.rejection("NoAgreement"));
         TermsChange shown = textOf(file, show.version());
         List<Integer> numbers = Stream.concat(
                         file.versions().keySet().stream(), file.draft().map(ProposeTerms::version).stream())

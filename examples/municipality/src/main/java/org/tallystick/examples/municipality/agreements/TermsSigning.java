@@ -51,14 +51,16 @@ final class TermsSigning {
     }
 
     Draft sign(SignAgreement operation, WriteRequest request) {
-        SignTerms call = new SignTerms(organisation.party(), operation.agreement(), operation.version(), operation.hash());
+        SignTerms call =
+                new SignTerms(organisation.party(), operation.agreement(), operation.version(), operation.hash());
         requireNoOrder(operation.agreement());
         copyWording(call, request);
         return request.prepare(orders.sign, Step.of(call));
     }
 
     void decline(DeclineAgreement operation, WriteRequest request) {
-        request.call(new DeclineTerms(organisation.party(), operation.agreement(), operation.version(), operation.hash()));
+        request.call(
+                new DeclineTerms(organisation.party(), operation.agreement(), operation.version(), operation.hash()));
     }
 
     Draft giveNotice(GiveNotice operation, WriteRequest request) {

@@ -38,7 +38,8 @@ public final class TermsTemplates {
     }
 
     List<TermsTemplate> list() {
-        return Versions.collectPages(after -> organisation.dossiers().all(TermsTemplate.class, after, Dossiers.MAX_PAGE))
+        return Versions.collectPages(
+                        after -> organisation.dossiers().all(TermsTemplate.class, after, Dossiers.MAX_PAGE))
                 .stream()
                 .map(Version::value)
                 .filter(template -> !template.values().isEmpty())

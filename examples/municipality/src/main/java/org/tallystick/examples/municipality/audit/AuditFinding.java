@@ -61,7 +61,8 @@ public record AuditFinding(
     static List<AuditFinding> merged(List<AuditFinding> findings, Function<AuditFinding, Object> key) {
         return AuditFacts.groups(findings, key).stream()
                 .map(group -> of(group.get(0).rule(), AuditFacts.latest(group, AuditFinding::at))
-                        .withAmount(group.stream().mapToLong(AuditFinding::cents).sum(), group.size())
+                        .withAmount(
+                                group.stream().mapToLong(AuditFinding::cents).sum(), group.size())
                         .withAccounts(group.stream().flatMap(finding -> finding.accounts().stream()))
                         .withOrders(group.stream().flatMap(finding -> finding.orders().stream())))
                 .toList();

@@ -24,7 +24,8 @@ final class PagedAuditQueries {
     static <T> List<T> select(SqlTables lists, String sql, RowMapper<T> mapper, Object... arguments) {
         List<T> rows = new ArrayList<>();
         for (int page = 0; page < MAX_PAGES; page++) {
-            List<T> more = lists.select(sql + " limit " + SqlTables.MAX_ROWS + " offset " + rows.size(), mapper, arguments);
+            List<T> more =
+                    lists.select(sql + " limit " + SqlTables.MAX_ROWS + " offset " + rows.size(), mapper, arguments);
             rows.addAll(more);
             if (more.size() < SqlTables.MAX_ROWS) {
                 return rows;

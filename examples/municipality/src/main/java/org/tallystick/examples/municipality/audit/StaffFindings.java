@@ -75,7 +75,9 @@ final class StaffFindings {
         if (order.failed() > 0) {
             found.add(AuditFinding.of(FindingRule.STEPS_FAILED, order.at()).withAmount(0, order.failed()));
         }
-        return found.stream().map(finding -> finding.withOrders(Stream.of(order.id()))).toList();
+        return found.stream()
+                .map(finding -> finding.withOrders(Stream.of(order.id())))
+                .toList();
     }
 
     /** An office of two has no third officer to ask. */

@@ -35,8 +35,8 @@ public final class BeneficiaryOperations {
             AccountId phone, @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) implements Operation.Write<Void> {}
 
     /** Relays an {@code Activate}, signed with the letter's key, for entitlements without a card. Called by the letter's phone. */
-    public record LinkRights(@MaxItems(Clerk.MAX_BATCH_CALLS) List<Signed<Instruction>> activations)
-            implements Operation.Write<Void> {}
+    public record LinkRights(
+            @MaxItems(Clerk.MAX_BATCH_CALLS) List<Signed<Instruction>> activations) implements Operation.Write<Void> {}
 
     /**
      * Transfers the letter to the phone with this key, which then relays a {@code Move} per entitlement. Called with the old
@@ -46,8 +46,8 @@ public final class BeneficiaryOperations {
             AccountId phone, @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) implements Operation.Write<Void> {}
 
     /** Atomically relays instructions signed with the caller's entitlement keys. Claims have a separate operation. */
-    public record RelayDeeds(@MaxItems(Clerk.MAX_BATCH_CALLS) List<Signed<Instruction>> instructions)
-            implements Operation.Write<Void> {}
+    public record RelayDeeds(
+            @MaxItems(Clerk.MAX_BATCH_CALLS) List<Signed<Instruction>> instructions) implements Operation.Write<Void> {}
 
     /** Sets or removes the calling phone's passkey. */
     public record SetPasskey(Optional<Passkey> passkey) implements Operation.Write<Void> {}

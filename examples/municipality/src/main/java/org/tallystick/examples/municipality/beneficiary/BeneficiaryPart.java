@@ -60,10 +60,13 @@ public final class BeneficiaryPart {
                         activation.sealedCode(request.caller()).orElseThrow(() -> Operation.rejection("NotAllowed")));
 
         BeneficiaryViews views = new BeneficiaryViews(town, handsets);
-        application.read(MyFamily.class, town.beneficiaries(), (query, request) -> views.family(town.beneficiary(request)));
+        application.read(
+                MyFamily.class, town.beneficiaries(), (query, request) -> views.family(town.beneficiary(request)));
         BeneficiaryHistory history = new BeneficiaryHistory(town, handsets);
         application.read(
-                MyHistory.class, town.beneficiaries(), (query, request) -> history.of(town.beneficiary(request), query.page()));
+                MyHistory.class,
+                town.beneficiaries(),
+                (query, request) -> history.of(town.beneficiary(request), query.page()));
     }
 
     /** The dossiers that are erased with a household. */

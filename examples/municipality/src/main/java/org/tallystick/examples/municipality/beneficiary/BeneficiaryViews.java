@@ -28,7 +28,8 @@ record BeneficiaryViews(Town town, Handsets handsets) {
                 .limit(Math.max(0, accounts.size() - 1))
                 .map(AccountChange::at)
                 .findFirst()
-                .filter(at -> at.plus(ACCOUNT_CHANGE_NOTICE_PERIOD).isAfter(town.kit().now()));
+                .filter(at ->
+                        at.plus(ACCOUNT_CHANGE_NOTICE_PERIOD).isAfter(town.kit().now()));
         List<OwnMember> members = addressee.members().stream()
                 .map(member -> new OwnMember(
                         member.name(),

@@ -50,7 +50,8 @@ final class Deliveries {
     /** Background task that delivers entries. */
     void deliver(Clerk clerk) {
         dispatcher.ifPresent(present -> {
-            present.deliverPending((number, isSetAside) -> clerk.call(new NoteDelivery(books.party(), number, isSetAside)));
+            present.deliverPending(
+                    (number, isSetAside) -> clerk.call(new NoteDelivery(books.party(), number, isSetAside)));
             lastSeen = books.progress();
         });
     }
@@ -74,9 +75,10 @@ final class Deliveries {
         BookProgress progress = lastSeen;
         List<String> warnings = new ArrayList<>();
         persistentFailure(deliveryBackoff)
-                .ifPresent(streak -> warnings.add("The financial system has not received entry " + (progress.handled() + 1)
-                        + " of " + progress.last() + " since " + streak.since() + ": "
-                        + streak.fault().getMessage() + ". The node will retry."));
+                .ifPresent(
+                        streak -> warnings.add("The financial system has not received entry " + (progress.handled() + 1)
+                                + " of " + progress.last() + " since " + streak.since() + ": "
+                                + streak.fault().getMessage() + ". The node will retry."));
         persistentFailure(readBackoff)
                 .ifPresent(streak -> warnings.add("The financial system's reports are unread since " + streak.since()
                         + ": " + streak.fault().getMessage() + ". The node will retry."));
@@ -106,7 +108,8 @@ final class Deliveries {
                         .limit(PAGE)
                         .map(number -> new AsideEntry(
                                 entries.withoutLines(number),
-                                dispatcher.map(present -> present.reasonFor(number))
+                                dispatcher
+                                        .map(present -> present.reasonFor(number))
                                         .orElse("")))
                         .toList(),
                 LongStream.iterate(newest, number -> number > 0, number -> number - 1)
@@ -157,7 +160,8 @@ final class Deliveries {
     void setAside(SetEntryAside operation, Clerk clerk) {
         BookProgress progress = books.progress();
         Operation.require(
-                operation.number() == progress.handled() + 1 && operation.number() <= progress.last(), "EntryNotInTurn");
+                operation.number() == progress.handled() + 1 && operation.number() <= progress.last(),
+                "EntryNotInTurn");
         clerk.call(new NoteDelivery(books.party(), operation.number(), true));
         retryNow();
     }

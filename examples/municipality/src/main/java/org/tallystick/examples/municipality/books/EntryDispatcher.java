@@ -99,10 +99,7 @@ final class EntryDispatcher {
             return source.parcel(number);
         } catch (RuntimeException e) {
             if (backoff.streak().isEmpty() && !Thread.currentThread().isInterrupted()) {
-                LOG.warn(
-                        "cannot build entry {}: {}",
-                        number,
-                        e.getClass().getName());
+                LOG.warn("cannot build entry {}: {}", number, e.getClass().getName());
             }
             throw new FinanceLinkException(FinanceLinkException.Kind.NOT_READY);
         }

@@ -91,7 +91,8 @@ final class FolderFinanceLink implements FinanceLink {
     @Override
     public Optional<String> deliver(OutgoingEntry parcel) throws FinanceLinkException {
         requireMounted();
-        try (FileChannel lockFile = FileChannel.open(ensureDirectory(own).resolve("lock"), CREATE, WRITE, NOFOLLOW_LINKS);
+        try (FileChannel lockFile =
+                        FileChannel.open(ensureDirectory(own).resolve("lock"), CREATE, WRITE, NOFOLLOW_LINKS);
                 FileLock lock = lockFile.tryLock()) {
             if (lock == null) {
                 throw new FinanceLinkException(Kind.FOLDER_IN_USE);

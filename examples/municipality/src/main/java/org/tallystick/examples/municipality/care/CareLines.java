@@ -63,7 +63,8 @@ public final class CareLines implements LineKind {
 
     private Optional<LineFault> faultOfCases(CareBill bill, WorkRow work) {
         Hash id = work.entry().id();
-        List<RefusedCase> cases = new CareAudit(kit, billed, List.copyOf(validated.values())).rejectedCasesOf(bill, work);
+        List<RefusedCase> cases =
+                new CareAudit(kit, billed, List.copyOf(validated.values())).rejectedCasesOf(bill, work);
         if (cases.isEmpty()) {
             validated.put(id, bill);
         } else {

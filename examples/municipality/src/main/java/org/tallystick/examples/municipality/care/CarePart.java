@@ -116,7 +116,8 @@ public final class CarePart {
     private static void installMothers(Definition application, MotherHandler desk, CareViews views) {
         Access known = Access.of(desk::isKnown);
         application.reserveCapacityFor(known);
-        Access mothers = known.or(Access.anyone(MAX_UNKNOWN_KEYS_PER_MINUTE)).rateLimitPerKey(MAX_MOTHER_CALLS_PER_MINUTE);
+        Access mothers =
+                known.or(Access.anyone(MAX_UNKNOWN_KEYS_PER_MINUTE)).rateLimitPerKey(MAX_MOTHER_CALLS_PER_MINUTE);
         application.read(MyCare.class, mothers, (query, request) -> views.forMother(desk.ofPhone(request)));
         application.act(UseCareLetter.class, mothers, desk::useLetter);
         application.write(SignCareLog.class, mothers, (sign, request) -> views.forMother(desk.sign(sign, request)));

@@ -40,8 +40,9 @@ final class HeldCases {
         return new CareAudit(kit, billed, List.of())
                 .faultOfHours(line, new CareBill(Hash.ZERO, kit.organisation(), lines))
                 .or(() -> last.filter(work -> wasDisputedWith(billed.work(work), line))
-                        .flatMap(work ->
-                                rejections.computeIfAbsent(work, this::rejectedIn).faultOf(line.careCase())));
+                        .flatMap(work -> rejections
+                                .computeIfAbsent(work, this::rejectedIn)
+                                .faultOf(line.careCase())));
     }
 
     private boolean wasDisputedWith(WorkRow work, CareLine line) {

@@ -59,8 +59,12 @@ final class CertificateIssuance {
     }
 
     /** The dossier of a certificate that a resident has asked for; the caller files it. */
-    CertificateDossier issueFor(TownCatalogue catalogue, CertificateRequest certificateRequest, Certified certified, Clerk clerk) {
-        return sign(catalogue, unsigned(catalogue, certified, Optional.of(certificateRequest.asker()), certificateRequest.holderKey()), clerk);
+    CertificateDossier issueFor(
+            TownCatalogue catalogue, CertificateRequest certificateRequest, Certified certified, Clerk clerk) {
+        return sign(
+                catalogue,
+                unsigned(catalogue, certified, Optional.of(certificateRequest.asker()), certificateRequest.holderKey()),
+                clerk);
     }
 
     /**

@@ -30,7 +30,9 @@ record CertificateRegister(Kit kit) {
 
     List<CertificateLine> find(FindCertificates operation) {
         List<Version<CertificateDossier>> found = operation.search().isBlank()
-                ? kit.dossiers().newest(CertificateDossier.class, 0, MAX_RESULTS).versions()
+                ? kit.dossiers()
+                        .newest(CertificateDossier.class, 0, MAX_RESULTS)
+                        .versions()
                 : kit.dossiers().search(CertificateDossier.class, operation.search(), MAX_RESULTS);
         return found.stream().map(TownCatalogue.of(kit)::lineOf).toList();
     }

@@ -16,10 +16,10 @@ import org.tallystick.application.Request;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.PendingDraftLimiter;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.Versions;
-import org.tallystick.examples.municipality.PendingDraftLimiter;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AskForCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
@@ -51,12 +51,13 @@ record CertificateRequests(Kit kit, CertificateIssuance issuing, PendingDraftLim
     RequestTicket ask(AskForCertificate operation, WriteRequest request) {
         TownCatalogue.of(kit).requireLatest(operation.kind());
         String name = TypedText.required(operation.name(), MAX_NAME_LENGTH);
-        Operation.require(operation.born().getYear() >= 1900 && !operation.born().isAfter(Town.day(kit.now())), "BadDateOfBirth");
+        Operation.require(
+                operation.born().getYear() >= 1900 && !operation.born().isAfter(Town.day(kit.now())), "BadDateOfBirth");
         Operation.require(operation.holderKey().stream().allMatch(CertificateRequests::isCompressed), "BadHolderKey");
         String code = String.format(
                 Locale.ROOT, "%08d", Math.floorMod(Secrets.random().word(0), CODES));
-        CertificateRequest certificateRequest =
-                new CertificateRequest(operation.kind(), name, operation.born(), request.caller(), operation.holderKey(), code);
+        CertificateRequest certificateRequest = new CertificateRequest(
+                operation.kind(), name, operation.born(), request.caller(), operation.holderKey(), code);
         Edit<CertificateRequest> edit = Edit.create(certificateRequest);
         limiter.take(edit.id(), request, this::waiting, () -> request.draft(edit));
         return new RequestTicket(edit.id(), code);

@@ -66,7 +66,8 @@ final class KeyOrders {
 
     Draft admit(AdmitIssuerKey operation, WriteRequest request) {
         int max = CertificateOperations.MAX_DAYS;
-        boolean areDays = Stream.of(operation.signingDays(), operation.validityDays()).allMatch(days -> days >= 1 && days <= max);
+        boolean areDays =
+                Stream.of(operation.signingDays(), operation.validityDays()).allMatch(days -> days >= 1 && days <= max);
         Operation.require(areDays, "BadValidity", "max", max);
         P256Key secret = keys.spare(operation.publicKey()).orElseThrow(() -> Operation.rejection("NoSpareKey"));
         Instant now = kit.now();

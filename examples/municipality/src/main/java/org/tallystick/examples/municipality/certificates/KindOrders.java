@@ -47,7 +47,12 @@ final class KindOrders {
         Operation.require(operation.days() >= 1 && operation.days() <= max, "BadValidity", "max", max);
         Wording town = new Wording(organisation.name(), organisation.name());
         Definition definition = new Definition(
-                organisation.id(), operation.name(), town, operation.title(), operation.fields(), Duration.ofDays(operation.days()));
+                organisation.id(),
+                operation.name(),
+                town,
+                operation.title(),
+                operation.fields(),
+                Duration.ofDays(operation.days()));
         try {
             Certificates.checkForm(definition);
         } catch (ContractRevert e) {

@@ -25,11 +25,11 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.demo.DemoPeople.DemoFamily;
-import org.tallystick.examples.municipality.families.FamilyOperations.FindFamilies;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.CodeStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnRight;
+import org.tallystick.examples.municipality.demo.DemoPeople.DemoFamily;
+import org.tallystick.examples.municipality.families.FamilyOperations.FindFamilies;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
 import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
@@ -135,9 +135,7 @@ final class BenefitsDemoData {
     }
 
     private static boolean takesVisits(int shop) {
-        return DemoPeople.STADJERSPAS
-                .trades()
-                .contains(DemoPeople.shop(shop).trade());
+        return DemoPeople.STADJERSPAS.trades().contains(DemoPeople.shop(shop).trade());
     }
 
     private PrintedCode shopCode(int number) {
@@ -164,7 +162,8 @@ final class BenefitsDemoData {
 
     private PrintedCode letterOf(int family) {
         return Residents.resident(
-                        town, FamiliesDesk.family(town, families.get(family).number()).id())
+                        town,
+                        FamiliesDesk.family(town, families.get(family).number()).id())
                 .letter();
     }
 
@@ -172,9 +171,7 @@ final class BenefitsDemoData {
     private void shop(int week) {
         List<Till> tills = IntStream.range(0, SHOPS)
                 .mapToObj(number -> new Till(
-                        town,
-                        shopCode(number).key(""),
-                        DemoPeople.shop(number).trade()))
+                        town, shopCode(number).key(""), DemoPeople.shop(number).trade()))
                 .toList();
         ConcurrentUsers.runAll(4 + week, lane -> {
             Phone phone = phoneOf(1 + lane);

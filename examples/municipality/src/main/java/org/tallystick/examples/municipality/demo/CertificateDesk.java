@@ -124,8 +124,8 @@ public final class CertificateDesk {
         Bytes publicKey = officer().call(new MakeIssuerKey()).publicKey();
         Instant now = town.now();
         Instant end = now.plus(Duration.ofDays(signingDays + validityDays + 1L));
-        KeyTerms terms = new KeyTerms(
-                DemoTown.TOWN, publicKey, now, end, end, address().toString(), List.of());
+        KeyTerms terms =
+                new KeyTerms(DemoTown.TOWN, publicKey, now, end, end, address().toString(), List.of());
         P256Key authority = P256Key.fromSeed(
                 Sha256.hash(town.key(AUTHORITY_NAME).sign(new byte[0])).toBytes());
         Bytes certified =

@@ -37,7 +37,8 @@ public final class DemoAnchoring {
         this.town = town;
         this.interval = interval;
         this.certificateLife = certificateLife;
-        this.authority = new FakeTimeStampAuthority(AUTHORITY, secret("authority").toHex(), town.clock(), certificateLife);
+        this.authority =
+                new FakeTimeStampAuthority(AUTHORITY, secret("authority").toHex(), town.clock(), certificateLife);
     }
 
     private Hash secret(String use) {
@@ -79,8 +80,7 @@ public final class DemoAnchoring {
         if (town.query(new AccessContract.HoldersOf(Anchors.ANCHORER, Optional.empty()))
                 .isEmpty()) {
             try (AnchorService unstarted = newService()) {
-                town.decide(
-                        new MembersContract.AdmitAccount(DemoTown.TOWN, unstarted.account()), unstarted.mandate());
+                town.decide(new MembersContract.AdmitAccount(DemoTown.TOWN, unstarted.account()), unstarted.mandate());
             }
         }
     }

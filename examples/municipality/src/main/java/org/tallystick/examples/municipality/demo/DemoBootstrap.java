@@ -148,7 +148,10 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
                 "application.organisation",
                 member.id(),
                 "application.subjects",
-                member.subjects().stream().sorted().map(TownSubject::settingName).collect(Collectors.joining(",")),
+                member.subjects().stream()
+                        .sorted()
+                        .map(TownSubject::settingName)
+                        .collect(Collectors.joining(",")),
                 "application.second-holder",
                 member.secondCustodian(),
                 "application.sign-in.provider",
@@ -204,7 +207,8 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
         try {
             Map<String, String> relays = new LinkedHashMap<>();
             for (String name : topology.ids().subList(0, DemoTopology.VALIDATORS)) {
-                relays.put(name, "http://" + DemoTownNode.read(homes.apply(name)).getProperty("gateway.listen"));
+                relays.put(
+                        name, "http://" + DemoTownNode.read(homes.apply(name)).getProperty("gateway.listen"));
             }
             for (String name : relays.keySet()) {
                 List<String> others = new ArrayList<>(relays.values());

@@ -47,11 +47,12 @@ public record DemoTopology(List<DemoMember> members) {
             .payingForCare();
 
     /** The town with benefits, certificates and polls, and its auditor. The other two run plain nodes. */
-    public static final DemoTopology BENEFITS_ONLY = new DemoTopology(List.of(TOWN_WITH_BENEFITS, NEIGHBOUR, FOUNDATION, AUDITOR));
+    public static final DemoTopology BENEFITS_ONLY =
+            new DemoTopology(List.of(TOWN_WITH_BENEFITS, NEIGHBOUR, FOUNDATION, AUDITOR));
 
     /** Two municipalities, a care organisation and an insurer, without benefits. */
-    public static final DemoTopology SMALL_REGION =
-            new DemoTopology(List.of(TOWN.withAgreements(STAFF_OF_TOWN), TRADING_NEIGHBOUR, CARE_ORGANISATION, CARE_INSURER));
+    public static final DemoTopology SMALL_REGION = new DemoTopology(
+            List.of(TOWN.withAgreements(STAFF_OF_TOWN), TRADING_NEIGHBOUR, CARE_ORGANISATION, CARE_INSURER));
 
     /** Combines the benefits town and the small region. */
     public static final DemoTopology ALL_SUBJECTS = new DemoTopology(List.of(

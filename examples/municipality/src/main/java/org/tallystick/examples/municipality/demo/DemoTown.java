@@ -177,7 +177,9 @@ public final class DemoTown implements AutoCloseable {
             bootstrap.linkRelays(this::home);
         }
         progress.accept("Starting their nodes");
-        topology.ids().parallelStream().filter(name -> !latecomers.contains(name)).forEach(this::start);
+        topology.ids().parallelStream()
+                .filter(name -> !latecomers.contains(name))
+                .forEach(this::start);
         if (topology.member(TOWN).subjects().contains(TownSubject.BENEFITS)) {
             new Takeover(directory).depositKeys(home(TOWN));
         }

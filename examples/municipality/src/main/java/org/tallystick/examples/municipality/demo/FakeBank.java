@@ -118,8 +118,8 @@ public final class FakeBank {
             return Optional.of(BankMessageWriter.fileRejection(id, "AM05"));
         }
         LocalDate day = LocalDate.parse(text(file, "ReqdExctnDt"));
-        Map<Boolean, List<Movement>> byRejection =
-                transfers.stream().collect(Collectors.partitioningBy(transfer -> rejectedIbans.contains(transfer.iban())));
+        Map<Boolean, List<Movement>> byRejection = transfers.stream()
+                .collect(Collectors.partitioningBy(transfer -> rejectedIbans.contains(transfer.iban())));
         post(day, id, byRejection.get(false));
         byRejection.get(false).stream()
                 .filter(sent -> closed.contains(sent.iban()))

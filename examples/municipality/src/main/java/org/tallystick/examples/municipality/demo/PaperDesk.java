@@ -107,8 +107,7 @@ public final class PaperDesk {
     }
 
     /** A shop has a card's PIN checked. Returns the sale that it can then book. */
-    public static Pay cardSale(
-            DemoTown town, PinCard card, Scheme scheme, Signer shop, Trade trade, Quantity amount) {
+    public static Pay cardSale(DemoTown town, PinCard card, Scheme scheme, Signer shop, Trade trade, Quantity amount) {
         ApplicationClient till = town.client(shop);
         Signed<Pass> pass = exactPass(town, card.key(scheme), till.account(), trade, amount);
         Signed<PinCheck> check = till.call(new CheckPin(pass, card.pin()));

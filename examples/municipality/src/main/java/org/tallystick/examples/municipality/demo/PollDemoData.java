@@ -16,9 +16,9 @@ import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.contracts.poll.PollRecords.Voter;
-import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
-import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.examples.municipality.demo.AgreementDemoData.RoleLink;
+import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
+import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 
 /**
  * Seeds a new town with a tallied poll, and an open poll with unused letters. Safe to rerun after a crash. The demo residents'
@@ -36,7 +36,8 @@ final class PollDemoData {
     private static final int VOTERS = 23;
     private static final int LETTERS_TO_TRY = 2;
 
-    private static final QuestionSpec SQUARE = QuestionSpec.oneOf("Moet het Brinkplein autovrij worden?", "Voor", "Tegen");
+    private static final QuestionSpec SQUARE =
+            QuestionSpec.oneOf("Moet het Brinkplein autovrij worden?", "Voor", "Tegen");
     private static final QuestionSpec PLANS = QuestionSpec.between(
                     1,
                     3,

@@ -93,7 +93,8 @@ public final class PollDesk {
     }
 
     /** A poll that is open from now on for some time. */
-    public PollOutline outline(String name, String description, Duration open, int minTurnout, QuestionSpec... questionSpecs) {
+    public PollOutline outline(
+            String name, String description, Duration open, int minTurnout, QuestionSpec... questionSpecs) {
         List<QuestionTerms> questions = new ArrayList<>();
         List<Option> options = new ArrayList<>();
         for (QuestionSpec question : questionSpecs) {
@@ -207,7 +208,10 @@ public final class PollDesk {
 
     /** The gateways that relay, the town's first. */
     public List<URI> relays() {
-        return town.topology().ids().stream().limit(DemoTopology.VALIDATORS).map(town::uri).toList();
+        return town.topology().ids().stream()
+                .limit(DemoTopology.VALIDATORS)
+                .map(town::uri)
+                .toList();
     }
 
     /** A resident who votes over HTTP, and checks the proofs. */

@@ -25,7 +25,8 @@ final class StartupProgress implements Consumer<String>, AutoCloseable {
     }
 
     private void print(String line) {
-        System.out.printf(Locale.ROOT, "%4d s  %s%n", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos), line);
+        System.out.printf(
+                Locale.ROOT, "%4d s  %s%n", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos), line);
     }
 
     @Override

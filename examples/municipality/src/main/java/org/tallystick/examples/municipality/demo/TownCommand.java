@@ -27,8 +27,8 @@ import org.tallystick.examples.municipality.demo.story.CertificatePlan;
 import org.tallystick.examples.municipality.demo.story.PollPlan;
 import org.tallystick.examples.municipality.demo.story.PollScenario;
 import org.tallystick.examples.municipality.demo.story.RegionPlan;
-import org.tallystick.examples.municipality.demo.story.SchoolYear;
 import org.tallystick.examples.municipality.demo.story.ScenarioResults;
+import org.tallystick.examples.municipality.demo.story.SchoolYear;
 import org.tallystick.examples.municipality.demo.story.SchoolYearResults;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -46,10 +46,7 @@ public final class TownCommand implements Callable<Integer> {
     private static final Duration ANCHOR_INTERVAL = Duration.ofMinutes(1);
     private static final Duration AUTHORITY_CERTIFICATES = Duration.ofDays(730);
 
-    @Option(
-            names = "--dir",
-            paramLabel = "DIR",
-            description = "Data directory; by default a new temporary directory.")
+    @Option(names = "--dir", paramLabel = "DIR", description = "Data directory; by default a new temporary directory.")
     private Path directory;
 
     @Option(
@@ -58,8 +55,8 @@ public final class TownCommand implements Callable<Integer> {
             fallbackValue = "school",
             paramLabel = "school|agreements|papers|poll",
             description = "Runs a scenario instead: a school year, a year of agreements and care, ten years of"
- + " certificates, documents and anchors, or two polls. The exit status is 0 if all checks"
- + " pass.")
+                    + " certificates, documents and anchors, or two polls. The exit status is 0 if all checks"
+                    + " pass.")
     private Scenario scenario;
 
     @Option(
@@ -68,10 +65,16 @@ public final class TownCommand implements Callable<Integer> {
             description = "Output file for the scenario's results. A poll's record is written to FILE.bel.")
     private Path json;
 
-    @Option(names = "--families", paramLabel = "N", description = "Families in the school year, 50 to 9,000; by default 2,000.")
+    @Option(
+            names = "--families",
+            paramLabel = "N",
+            description = "Families in the school year, 50 to 9,000; by default 2,000.")
     private int families = 2_000;
 
-    @Option(names = "--months", paramLabel = "N", description = "Length of the papers scenario, 12 to 120; by default 120.")
+    @Option(
+            names = "--months",
+            paramLabel = "N",
+            description = "Length of the papers scenario, 12 to 120; by default 120.")
     private int months = CertificatePlan.FULL.months();
 
     @Option(
@@ -138,7 +141,8 @@ public final class TownCommand implements Callable<Integer> {
             ScenarioResults results = AgreementYear.run(home, RegionPlan.FULL, System.out::println);
             return report(results.toJson(), results.failures());
         } else if (scenario == Scenario.PAPERS) {
-            ScenarioResults results = CertificateDecade.run(home, CertificatePlan.ofMonths(months), System.out::println);
+            ScenarioResults results =
+                    CertificateDecade.run(home, CertificatePlan.ofMonths(months), System.out::println);
             return report(results.toJson(), results.failures());
         } else if (scenario == Scenario.POLL) {
             Path base = Objects.requireNonNullElse(json, home.resolve("poll"));
@@ -156,7 +160,8 @@ public final class TownCommand implements Callable<Integer> {
 
     private int runSchoolYear(Path home) throws IOException {
         try (DemoTown town = new DemoTown(home, /* processes= */ true)) {
-            SchoolYearResults results = SchoolYear.run(town, families, PAYMENTS_PER_FAMILY * families, System.out::println);
+            SchoolYearResults results =
+                    SchoolYear.run(town, families, PAYMENTS_PER_FAMILY * families, System.out::println);
             return report(results.toJson(), results.failures());
         }
     }

@@ -111,7 +111,8 @@ record Erasures(Town town) {
     List<Step> steps(Hash id, Clerk clerk) {
         Version<Household> version = town.households().getForUpdate(id);
         obstacles(version).stream().findFirst().ifPresent(obstacle -> {
-            throw Operation.rejection(obstacle.reason(), "until", obstacle.until().orElse(null));
+            throw Operation.rejection(
+                    obstacle.reason(), "until", obstacle.until().orElse(null));
         });
         Annexes.finish(town, id, clerk);
         Dossiers dossiers = town.dossiers();
@@ -144,7 +145,8 @@ record Erasures(Town town) {
                     .filter(member -> register.entitled(member, view.scheme()) == Entitled.ALREADY)
                     .toList();
             if (!beneficiaries.isEmpty()) {
-                Version<ErasedGrants> draft = clerk.draft(Edit.create(ErasedGrants.of(town, view.scheme(), beneficiaries)));
+                Version<ErasedGrants> draft =
+                        clerk.draft(Edit.create(ErasedGrants.of(town, view.scheme(), beneficiaries)));
                 town.dossiers().adoption(draft).calls().stream()
                         .filter(Adopt.class::isInstance)
                         .forEach(calls::add);
@@ -158,7 +160,8 @@ record Erasures(Town town) {
     List<Step> cancel(long number) {
         ErasureOrder erasureOrder = receipt(number).order();
         Operation.require(
-                erasureOrder.status() == OrderStatus.PENDING && town.kit().now().isBefore(erasureOrder.dueAt()), "TooLateToCallOff");
+                erasureOrder.status() == OrderStatus.PENDING && town.kit().now().isBefore(erasureOrder.dueAt()),
+                "TooLateToCallOff");
         Set<Long> numbers = new LinkedHashSet<>(List.of(number));
         town
                 .kit()

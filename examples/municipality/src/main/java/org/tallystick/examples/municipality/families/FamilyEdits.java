@@ -116,7 +116,8 @@ record FamilyEdits(Town town, FamilyOrders orders) {
         for (Member was : before.members()) {
             after.members().stream()
                     .filter(member -> member.salt().equals(was.salt()))
-                    .forEach(member -> changeLetters(new Membership(before, was), new Membership(after, member), ends, letters));
+                    .forEach(member ->
+                            changeLetters(new Membership(before, was), new Membership(after, member), ends, letters));
         }
         Version<Household> draft = request.draft(version.revise(after));
         List<Step> steps = new ArrayList<>(ends.isEmpty() ? List.of() : HouseholdSteps.of(town, version, ends));

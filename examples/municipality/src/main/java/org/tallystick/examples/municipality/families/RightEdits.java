@@ -41,7 +41,8 @@ record RightEdits(Town town, FamilyOrders orders) {
         SchemeView view = Grants.running(town, List.of(operation.scheme())).get(0);
         Entitled entitled = new TownRegister(town).entitled(member, view.scheme());
         Operation.require(entitled == Entitled.NOT_YET || entitled == Entitled.UNDONE, "HadRight");
-        Quantity amount = operation.amount()
+        Quantity amount = operation
+                .amount()
                 .or(() -> Grants.offered(view, member.born(), version.value().income(), town.today()))
                 .orElseThrow(() -> Operation.rejection("NotEligible"));
         requireAllowed(view, amount);
@@ -56,8 +57,7 @@ record RightEdits(Town town, FamilyOrders orders) {
     private static void requireAllowed(SchemeView view, Quantity amount) {
         Quantity max = view.plan().terms().rules().quantity(view.plan().terms().each());
         Operation.require(
-                amount.measure() == max.measure() && amount.units().compareTo(max.units()) <= 0,
-                "AboveSchemeMaximum");
+                amount.measure() == max.measure() && amount.units().compareTo(max.units()) <= 0, "AboveSchemeMaximum");
     }
 
     /** Also enters the family in the journal. */
@@ -67,22 +67,26 @@ record RightEdits(Town town, FamilyOrders orders) {
 
     /** The contract repeats these checks when the order runs; checking here gives the officer immediate feedback. */
     Draft correct(CorrectRight operation, WriteRequest request) {
-        SchemeView view =
-                Grants.running(town, List.of(ownerOf(operation.right()).scheme())).get(0);
+        SchemeView view = Grants.running(
+                        town, List.of(ownerOf(operation.right()).scheme()))
+                .get(0);
         Right right = town.right(operation.right());
         requireAllowed(view, operation.granted());
-        long rise =
-                Grants.centsOf(view, operation.granted()) - right.budget().granted().units();
+        long rise = Grants.centsOf(view, operation.granted())
+                - right.budget().granted().units();
         long availableBudget = view.plan().remainingBudget().units();
         Operation.require(rise != 0, "NothingToDo");
-        Operation.require(rise <= availableBudget, "BudgetTooSmall", "title", view.offer().title(), "room", availableBudget);
+        Operation.require(
+                rise <= availableBudget, "BudgetTooSmall", "title", view.offer().title(), "room", availableBudget);
         Operation.require(-rise <= right.free().units(), "BelowSpent");
-        return request.prepare(orders.correcting, Step.of(new Correct(operation.right(), operation.granted(), operation.ground())));
+        return request.prepare(
+                orders.correcting, Step.of(new Correct(operation.right(), operation.granted(), operation.ground())));
     }
 
     void block(BlockRights operation, WriteRequest request) {
         operation.rights().forEach(this::ownerOf);
-        request.callEach(operation.rights().stream().distinct().map(BlockRight::new).toList());
+        request.callEach(
+                operation.rights().stream().distinct().map(BlockRight::new).toList());
     }
 
     Draft unblock(LiftBlock operation, WriteRequest request) {

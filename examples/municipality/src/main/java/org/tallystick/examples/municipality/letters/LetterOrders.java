@@ -144,8 +144,10 @@ final class LetterOrders {
                 .filter(right -> town.kit().query(new RightOf(right)).isPresent())
                 .toList();
         List<Mail> mails = decisions.envelopeFor(next).stream()
-                .map(envelope ->
-                        new Mail(next, withCode(envelope, requested.code()), openings(issued, requested.parent(), requested.code())))
+                .map(envelope -> new Mail(
+                        next,
+                        withCode(envelope, requested.code()),
+                        openings(issued, requested.parent(), requested.code())))
                 .toList();
         return prepareRuns(replacing, Optional.of(town.dossiers().adoption(draft)), mails, request);
     }

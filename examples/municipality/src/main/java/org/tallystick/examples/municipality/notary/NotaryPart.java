@@ -102,7 +102,8 @@ public final class NotaryPart {
     }
 
     private Notarization record(RecordRoot operation, WriteRequest request) {
-        return entry(operation.root(), Optional.empty()).orElseGet(() -> send(new Notary.Notarize(operation.root()), request));
+        return entry(operation.root(), Optional.empty())
+                .orElseGet(() -> send(new Notary.Notarize(operation.root()), request));
     }
 
     /** Checks first what the contract would revert, since a reverted call costs the town too. */

@@ -42,7 +42,9 @@ final class PaperNotes {
                         PaperRegister.PaperLoad::right,
                         LinkedHashMap::new,
                         Collectors.summingLong(load -> load.amount().units().units())));
-        unitsByRight.keySet().stream().limit(1).forEach(right -> beneficiaryOf(right).ifPresent(notes::add));
+        unitsByRight.keySet().stream()
+                .limit(1)
+                .forEach(right -> beneficiaryOf(right).ifPresent(notes::add));
         unitsByRight.forEach((right, units) -> notes.addAll(ofLoad(order.summary(), right, units)));
         if (!order.calls(IssueCoupon.class).isEmpty()) {
             notes.add(Note.of("paper.couponsAreCash"));

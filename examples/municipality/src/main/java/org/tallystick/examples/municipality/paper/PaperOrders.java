@@ -76,7 +76,9 @@ final class PaperOrders {
         requireFresh(operation.keys(), Medium.COUPON);
         AccountId right = operation.keys().get(0).statement().right();
         Operation.require(
-                operation.keys().stream().allMatch(key -> key.statement().right().equals(right)), "BadPaperKey");
+                operation.keys().stream()
+                        .allMatch(key -> key.statement().right().equals(right)),
+                "BadPaperKey");
         requireFree(right, centsOf(right, operation.value()) * operation.keys().size(), 0);
         List<Call<?>> calls = new ArrayList<>();
         operation.keys().forEach(key -> calls.add(new IssueCoupon(key, operation.value())));

@@ -89,7 +89,8 @@ final class OwnParty {
     Draft setBudget(ChangeYearBudget operation, WriteRequest request) {
         int first = organisation.today().getYear() - 1;
         int last = organisation.today().getYear() + MAX_YEARS_AHEAD;
-        Operation.require(operation.year() >= first && operation.year() <= last, "WrongBudgetYear", "first", first, "last", last);
+        Operation.require(
+                operation.year() >= first && operation.year() <= last, "WrongBudgetYear", "first", first, "last", last);
         Amount taken = budgetOf(operation.year())
                 .map(budget -> budget.reserved().plus(budget.spent()))
                 .orElse(Amount.ZERO);

@@ -54,7 +54,10 @@ public record BankTask(
 
     /** Whether money came in that is no return. Anyone who knows a payout's reference can send that. */
     boolean isPlainCredit() {
-        return !amount.isEmpty() && !amount.startsWith("-") && requestedSettlement().isEmpty() && !is(Conclusion.RETURNED_TWICE);
+        return !amount.isEmpty()
+                && !amount.startsWith("-")
+                && requestedSettlement().isEmpty()
+                && !is(Conclusion.RETURNED_TWICE);
     }
 
     /** Returns whether the bank rejected a duplicate. The bank then has the original, so this is no reason to pay again. */

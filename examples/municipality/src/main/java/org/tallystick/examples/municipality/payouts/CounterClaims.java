@@ -51,8 +51,8 @@ final class CounterClaims {
         long open = repayable(operation.payee());
         Operation.require(operation.cents() > 0 && operation.cents() <= open, "MoreThanClaimed", "cents", open);
         Operation.require(!operation.day().isAfter(town.today()), "OutOfRange");
-        String entry =
-                operation.day() + " " + TypedText.required(operation.bankReference(), 64).toUpperCase(Locale.ROOT);
+        String entry = operation.day() + " "
+                + TypedText.required(operation.bankReference(), 64).toUpperCase(Locale.ROOT);
         Hash mark = town.kit().secret("repayment " + operation.payee().scheme().name() + " " + entry);
         Repay repay = new Repay(operation.payee(), Amount.of(operation.cents()), mark);
         return request.prepare(repaying, decided(entry, request).and(repay));

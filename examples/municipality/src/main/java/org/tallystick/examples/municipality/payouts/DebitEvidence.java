@@ -49,7 +49,8 @@ public record DebitEvidence(Town town) {
 
     static List<DebitReport> unconfirmed(Stream<DebitReport> all, Set<Hash> fetchers) {
         return all.collect(Collectors.groupingBy(DebitReport::reference)).values().stream()
-                .filter(same -> same.stream().map(DebitReport::person).distinct().count() == 1)
+                .filter(same ->
+                        same.stream().map(DebitReport::person).distinct().count() == 1)
                 .map(same -> same.get(0))
                 .filter(only -> fetchers.isEmpty() || fetchers.contains(only.person()))
                 .toList();

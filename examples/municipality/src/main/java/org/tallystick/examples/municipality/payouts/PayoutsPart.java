@@ -3,14 +3,14 @@ package org.tallystick.examples.municipality.payouts;
 import java.util.Collections;
 import java.util.List;
 import org.tallystick.application.Application;
-import org.tallystick.application.SqlTables;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
+import org.tallystick.application.SqlTables;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.families.Annexes.Annex;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryPart;
+import org.tallystick.examples.municipality.families.Annexes.Annex;
 import org.tallystick.examples.municipality.payouts.BankOperations.CheckStatement;
 import org.tallystick.examples.municipality.payouts.BankOperations.DismissBankTask;
 import org.tallystick.examples.municipality.payouts.BankOperations.DownloadBankFile;
@@ -80,7 +80,8 @@ public final class PayoutsPart {
         application.write(BookRepayment.class, Town.OFFICERS, claims::repay);
         application.write(WriteOffClaims.class, Town.OFFICERS, claims::writeOff);
         application.write(ChangeFamilyAccount.class, Town.OFFICERS, accounts::change);
-        application.read(OwnPayouts.class, town.shops().or(town.beneficiaries()), (own, request) -> accounts.own(request));
+        application.read(
+                OwnPayouts.class, town.shops().or(town.beneficiaries()), (own, request) -> accounts.own(request));
         application.act(
                 ReportNotReceived.class,
                 town.shops().or(town.beneficiaries()).rateLimitPerKey(BeneficiaryPart.WRITES_PER_MINUTE),

@@ -102,13 +102,15 @@ final class SettlementOrders {
     Draft settleByHand(SettleByHand operation, WriteRequest request) {
         String explanation = TypedText.required(operation.explanation(), MAX_EXPLANATION);
         operation.task().ifPresent(tasks::requireOpen);
-        Operation.require(operation.payouts().isEmpty() == operation.settlement().isEmpty(), "NothingToDo");
+        Operation.require(
+                operation.payouts().isEmpty() == operation.settlement().isEmpty(), "NothingToDo");
         Operation.require(operation.task().isPresent() || !operation.payouts().isEmpty(), "NothingToDo");
         List<Settle> calls = operation.payouts().stream()
                 .distinct()
                 .map(payout -> checked(payout, operation.settlement().orElseThrow()))
                 .toList();
-        return request.prepare(byHand, stepsOf(request.draft(BankDecision.about(operation.task(), explanation)), calls));
+        return request.prepare(
+                byHand, stepsOf(request.draft(BankDecision.about(operation.task(), explanation)), calls));
     }
 
     private Settle checked(PayoutId id, Settlement next) {

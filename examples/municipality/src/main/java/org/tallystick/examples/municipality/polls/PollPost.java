@@ -136,7 +136,8 @@ final class PollPost {
         int letters = lettersOfOpenPoll(operation.poll());
         require(operation.firstPart() <= operation.lastPart(), "NotFound");
         Handouts before = handouts(operation.poll(), false);
-        IntStream.rangeClosed(operation.firstPart(), operation.lastPart()).forEach(part -> checkPart(part, letters, before));
+        IntStream.rangeClosed(operation.firstPart(), operation.lastPart())
+                .forEach(part -> checkPart(part, letters, before));
         return ask(firstOf(operation.firstPart()), lastOf(operation.lastPart(), letters), before, request);
     }
 

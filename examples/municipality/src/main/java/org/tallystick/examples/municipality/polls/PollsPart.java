@@ -40,9 +40,7 @@ public final class PollsPart {
     static final Option SEEDS =
             new Option("polls.seeds", "poll-seeds", "The folder for the seeds from which voting codes are derived");
     static final Option TRUSTEES = new Option(
-            "polls.trustees",
-            "",
-            "Comma-separated organisations that share a poll's key; the validators if empty");
+            "polls.trustees", "", "Comma-separated organisations that share a poll's key; the validators if empty");
 
     /** The settings of this package. */
     public static final List<Option> OPTIONS = List.of(SEEDS, TRUSTEES);

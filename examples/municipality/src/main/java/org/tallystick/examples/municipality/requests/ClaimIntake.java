@@ -38,8 +38,8 @@ record ClaimIntake(Town town, Claims claims) {
                 .map(Card::right)
                 .filter(addressee.rights()::contains)
                 .orElseThrow(() -> Operation.rejection("NoRight"));
-        Bytes photo =
-                BillPhotos.read(operation.photo(), claims.schemeOf(right).offer().form() == Form.BILLS);
+        Bytes photo = BillPhotos.read(
+                operation.photo(), claims.schemeOf(right).offer().form() == Form.BILLS);
         Operation.require(operation.terms().cents() > 0, "BadAmount");
         Bill bill = new Bill(right, operation.terms().request(right, photo));
         Quantity amount = Quantity.cents(operation.terms().cents());

@@ -62,8 +62,9 @@ public record Complaints(Town town) {
     void complain(Complain operation, WriteRequest request) {
         Addressee addressee = town.beneficiary(request);
         Hash household = addressee.household().id();
-        String text =
-                TypedText.clean(operation.text()).isEmpty() ? "" : TypedText.required(operation.text(), Questions.MAX_LENGTH);
+        String text = TypedText.clean(operation.text()).isEmpty()
+                ? ""
+                : TypedText.required(operation.text(), Questions.MAX_LENGTH);
         Optional<Parent> parent = Optional.of(addressee.parent());
         if (operation.topic() == Topic.BANK_ACCOUNT) {
             Hash id = town.kit()
@@ -77,12 +78,14 @@ public record Complaints(Town town) {
                     request);
             return;
         }
-        Operation.require(operation.topic() == (operation.payment().isPresent() ? Topic.PAYMENT : Topic.PAPER), "NotFound");
+        Operation.require(
+                operation.topic() == (operation.payment().isPresent() ? Topic.PAYMENT : Topic.PAPER), "NotFound");
         AccountId account = operation.card().orElseThrow(() -> Operation.rejection("NotFound"));
         Card card = town.kit()
                 .query(new CardOf(account))
                 .filter(found -> addressee.rights().contains(found.right()))
-                .filter(found -> operation.payment()
+                .filter(found -> operation
+                        .payment()
                         .map(number -> town.kit()
                                 .query(new PaymentOf(new PaymentId(account, number)))
                                 .isPresent())
@@ -102,7 +105,8 @@ public record Complaints(Town town) {
     }
 
     void enter(EnterComplaint operation, WriteRequest request) {
-        Hash household = town.dossiers().get(operation.household(), Household.class).id();
+        Hash household =
+                town.dossiers().get(operation.household(), Household.class).id();
         String text = TypedText.required(operation.text(), Questions.MAX_LENGTH);
         Complaint complaint = new Complaint(Topic.AT_DESK, household, Optional.empty(), Optional.empty(), List.of());
         open(Secrets.random(), complaint, Optional.empty(), text, request);

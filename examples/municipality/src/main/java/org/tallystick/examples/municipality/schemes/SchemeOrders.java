@@ -56,7 +56,9 @@ final class SchemeOrders {
         Operation.require(!isAwaited && town.schemes().find(scheme).isEmpty(), "NameTaken");
         List<Step> steps = new ArrayList<>();
         steps.add(Step.of(
-                new Describe(scheme, operation.offer()), new SetScheme(scheme, terms), new SetState(scheme, State.ACTIVE)));
+                new Describe(scheme, operation.offer()),
+                new SetScheme(scheme, terms),
+                new SetState(scheme, State.ACTIVE)));
         if (operation.admitKnown()) {
             operation.offer().trades().stream().distinct().forEach(trade -> steps.addAll(admissions(scheme, trade)));
         }

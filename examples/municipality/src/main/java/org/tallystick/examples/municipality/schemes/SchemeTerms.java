@@ -46,7 +46,8 @@ final class SchemeTerms {
     /** The terms of a new scheme. */
     static Terms of(CreateScheme operation, LocalDate today) {
         Offer offer = operation.offer();
-        boolean isPeriod = operation.first().getYear() > 1970 && !operation.last().isBefore(operation.first());
+        boolean isPeriod =
+                operation.first().getYear() > 1970 && !operation.last().isBefore(operation.first());
         Operation.require(isPeriod && isPossibleEnd(operation.last(), today), "BadPeriod");
         requireSoundRules(offer);
         boolean countsUses = offer.form() == Form.USES;

@@ -18,8 +18,8 @@ import org.tallystick.contract.members.MembersContract.ChooseOrganisation;
 import org.tallystick.contract.members.MembersContract.OrganisationChoice;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Business;
-import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.PendingDraftLimiter;
+import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.shops.ShopOperations.RegisterShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.TurnDownShops;
 import org.tallystick.model.AccountId;
@@ -38,7 +38,8 @@ final class Registrations {
     private static final Duration INVITATION_LIFETIME = Duration.ofDays(14);
 
     private final Town town;
-    private final PendingDraftLimiter limiter = new PendingDraftLimiter(ShopOperations.MAX_WAITING, "RegistrationsFull");
+    private final PendingDraftLimiter limiter =
+            new PendingDraftLimiter(ShopOperations.MAX_WAITING, "RegistrationsFull");
 
     /** Admits one registration at a time. Other callers must retry, so they do not block a thread. */
     private final Semaphore registrationPermit = new Semaphore(1);

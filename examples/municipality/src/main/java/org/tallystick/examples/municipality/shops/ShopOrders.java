@@ -123,7 +123,8 @@ final class ShopOrders {
     /** A suspended shop also loses its account, with which it could still spend of the town's quota. */
     Draft dismiss(DismissShop operation, WriteRequest request) {
         Scheme scheme = town.schemes().get(operation.scheme()).scheme();
-        Operation.require(town.kit().query(new AdmissionOf(scheme, operation.shop())).admitted(), "NothingToDo");
+        Operation.require(
+                town.kit().query(new AdmissionOf(scheme, operation.shop())).admitted(), "NothingToDo");
         List<Step> steps = new ArrayList<>(List.of(Step.of(new Dismiss(scheme, operation.shop()))));
         if (ShopRegister.isSuspended(town, operation.shop()) && isOurs(operation.shop())) {
             steps.add(Step.of(new MembersContract.RemoveAccount(town.id().name(), operation.shop())));

@@ -92,7 +92,8 @@ final class WorkNotes {
                                 new VersionId(new DossierId(work.row().client().name(), work.id()), 0)))
                         .filter(status -> status.keptUntil().isPresent())
                         .map(status -> status.stored().at())
-                        .filter(asked -> kit.now().isBefore(asked.plus(CREDIT_REQUEST_TTL)) && !hasCreditSince(work, asked))
+                        .filter(asked ->
+                                kit.now().isBefore(asked.plus(CREDIT_REQUEST_TTL)) && !hasCreditSince(work, asked))
                         .isPresent();
     }
 

@@ -115,7 +115,8 @@ record WorkRelay(Organisation organisation, WorkRows rows) {
         Objection objection =
                 operation.signed().statement().objection().orElseThrow(() -> Operation.rejection("WrongVerdict"));
         Operation.require(objection.note().equals(operation.note().map(WorkNote::commitment)), "WrongVerdict");
-        Operation.require(operation.note().isPresent() || objection.ground() != DisputeGround.OTHER, "DisputeNeedsWords");
+        Operation.require(
+                operation.note().isPresent() || objection.ground() != DisputeGround.OTHER, "DisputeNeedsWords");
         DecideWork call = new DecideWork(operation.signed());
         if (operation.note().isEmpty()) {
             request.call(call);

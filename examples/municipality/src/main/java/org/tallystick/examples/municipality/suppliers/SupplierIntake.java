@@ -25,7 +25,8 @@ import org.tallystick.model.AccountId;
 final class SupplierIntake {
     private final Organisation organisation;
     private final OutsideSuppliers suppliers;
-    private final PendingDraftLimiter limiter = new PendingDraftLimiter(SupplierOperations.MAX_WAITING, "SuppliersFull");
+    private final PendingDraftLimiter limiter =
+            new PendingDraftLimiter(SupplierOperations.MAX_WAITING, "SuppliersFull");
 
     /** Lets one caller at a time check and extend the queue. Other callers must retry, so they do not block a thread. */
     private final Semaphore permit = new Semaphore(1);

@@ -78,7 +78,8 @@ final class CheckoutRelay {
                         request.caller(),
                         checkouts.shownTo(request.caller(), scan.code(), now()).cards()));
         application.read(ScanCards.class, shops, (scan, request) -> scanner.scan(request.caller(), scan.cards()));
-        application.read(SchemeOfCoupon.class, shops, (operation, request) -> scanner.schemeOfCoupon(operation.coupon()));
+        application.read(
+                SchemeOfCoupon.class, shops, (operation, request) -> scanner.schemeOfCoupon(operation.coupon()));
         application.read(WorkingCards.class, shops, (list, request) -> scanner.workingCards(request.caller()));
         application.act(AskHolder.class, shops, this::ask);
         application.readLater(AwaitHolder.class, shops, this::awaitBeneficiary);

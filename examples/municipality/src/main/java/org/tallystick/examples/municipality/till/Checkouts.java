@@ -24,7 +24,8 @@ final class Checkouts {
     private static final int CODE_BYTES = 16;
 
     private final SecureRandom random = new SecureRandom();
-    private final CheckoutRateLimiter wrongDigits = new CheckoutRateLimiter(MAX_WRONG_DIGITS_PER_HOUR, Duration.ofHours(1));
+    private final CheckoutRateLimiter wrongDigits =
+            new CheckoutRateLimiter(MAX_WRONG_DIGITS_PER_HOUR, Duration.ofHours(1));
     private final Map<AccountId, PhoneCheckout> byPhone = new HashMap<>();
     private final Map<String, PhoneCheckout> byCode = new HashMap<>();
 

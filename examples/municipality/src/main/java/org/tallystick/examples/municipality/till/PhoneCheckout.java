@@ -68,7 +68,8 @@ final class PhoneCheckout {
     }
 
     synchronized boolean isRequestedBy(AccountId shop) {
-        return question.filter(paymentRequest -> paymentRequest.shop().equals(shop)).isPresent();
+        return question.filter(paymentRequest -> paymentRequest.shop().equals(shop))
+                .isPresent();
     }
 
     synchronized boolean isExpired(Instant now) {
@@ -109,7 +110,8 @@ final class PhoneCheckout {
                 && terms.number() == paymentRequest.number()
                 && terms.submitter().equals(Optional.of(paymentRequest.shop()))
                 && terms.amount().measure() == paymentRequest.amount().measure()
-                && terms.amount().units().units() <= paymentRequest.amount().units().units();
+                && terms.amount().units().units()
+                        <= paymentRequest.amount().units().units();
     }
 
     /** Closes the checkout, unless the beneficiary has signed. */

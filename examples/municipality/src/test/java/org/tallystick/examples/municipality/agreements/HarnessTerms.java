@@ -62,7 +62,8 @@ public final class HarnessTerms {
     }
 
     /** An outside supplier signs a proposal at its host. */
-    public static void signAsSupplier(HarnessRegion region, HarnessOrganisation host, AccountId key, OfferedTerms offer) {
+    public static void signAsSupplier(
+            HarnessRegion region, HarnessOrganisation host, AccountId key, OfferedTerms offer) {
         Party party = host.organisation().supplierWith(key).orElseThrow();
         host.call(
                 key,

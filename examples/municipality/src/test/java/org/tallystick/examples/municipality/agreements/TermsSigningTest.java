@@ -99,7 +99,12 @@ class TermsSigningTest {
         gouda.carryOut(new ProposeAgreement(rejected));
         delft.call(delft.budgetHolder(0), declining(rejected));
         HarnessTerms.agree(
-                TermsBuilder.after(first).price(0, 9_000).titleAndDescription("Advice", "").build(), gouda, delft);
+                TermsBuilder.after(first)
+                        .price(0, 9_000)
+                        .titleAndDescription("Advice", "")
+                        .build(),
+                gouda,
+                delft);
 
         YearMonth march = YearMonth.of(2027, 3);
         assertThat(at(delft).wording().title()).isEqualTo("Advice");
@@ -143,7 +148,8 @@ class TermsSigningTest {
     void anOutsideSupplierSignsAndGivesNoticeForItselfOnly() {
         HarnessSupplier painter =
                 HarnessSupplier.registered(region, delft, "Painter").admitted();
-        HarnessSupplier rival = HarnessSupplier.registered(region, delft, "Rival").admitted();
+        HarnessSupplier rival =
+                HarnessSupplier.registered(region, delft, "Rival").admitted();
         OfferedTerms offer = HarnessTerms.between(new Party("delft"), painter.party())
                 .milestone("Walls", 50_000)
                 .build();

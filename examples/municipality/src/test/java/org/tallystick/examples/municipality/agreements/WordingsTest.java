@@ -78,8 +78,8 @@ class WordingsTest {
 
     @Test
     void wordsThatTurnTheTextRoundCannotBeSigned() {
-        OfferedTerms offer =
-                form.titleAndDescription("Advice " + Character.toString(0x202e) + "001", "").build();
+        OfferedTerms offer = form.titleAndDescription("Advice " + Character.toString(0x202e) + "001", "")
+                .build();
         propose(offer, offer.wording());
         assertCannotBeSigned("WordingUnreadable", offer);
     }
@@ -87,8 +87,10 @@ class WordingsTest {
     @Test
     void anAmendmentWithAnotherSecretCannotBeSigned() {
         OfferedTerms first = HarnessTerms.agree(form.build(), delft, gouda);
-        Wording other =
-                HarnessTerms.between(delft, gouda).rate("Adviser", 8_500).build().wording();
+        Wording other = HarnessTerms.between(delft, gouda)
+                .rate("Adviser", 8_500)
+                .build()
+                .wording();
         OfferedTerms next = TermsBuilder.after(first).build(other);
         delft.rejects("SecretChanged", delft.budgetHolder(0), new ProposeAgreement(next));
         propose(next, other);

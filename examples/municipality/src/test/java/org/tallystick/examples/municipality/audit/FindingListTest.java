@@ -145,7 +145,8 @@ class FindingListTest {
             street.sell(100);
 
             FindingPage page = busy.race().atStep(step).run(() -> busy.auditor(asked), () -> {
-                busy.carryOut(new ChangeShop(street.shop(), HarnessStreet.SHOP.withIban(Shopkeepers.iban("5550000001"))));
+                busy.carryOut(
+                        new ChangeShop(street.shop(), HarnessStreet.SHOP.withIban(Shopkeepers.iban("5550000001"))));
                 street.closePeriod();
             });
 

@@ -116,6 +116,7 @@ class SchemeLinesTest {
                 .extracting(BookLine::cents, BookLine::order)
                 .containsExactly(tuple(-10_000L, Optional.of(lowering.draftOrder())));
         HarnessTown.assertRejected("OutOfRange", () -> lines(Posting.PAID, Optional.empty(), Optional.empty(), 0));
-        HarnessTown.assertRejected("OutOfRange", () -> lines(Posting.PAID, Optional.of("2027-13"), Optional.empty(), 1));
+        HarnessTown.assertRejected(
+                "OutOfRange", () -> lines(Posting.PAID, Optional.of("2027-13"), Optional.empty(), 1));
     }
 }

@@ -33,10 +33,21 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.demo.FamiliesDesk;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MovePhone;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyFamily;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyHistory;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnMember;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnPaper;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnPayment;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnRight;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RelayDeeds;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ReportTakeover;
 import org.tallystick.examples.municipality.demo.DemoTown;
-import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.DemoWait;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
+import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.Postroom;
@@ -50,17 +61,6 @@ import org.tallystick.examples.municipality.families.FamilyOperations.GrantRight
 import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MovePhone;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyFamily;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.MyHistory;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnMember;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnPaper;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnPayment;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnRight;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RelayDeeds;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ReportTakeover;
 import org.tallystick.examples.municipality.letters.LetterOperations.AnnouncedRight;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
@@ -237,9 +237,17 @@ class BeneficiaryIT {
                 .map(name -> new ParentForm(name, "", /* isOtherPerson= */ false))
                 .toList();
         MemberForm child = new MemberForm(
-                Optional.empty(), FamiliesDesk.randomBsn(), "Kim Smit", town.today().minusYears(8), Optional.empty());
+                Optional.empty(),
+                FamiliesDesk.randomBsn(),
+                "Kim Smit",
+                town.today().minusYears(8),
+                Optional.empty());
         MemberForm adult = new MemberForm(
-                Optional.empty(), FamiliesDesk.randomBsn(), "B. Bos", town.today().minusYears(40), Optional.of(Parent.SECOND));
+                Optional.empty(),
+                FamiliesDesk.randomBsn(),
+                "B. Bos",
+                town.today().minusYears(40),
+                Optional.of(Parent.SECOND));
         FamilyForm form =
                 new FamilyForm("H" + child.bsn(), "Kade 2, 9999 AB Kerfstede", 100, parents, List.of(child, adult));
         Hash id = town.carryOut(new NewFamily(form, "", List.of(scheme))).id();

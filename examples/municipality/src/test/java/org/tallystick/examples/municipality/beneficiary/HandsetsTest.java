@@ -25,8 +25,8 @@ import org.tallystick.contracts.entitlement.SchemeRecords.State;
 import org.tallystick.examples.municipality.HarnessPeople;
 import org.tallystick.examples.municipality.HarnessPeople.Family;
 import org.tallystick.examples.municipality.HarnessTown;
-import org.tallystick.examples.municipality.harness.TownHarnessLedger;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
+import org.tallystick.examples.municipality.harness.TownHarnessLedger;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
@@ -83,7 +83,8 @@ class HandsetsTest {
         AccountId own = people.key(family, scheme);
         AccountId foreign = phoneOfAnotherTown(scheme);
 
-        assertRejected("NotAllowed", () -> town.call(foreign, new VoidPass(people.instruction(foreign, new Decline()))));
+        assertRejected(
+                "NotAllowed", () -> town.call(foreign, new VoidPass(people.instruction(foreign, new Decline()))));
         town.call(own, new VoidPass(people.instruction(own, new Decline())));
     }
 

@@ -27,11 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.examples.municipality.books.FinanceLink.Answer;
+import org.tallystick.examples.municipality.books.FinanceLinkException.Kind;
 import org.tallystick.examples.municipality.books.FinanceReport.Booked;
 import org.tallystick.examples.municipality.books.FinanceReport.Garbled;
 import org.tallystick.examples.municipality.books.FinanceReport.Paid;
 import org.tallystick.examples.municipality.books.FolderFinanceLink.DeliveryStage;
-import org.tallystick.examples.municipality.books.FinanceLinkException.Kind;
 
 class FolderFinanceLinkTest {
     private static final Instant NOW = Instant.parse("2027-03-05T10:00:00Z");

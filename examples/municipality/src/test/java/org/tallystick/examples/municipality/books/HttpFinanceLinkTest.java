@@ -22,9 +22,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.examples.municipality.books.FinanceLinkException.Kind;
 import org.tallystick.examples.municipality.books.FinanceReport.Booked;
 import org.tallystick.examples.municipality.books.FinanceReport.Garbled;
-import org.tallystick.examples.municipality.books.FinanceLinkException.Kind;
 
 /** The link against receivers that misbehave, over a socket. */
 class HttpFinanceLinkTest {

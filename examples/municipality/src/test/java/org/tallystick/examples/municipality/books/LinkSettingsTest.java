@@ -98,7 +98,8 @@ class LinkSettingsTest implements Values {
             given.putAll(Map.of("books.url", "https://127.0.0.1:" + port, "books.certificate-file", "right.pem"));
             assertThat(LinkSettings.read(this).orElseThrow().reports()).isEmpty();
             given.put("books.certificate-file", "wrong.pem");
-            assertFault(FinanceLinkException.Kind.UNTRUSTED, LinkSettings.read(this).orElseThrow()::reports);
+            assertFault(
+                    FinanceLinkException.Kind.UNTRUSTED, LinkSettings.read(this).orElseThrow()::reports);
             given.put("books.certificate-file", "absent.pem");
             assertThatThrownBy(() -> LinkSettings.read(this)).hasMessageStartingWith("books.certificate-file");
         } finally {

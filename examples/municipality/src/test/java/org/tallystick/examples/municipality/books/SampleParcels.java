@@ -31,6 +31,7 @@ final class SampleParcels {
         assertThatThrownBy(call)
                 .hasNoCause()
                 .isInstanceOfSatisfying(
-                        FinanceLinkException.class, fault -> assertThat(fault.kind()).isEqualTo(kind));
+                        FinanceLinkException.class,
+                        fault -> assertThat(fault.kind()).isEqualTo(kind));
     }
 }

@@ -22,16 +22,17 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
-import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.care.CareBill.CareLine;
 import org.tallystick.examples.municipality.care.CareBill.SaltedQuarters;
+import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.statements.LineFault;
 import org.tallystick.model.Hash;
 
 /** The care organisation's node lies, and its staff sign along. The insurer's node finds out by itself. */
 class CareAuditTest {
     private final HarnessCare harness = new HarnessCare();
-    private final List<HarnessCase> cases = List.of(harness.closed(0, 40), harness.closed(1, 30), harness.closed(2, 20));
+    private final List<HarnessCase> cases =
+            List.of(harness.closed(0, 40), harness.closed(1, 30), harness.closed(2, 20));
     private final CareLine honest = CareLine.of(harness.kept(cases.get(0)), 0);
 
     private CareLine line(

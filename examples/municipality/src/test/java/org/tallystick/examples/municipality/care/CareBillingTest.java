@@ -18,7 +18,6 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.RejectingClerk;
 import org.tallystick.examples.municipality.agreements.HarnessTerms;
-import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.care.CareBilling.CareToBill;
 import org.tallystick.examples.municipality.care.CareBilling.PrepareCareBill;
 import org.tallystick.examples.municipality.care.CareBilling.ReceivedCare;
@@ -30,6 +29,7 @@ import org.tallystick.examples.municipality.care.CareStep.CloseCase;
 import org.tallystick.examples.municipality.care.CareStep.CorrectMother;
 import org.tallystick.examples.municipality.care.CareStep.RemindMother;
 import org.tallystick.examples.municipality.care.CareStep.SettleOnPaper;
+import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.demo.CareDesk;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.model.Amount;
@@ -62,8 +62,9 @@ class CareBillingTest {
         harness.closed(2, 41);
         WorkRow work = harness.bill();
 
-        InvoiceRow invoice =
-                harness.region.query(new InvoiceOf(work.invoice().orElseThrow())).orElseThrow();
+        InvoiceRow invoice = harness.region
+                .query(new InvoiceOf(work.invoice().orElseThrow()))
+                .orElseThrow();
         assertThat(invoice.net()).isEqualTo(quarters(91));
         assertThat(work.trail().acknowledged()).isPresent();
         assertThat(harness.billing(first)).isEqualTo(new Billing(1, 20, false));
@@ -75,7 +76,8 @@ class CareBillingTest {
                         .lines())
                 .extracting(ReceivedLine::quarters)
                 .containsExactlyInAnyOrder(20, 30, 41);
-        assertThat(harness.home.call(harness.home.manager(), new ReceivedCare())).isEmpty();
+        assertThat(harness.home.call(harness.home.manager(), new ReceivedCare()))
+                .isEmpty();
     }
 
     @Test

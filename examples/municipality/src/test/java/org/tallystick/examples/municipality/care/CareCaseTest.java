@@ -215,7 +215,8 @@ class CareCaseTest {
                 .extracting(Mother::name, Mother::insured)
                 .containsExactly("Noor A", "ZE70410001");
         assertRejected("BadDueDate", () -> typed.cleaned(BORN.plusYears(2)));
-        assertRejected("BadInsuredNumber", () -> new Mother("N", typed.address(), "insurer", "12", BORN).cleaned(TODAY));
+        assertRejected(
+                "BadInsuredNumber", () -> new Mother("N", typed.address(), "insurer", "12", BORN).cleaned(TODAY));
     }
 
     /** {@code care.test.mjs} has the same values. */

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contract.access.AccessContract.GrantToGuest;
 import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.access.AccessContract.Terms;
-import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.care.CareCase.CareTeam;
 import org.tallystick.examples.municipality.care.CareCase.Phase;
 import org.tallystick.examples.municipality.care.CareOperations.CareChoices;
@@ -26,6 +25,7 @@ import org.tallystick.examples.municipality.care.CareStep.GiveExtraHours;
 import org.tallystick.examples.municipality.care.CareStep.PrintCareLetter;
 import org.tallystick.examples.municipality.care.CareStep.RemindMother;
 import org.tallystick.examples.municipality.care.CareStep.SetCareTeam;
+import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.care.Indication.Assessment;
 import org.tallystick.examples.municipality.care.Indication.Feeding;
 import org.tallystick.examples.municipality.demo.CareDesk;
@@ -96,7 +96,9 @@ class CareStepsTest {
         Assessment basic = Feeding.BREAST.basic();
         Mother uninsured = CareDesk.mother(1, "other", HarnessCare.BORN);
         harness.home.rejects(
-                "NoCareAgreement", harness.office, new OpenCareCase(uninsured, basic, harness.team(), harness.newKey()));
+                "NoCareAgreement",
+                harness.office,
+                new OpenCareCase(uninsured, basic, harness.team(), harness.newKey()));
         harness.rejects(
                 "NotCareStaff",
                 harness.office,
@@ -105,7 +107,8 @@ class CareStepsTest {
         Mother nextChild = CareDesk.mother(0, "insurer", HarnessCare.BORN.plusMonths(11));
         harness.home.call(harness.office, new OpenCareCase(nextChild, basic, harness.team(), harness.newKey()));
         assertThat(harness.home.call(harness.office, new ListCareCases(""))).hasSize(2);
-        assertThat(harness.home.call(harness.office, new CareChoices()).carers()).hasSize(2);
+        assertThat(harness.home.call(harness.office, new CareChoices()).carers())
+                .hasSize(2);
     }
 
     @Test
@@ -117,7 +120,8 @@ class CareStepsTest {
     @Test
     void stepsAreTakenAllOrNoneAndARepeatedVisitFilesNothing() {
         EnterVisit visit = HarnessCare.visit(3, 8);
-        harness.home.rejects("VisitTwice", harness.carer, new ChangeCare(care.id(), List.of(visit, HarnessCare.visit(3, 8))));
+        harness.home.rejects(
+                "VisitTwice", harness.carer, new ChangeCare(care.id(), List.of(visit, HarnessCare.visit(3, 8))));
         assertThat(harness.show(care).visits()).isEmpty();
         harness.change(harness.carer, care, visit);
         long height = harness.region.harness().nextHeight();
@@ -130,7 +134,8 @@ class CareStepsTest {
         harness.rejects("NeedsMidwife", harness.carer, care, harness.extra(harness.carer, care, 8));
         harness.rejects("NeedsMidwife", harness.office, care, harness.extra(harness.midwife, care, 8));
         GiveExtraHours word = harness.extra(harness.midwife, care, 8);
-        harness.rejects("WrongSignature", harness.midwife, care, new GiveExtraHours(12, "more", word.salt(), word.word()));
+        harness.rejects(
+                "WrongSignature", harness.midwife, care, new GiveExtraHours(12, "more", word.salt(), word.word()));
         harness.rejects("WrongSignature", harness.midwife, harness.begin(1), word);
         assertThat(harness.change(harness.midwife, care, word).hours().left()).isEqualTo(204);
         harness.rejects("AlreadyReceived", harness.midwife, care, word);
@@ -163,14 +168,16 @@ class CareStepsTest {
         assertThatThrownBy(() -> harness.change(harness.office, care, new RemindMother()))
                 .isInstanceOf(OperationRejectedException.class);
         harness.answer(care, true);
-        assertThat(harness.change(harness.office, care, new CloseCase()).phase()).isEqualTo(Phase.CLOSED);
+        assertThat(harness.change(harness.office, care, new CloseCase()).phase())
+                .isEqualTo(Phase.CLOSED);
     }
 
     @Test
     void anotherPolicyNumberNeedsAnotherConsent() {
         Mother known = harness.kept(care).mother();
         Mother renamed = new Mother("Noor Visser", known.address(), "insurer", known.insured(), known.due());
-        assertThat(harness.change(harness.office, care, new CorrectMother(renamed)).hasConsent())
+        assertThat(harness.change(harness.office, care, new CorrectMother(renamed))
+                        .hasConsent())
                 .isTrue();
         Mother renumbered = new Mother("Noor Visser", known.address(), "insurer", "ZE999999", known.due());
         assertThat(harness.change(harness.office, care, new CorrectMother(renumbered))

@@ -8,9 +8,9 @@ import org.tallystick.application.Kit;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
-import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.care.CareOperations.EraseCareCase;
 import org.tallystick.examples.municipality.care.CareStep.SettleOnPaper;
+import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.model.Hash;
 
 class CaseErasuresTest {

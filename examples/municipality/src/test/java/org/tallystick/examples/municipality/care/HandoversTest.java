@@ -11,12 +11,12 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
-import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.care.CareOperations.CareHours;
 import org.tallystick.examples.municipality.care.CareOperations.TakeOverCare;
 import org.tallystick.examples.municipality.care.CareOperations.WishCareMove;
 import org.tallystick.examples.municipality.care.CareStep.CloseCase;
 import org.tallystick.examples.municipality.care.CareStep.HandCaseOver;
+import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.demo.CareDesk;
 
 @Tag("slow")
@@ -109,7 +109,8 @@ class HandoversTest {
         HarnessCase again = second.begin(0);
         for (HarnessCare harness : List.of(first, second)) {
             HarnessCase own = harness == first ? care : again;
-            harness.change(harness.carer, own, HarnessCare.visit(2, 48), HarnessCare.visit(3, 48), HarnessCare.visit(4, 4));
+            harness.change(
+                    harness.carer, own, HarnessCare.visit(2, 48), HarnessCare.visit(3, 48), HarnessCare.visit(4, 4));
             harness.answer(own, true);
             harness.change(harness.office, own, new CloseCase());
             List.of(1, 2).forEach(mother -> harness.closed(mother, 4));

@@ -14,7 +14,6 @@ import org.tallystick.contracts.agreement.CareRecords.CareConsent;
 import org.tallystick.contracts.agreement.CareRecords.FileConsents;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
-import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.care.CareBilling.PrepareCareBill;
 import org.tallystick.examples.municipality.care.CareOperations.SignCareLog;
 import org.tallystick.examples.municipality.care.CareOperations.UseCareLetter;
@@ -24,6 +23,7 @@ import org.tallystick.examples.municipality.care.CareStep.EnterHospitalDay;
 import org.tallystick.examples.municipality.care.CareStep.HandCaseOver;
 import org.tallystick.examples.municipality.care.CareStep.PrintCareLetter;
 import org.tallystick.examples.municipality.care.CareStep.RemindMother;
+import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.statements.LineFault;
 import org.tallystick.model.Hash;
 
@@ -82,9 +82,11 @@ class HostileCareTest {
     void aCaseThatTheOwnNodeWouldNotApproveStaysOut() {
         HarnessCare other = new HarnessCare(harness.region, "ooievaar");
         HarnessCase moved = harness.begin(0);
-        harness.change(harness.carer, moved, HarnessCare.visit(5, 48), HarnessCare.visit(6, 48), HarnessCare.visit(7, 4));
+        harness.change(
+                harness.carer, moved, HarnessCare.visit(5, 48), HarnessCare.visit(6, 48), HarnessCare.visit(7, 4));
         harness.answer(moved, true);
-        harness.home.call(moved.phone(), new WishCareMove(Optional.of(harness.consent(moved, List.of(), other.home.id()))));
+        harness.home.call(
+                moved.phone(), new WishCareMove(Optional.of(harness.consent(moved, List.of(), other.home.id()))));
         harness.change(harness.office, moved, new HandCaseOver());
         HarnessCase back = halfUsed(harness, 0);
         closeOthers(harness, 1, 2);
@@ -101,7 +103,9 @@ class HostileCareTest {
         CareConsent hers = harness.kept(spoilt).keys().consent().orElseThrow().statement();
         CareConsent elsewhere = new CareConsent(
                 Hash.ZERO, "insurer", "wieg", Hash.ZERO, hers.number(), hers.validUntil(), Optional.empty());
-        harness.insurer.clerk().call(new FileConsents(List.of(harness.region.harness().sign(spoilt.phone(), elsewhere))));
+        harness.insurer
+                .clerk()
+                .call(new FileConsents(List.of(harness.region.harness().sign(spoilt.phone(), elsewhere))));
 
         harness.home.rejects("CareConsentSpent", harness.home.teamLead(), signedProposal(harness));
         assertThat(harness.show(spoilt).hasConsent()).isFalse();

@@ -90,7 +90,8 @@ class IndicationTest {
 
     @Test
     void aDayIsSpentInHospitalOrAtHome() {
-        assertRejected("InHospital", () -> breast.withHospital(BORN, true, TODAY).withLine(visit(1, 8)));
+        assertRejected(
+                "InHospital", () -> breast.withHospital(BORN, true, TODAY).withLine(visit(1, 8)));
         assertRejected("CareOnThatDay", () -> breast.withLine(visit(1, 8)).withHospital(BORN, true, TODAY));
         assertRejected("OutsideCareDays", () -> breast.withHospital(BORN.plusDays(8), true, TODAY));
         assertRejected("CareInFuture", () -> breast.withHospital(BORN.plusDays(2), true, BORN));

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.agreement.CareRecords.CareConsent;
-import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.care.CareOperations.CareHours;
 import org.tallystick.examples.municipality.care.CareOperations.CaseView;
 import org.tallystick.examples.municipality.care.CareOperations.MyCare;
@@ -18,6 +17,7 @@ import org.tallystick.examples.municipality.care.CareOperations.VisitAnswer;
 import org.tallystick.examples.municipality.care.CareOperations.WithdrawCareConsent;
 import org.tallystick.examples.municipality.care.CareStep.PrintCareLetter;
 import org.tallystick.examples.municipality.care.CareStep.RemindMother;
+import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.model.Hash;
 
 class MotherHandlerTest {
@@ -91,8 +91,9 @@ class MotherHandlerTest {
         harness.rejects("NoCareConsent", harness.carer, care, HarnessCare.visit(4, 8));
         harness.rejects("NoCareConsent", harness.office, care, new RemindMother());
         harness.region.advance(Duration.ofDays(30));
-        CaseView again =
-                harness.home.call(care.phone(), harness.signing(care, List.of())).care();
+        CaseView again = harness.home
+                .call(care.phone(), harness.signing(care, List.of()))
+                .care();
         assertThat(again.hasConsent()).isTrue();
         assertThat(again.hours().waiting()).isEqualTo(8);
     }

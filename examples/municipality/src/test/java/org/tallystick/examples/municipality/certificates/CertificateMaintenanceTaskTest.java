@@ -52,9 +52,11 @@ class CertificateMaintenanceTaskTest {
     void onlyALedgerThatHasBeenSilentForOverAnHourGetsABlock() {
         TownCatalogue catalogue = TownCatalogue.of(counter.kit);
 
-        assertThat(CertificateMaintenanceTask.needsBlock(catalogue, catalogue.now().minusSeconds(3_600)))
+        assertThat(CertificateMaintenanceTask.needsBlock(
+                        catalogue, catalogue.now().minusSeconds(3_600)))
                 .isFalse();
-        assertThat(CertificateMaintenanceTask.needsBlock(catalogue, catalogue.now().minusSeconds(3_601)))
+        assertThat(CertificateMaintenanceTask.needsBlock(
+                        catalogue, catalogue.now().minusSeconds(3_601)))
                 .isTrue();
     }
 }

@@ -14,8 +14,8 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.SharedTown;
-import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.demo.Postroom;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
@@ -82,8 +82,8 @@ class ListsIT {
         RightView granted = right();
         assertThat(granted.granted()).isEqualTo(Quantity.cents(30_000));
 
-        for (String again :
-                List.of(line, line.replace(";" + bsn, ";" + FamiliesDesk.randomBsn()), line.replace(number, "X" + bsn))) {
+        for (String again : List.of(
+                line, line.replace(";" + bsn, ";" + FamiliesDesk.randomBsn()), line.replace(number, "X" + bsn))) {
             assertThat(upload(again)).isEmpty();
         }
         upload(line.replace("Kim Lijst", "Other Spélling"));
@@ -114,7 +114,8 @@ class ListsIT {
         String otherBsn = FamiliesDesk.randomBsn();
         String other = line.replace(bsn, otherBsn).replace("Kim", "Tim");
         Hash order = upload(line + other).get(0);
-        Resident spender = Residents.resident(TOWN, FamiliesDesk.family(TOWN, number).id());
+        Resident spender =
+                Residents.resident(TOWN, FamiliesDesk.family(TOWN, number).id());
         Postroom.print(TOWN, spender.id());
         Purchases.make(TOWN, spender, SCHEME, 1_250);
 
@@ -129,7 +130,12 @@ class ListsIT {
 
         upload(line + other.replace("A. Lijst;Dijk 1", "B. Ander;Dijk 9"));
         assertThat(right().left()).isEqualTo(Quantity.cents(0));
-        assertThat(FamiliesDesk.family(TOWN, otherBsn).members().get(0).rights().get(0).left())
+        assertThat(FamiliesDesk.family(TOWN, otherBsn)
+                        .members()
+                        .get(0)
+                        .rights()
+                        .get(0)
+                        .left())
                 .isEqualTo(Quantity.cents(30_000));
     }
 }

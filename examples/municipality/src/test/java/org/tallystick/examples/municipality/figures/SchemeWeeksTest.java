@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.tallystick.examples.municipality.figures.StatisticsPart.WeekFigures;
 import org.tallystick.examples.municipality.figures.Forecast.Expected;
+import org.tallystick.examples.municipality.figures.StatisticsPart.WeekFigures;
 
 class SchemeWeeksTest {
     private static final LocalDate FIRST = LocalDate.of(2027, 1, 1);

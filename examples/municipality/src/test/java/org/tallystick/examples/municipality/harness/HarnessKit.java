@@ -60,7 +60,8 @@ public final class HarnessKit implements Kit {
     public HarnessKit(TownHarnessLedger chain, String organisation) {
         this(
                 organisation,
-                new HarnessOrders(chain, new HarnessDossiers(chain, organisation, organisation), new LinkedHashMap<>()));
+                new HarnessOrders(
+                        chain, new HarnessDossiers(chain, organisation, organisation), new LinkedHashMap<>()));
     }
 
     private HarnessKit(String organisation, HarnessOrders orders) {
@@ -102,7 +103,8 @@ public final class HarnessKit implements Kit {
     /** It has only the chain's id, its head, the codecs, and a genesis that lists members. */
     @Override
     public Ledger ledger() {
-        LedgerState state = only(LedgerState.class, Map.of("codec", given -> TownHarnessLedger.codecOf((Class<?>) given[0])));
+        LedgerState state =
+                only(LedgerState.class, Map.of("codec", given -> TownHarnessLedger.codecOf((Class<?>) given[0])));
         return only(
                 Ledger.class,
                 Map.of(

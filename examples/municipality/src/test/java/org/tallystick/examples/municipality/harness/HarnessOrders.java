@@ -34,7 +34,8 @@ import org.tallystick.model.Hash;
  *
  * @param steps of all orders; shared by the organisation and its auditor
  */
-record HarnessOrders(TownHarnessLedger ledger, HarnessDossiers dossiers, Map<Hash, List<Step>> steps) implements Orders {
+record HarnessOrders(TownHarnessLedger ledger, HarnessDossiers dossiers, Map<Hash, List<Step>> steps)
+        implements Orders {
     /** The preparer signs immediately. */
     Draft prepare(AccountId preparer, OrderKind kind, List<Step> wanted) {
         Operation.require(!wanted.isEmpty(), "NothingToDo");

@@ -32,7 +32,8 @@ import org.tallystick.model.Hash;
  * A signed agreement on a {@link HarnessRegion}, whose statements go straight to the contract. They have no lines, so the client's
  * tasks must not run while one is open.
  */
-public record HarnessDeal(HarnessRegion region, HarnessOrganisation client, HarnessOrganisation supplier, OfferedTerms offer) {
+public record HarnessDeal(
+        HarnessRegion region, HarnessOrganisation client, HarnessOrganisation supplier, OfferedTerms offer) {
     /** The price of the first rate of {@link #terms}, so that ten hours are 1,000 euros. */
     public static final long HOUR = 10_000;
 

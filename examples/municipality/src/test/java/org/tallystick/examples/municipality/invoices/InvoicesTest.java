@@ -92,8 +92,10 @@ class InvoicesTest {
         deal.supplier()
                 .carryOut(new ChangeParticulars(movedTo(TermsDesk.particulars("Gemeente rivierstad"), "Dijk 2")));
         deal.client().carryOut(new ChangeParticulars(movedTo(TermsDesk.particulars("Gemeente waterdam"), "Dam 3")));
-        OfferedTerms amended =
-                TermsBuilder.after(deal.offer()).titleAndDescription("Anders", "").price(0, 1).build();
+        OfferedTerms amended = TermsBuilder.after(deal.offer())
+                .titleAndDescription("Anders", "")
+                .price(0, 1)
+                .build();
         HarnessTerms.agree(amended, deal.client(), deal.supplier());
         region.advanceTo(LocalDate.of(2030, 1, 1));
         deal.client().setAway(true);
@@ -133,7 +135,8 @@ class InvoicesTest {
             deal.client().rejects("NoInvoice", thirdParty.key(), operation);
             deal.client().rejects("NotAllowed", region.account("passer-by"), operation);
         }
-        assertThat(thirdParty.call(new ListInvoices(Optional.empty(), Optional.of(deal.id()), false))
+        assertThat(thirdParty
+                        .call(new ListInvoices(Optional.empty(), Optional.of(deal.id()), false))
                         .invoices())
                 .isEmpty();
     }

@@ -24,8 +24,8 @@ import org.tallystick.contracts.notary.Notary.Notarization;
 import org.tallystick.contracts.notary.Notary.Ownership;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.harness.HarnessKit;
-import org.tallystick.examples.municipality.harness.TownHarnessLedger;
 import org.tallystick.examples.municipality.harness.HarnessService;
+import org.tallystick.examples.municipality.harness.TownHarnessLedger;
 import org.tallystick.examples.municipality.notary.NotaryPart.NotaryAuthorities;
 import org.tallystick.examples.municipality.notary.NotaryPart.ProveRoot;
 import org.tallystick.examples.municipality.notary.NotaryPart.RecordRoot;
@@ -79,7 +79,8 @@ class NotaryPartTest {
     @Test
     void whatTheContractWouldRevertCostsNoTransaction() {
         visit(signed(owner, root(1), Optional.empty()));
-        Signed<Ownership> own = signed(thirdParty, root(2), Optional.of(root(1))).signed();
+        Signed<Ownership> own =
+                signed(thirdParty, root(2), Optional.of(root(1))).signed();
         Signed<Ownership> posing = new Signed<>(own.ledger(), own.contract(), own.statement(), owner, own.signatures());
         long height = harness.nextHeight();
 

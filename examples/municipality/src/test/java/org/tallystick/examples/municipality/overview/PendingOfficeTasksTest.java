@@ -49,7 +49,8 @@ class PendingOfficeTasksTest {
 
     @Test
     void termsWaitForOneBudgetHolderAndThenForTheOther() {
-        OfferedTerms offer = HarnessDeal.terms(region).titleAndDescription("Tweede", "").build();
+        OfferedTerms offer =
+                HarnessDeal.terms(region).titleAndDescription("Tweede", "").build();
         client.carryOut(new ProposeAgreement(offer));
         assertThat(tasks(supplier, supplier.budgetHolder(0)))
                 .containsExactly(WaitingChore.about(ChoreKind.SIGN_TERMS, Optional.of(offer.agreement()), "Tweede", 0));
@@ -127,7 +128,8 @@ class PendingOfficeTasksTest {
 
     @Test
     void aYearWithoutABudgetWaitsForTheClient() {
-        HarnessDeal.signed(region, HarnessDeal.terms(region).term(LocalDate.of(2029, 1, 1), LocalDate.of(2029, 12, 31)));
+        HarnessDeal.signed(
+                region, HarnessDeal.terms(region).term(LocalDate.of(2029, 1, 1), LocalDate.of(2029, 12, 31)));
         assertThat(kinds(client, client.budgetHolder(0))).isEmpty();
 
         region.advanceTo(LocalDate.of(2029, 1, 1));

@@ -63,7 +63,8 @@ class PinsTest {
         AccountId foreign = harness.grant(harness.account("other service"), Entitlement.CLERK, "gouda");
         assertThatThrownBy(() -> harness.call(foreign, new SendPin(PIN))).isInstanceOf(ContractRevert.class);
         harness.call(clerk, new SendPin(PIN));
-        assertThatThrownBy(() -> harness.call(shop, new TryPin(PIN, shop, true))).isInstanceOf(ContractRevert.class);
+        assertThatThrownBy(() -> harness.call(shop, new TryPin(PIN, shop, true)))
+                .isInstanceOf(ContractRevert.class);
     }
 
     private int attempt(boolean isRight) throws ContractRevert {

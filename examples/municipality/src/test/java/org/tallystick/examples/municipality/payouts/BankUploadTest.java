@@ -7,9 +7,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.bank.BankStatement;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.FakeBank;
 import org.tallystick.examples.municipality.demo.FakeBank.Style;
-import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.model.Hash;
 
 class BankUploadTest {

@@ -15,10 +15,10 @@ import org.tallystick.application.KitOperations.ShowOrder;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.demo.Caseworker;
-import org.tallystick.examples.municipality.demo.FamiliesDesk;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.FakeBank;
 import org.tallystick.examples.municipality.demo.FakeBank.Style;
-import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
@@ -49,7 +49,8 @@ class FamilyPayoutsIT {
     }
 
     @Test
-    void aFamilysAccountIsChangedWithFourEyesAndItsStatementsAreErasedWithIt(@TempDir Path directory) throws IOException {
+    void aFamilysAccountIsChangedWithFourEyesAndItsStatementsAreErasedWithIt(@TempDir Path directory)
+            throws IOException {
         try (DemoTown town = DemoTown.start(directory)) {
             payAndErase(town, new Treasury(town));
         }

@@ -46,7 +46,8 @@ class PayeeAccountsTest {
         town.rejects("Iban.OUTSIDE_SEPA", change("TR610000100000000000000001"));
         town.rejects("NothingToDo", change("nl91 abna 0417 1643 00"));
         assertThat(town.warnings(town.officer(change(OTHER_IBAN)))).containsExactly("payouts.familyAccount");
-        assertThat(town.warnings(town.officer(change(HarnessStreet.SHOP.iban())))).contains("payouts.SHARED");
+        assertThat(town.warnings(town.officer(change(HarnessStreet.SHOP.iban()))))
+                .contains("payouts.SHARED");
     }
 
     @Test

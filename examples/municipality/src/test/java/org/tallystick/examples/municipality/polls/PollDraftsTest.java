@@ -61,7 +61,8 @@ class PollDraftsTest {
 
     @Test
     void anOfficerCannotChooseAnIdOrReachAnotherFile() {
-        desk.rejects("NotFound", new SavePollDraft(Optional.of("abcdefghijkmno"), HarnessPolls.outline("A", 20, "Yes")));
+        desk.rejects(
+                "NotFound", new SavePollDraft(Optional.of("abcdefghijkmno"), HarnessPolls.outline("A", 20, "Yes")));
         desk.rejects("NotFound", new FollowPoll("../service"));
     }
 

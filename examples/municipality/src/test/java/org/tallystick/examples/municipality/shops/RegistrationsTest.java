@@ -53,7 +53,8 @@ class RegistrationsTest {
     void aChoiceThatWouldRevertIsNeverSent() {
         assertThatThrownBy(() -> register(OTHER, choice("town", LATER))).hasMessage("NotAllowed");
         assertThatThrownBy(() -> register(SHOP, choice("elsewhere", LATER))).hasMessage("NotAllowed");
-        assertThatThrownBy(() -> register(SHOP, choice("town", SimulatedDesk.NOW))).hasMessage("RequestExpired");
+        assertThatThrownBy(() -> register(SHOP, choice("town", SimulatedDesk.NOW)))
+                .hasMessage("RequestExpired");
         desk.isSigned = false;
         assertThatThrownBy(() -> register(SHOP, choice("town", LATER))).hasMessage("WrongSignature");
         assertThat(desk.drafts).isEmpty();

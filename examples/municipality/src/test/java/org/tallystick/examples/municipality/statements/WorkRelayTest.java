@@ -173,15 +173,16 @@ class WorkRelayTest {
                         .build(),
                 town);
         HarnessTerms.signAsSupplier(work.region, town, outsideSupplier.key(), offer);
-        WorkDraft draft =
-                outsideSupplier.call(new DraftTyped(offer.agreement(), FEBRUARY, HarnessWork.rows("Kees Klein;Clerk;;10")));
-        List<Hash> works =
-                outsideSupplier.call(work.signed(outsideSupplier.key(), draft.batches().get(0)));
+        WorkDraft draft = outsideSupplier.call(
+                new DraftTyped(offer.agreement(), FEBRUARY, HarnessWork.rows("Kees Klein;Clerk;;10")));
+        List<Hash> works = outsideSupplier.call(
+                work.signed(outsideSupplier.key(), draft.batches().get(0)));
         work.region.settle();
         assertThat(work.states(works)).containsExactly(WorkState.ACKNOWLEDGED);
 
         town.call(town.manager(), work.dispute(works, DisputeGround.RATE, "We agreed on an adviser."));
-        ShownWork shown = outsideSupplier.call(new ShowWorkPeriod(offer.agreement(), FEBRUARY))
+        ShownWork shown = outsideSupplier
+                .call(new ShowWorkPeriod(offer.agreement(), FEBRUARY))
                 .works()
                 .get(0);
         assertThat(shown.note()).contains("We agreed on an adviser.");
@@ -192,6 +193,9 @@ class WorkRelayTest {
                 .extracting(PeriodSum::agreement)
                 .containsOnly(offer.agreement());
         town.rejects("NoAgreement", outsideSupplier.key(), new ShowWorkPeriod(work.agreement, FEBRUARY));
-        town.rejects("NotFound", outsideSupplier.key(), work.verdict(outsideSupplier.key(), WorkDecision.WITHDRAW, ofVillage));
+        town.rejects(
+                "NotFound",
+                outsideSupplier.key(),
+                work.verdict(outsideSupplier.key(), WorkDecision.WITHDRAW, ofVillage));
     }
 }

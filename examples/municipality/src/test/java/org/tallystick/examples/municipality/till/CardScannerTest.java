@@ -47,7 +47,8 @@ class CardScannerTest {
         HarnessTown.assertRejected("NotACodeForPaying", this::scan);
         HarnessTown.assertRejected("CardUnusable", () -> scan(town.account("unknown"), coupon));
         assertThat(town.call(street.shop(), new SchemeOfCoupon(coupon)).title()).isEqualTo("Kindpakket");
-        HarnessTown.assertRejected("NotACodeForPaying", () -> town.call(street.shop(), new SchemeOfCoupon(street.key())));
+        HarnessTown.assertRejected(
+                "NotACodeForPaying", () -> town.call(street.shop(), new SchemeOfCoupon(street.key())));
     }
 
     @Test

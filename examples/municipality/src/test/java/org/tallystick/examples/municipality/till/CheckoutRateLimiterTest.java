@@ -15,7 +15,8 @@ class CheckoutRateLimiterTest {
         CheckoutRateLimiter tries = new CheckoutRateLimiter(2, Duration.ofSeconds(10));
         AccountId account = new AccountId(Secrets.random());
 
-        assertThat(Stream.of(0, 5, 9, 10, 11, 12).map(second -> tries.tryAcquire(account, Instant.ofEpochSecond(second))))
+        assertThat(Stream.of(0, 5, 9, 10, 11, 12)
+                        .map(second -> tries.tryAcquire(account, Instant.ofEpochSecond(second))))
                 .containsExactly(true, true, false, true, true, false);
     }
 }

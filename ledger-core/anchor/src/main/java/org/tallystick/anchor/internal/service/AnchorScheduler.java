@@ -7,8 +7,8 @@ import org.tallystick.anchor.HistoryHead;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.contracts.anchors.Anchors.Anchor;
-import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.internal.runtime.ServiceTask;
+import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.Amount;
 
 /**
@@ -60,7 +60,8 @@ public final class AnchorScheduler extends ServiceTask {
     @Override
     protected String describe(String problem) {
         return "This node creates no anchors: " + problem
-                + " (retried automatically). The contract anchors must be active, and the account " + ledger.account() + " needs the role " + Anchors.ANCHORER
+                + " (retried automatically). The contract anchors must be active, and the account " + ledger.account()
+                + " needs the role " + Anchors.ANCHORER
                 + ": tallystick propose anchoring. Once that is approved, it starts within a minute.";
     }
 

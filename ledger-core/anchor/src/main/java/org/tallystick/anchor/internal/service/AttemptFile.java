@@ -42,7 +42,8 @@ final class AttemptFile {
     void write(StampAttempt attempt) throws IOException {
         try {
             OwnerOnlyFile.directory(file.getParent());
-            DurableFile.replace(file, tempFile, out -> out.write(attempt.toBytes().toArray()));
+            DurableFile.replace(
+                    file, tempFile, out -> out.write(attempt.toBytes().toArray()));
         } catch (IOException e) {
             throw new IOException(file + " cannot be written (" + e + ")", e);
         }

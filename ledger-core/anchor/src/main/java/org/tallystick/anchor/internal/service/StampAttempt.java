@@ -22,7 +22,13 @@ import org.tallystick.model.Hash;
  * @param fixed the result, until it is on the ledger
  */
 record StampAttempt(
-        String kind, boolean isRenewal, long covers, Bytes subject, Instant since, Bytes state, Optional<Stamped> fixed) {
+        String kind,
+        boolean isRenewal,
+        long covers,
+        Bytes subject,
+        Instant since,
+        Bytes state,
+        Optional<Stamped> fixed) {
     static final int MAX_BYTES = Witness.MAX_STATE + Anchors.MAX_NOTE + Anchors.MAX_EVIDENCE + 1024;
 
     private static final Bytes MAGIC = Bytes.utf8("tallystick/stamp\1");

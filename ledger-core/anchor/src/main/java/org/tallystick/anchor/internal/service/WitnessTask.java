@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.anchor.Witness;
 import org.tallystick.anchor.Witness.Progress;
 import org.tallystick.contracts.anchors.Anchors;
-import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.internal.runtime.ServiceTask;
+import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.Bytes;
 
 /**
@@ -128,7 +128,8 @@ public final class WitnessTask extends ServiceTask {
                 && fixed.expires().filter(end -> end.isBefore(fixed.time())).isEmpty();
     }
 
-    private boolean submitStamp(StampAttempt attempt, Anchors.Standing standing) throws IOException, InterruptedException {
+    private boolean submitStamp(StampAttempt attempt, Anchors.Standing standing)
+            throws IOException, InterruptedException {
         if (!subjectOnLedger(attempt).equals(Optional.of(attempt.subject()))) {
             file.quarantine();
             return true;
@@ -204,13 +205,14 @@ public final class WitnessTask extends ServiceTask {
                             + end + ". Before then they need a stamp under a certificate that lasts longer: ask the"
                             + " authority for its next one, or add another authority."));
         }
-        missedExpiry.ifPresent(end -> all.add("The witness " + name + " was too late to renew the stamps whose certificate expired at " + end
-                + ". Unless another authority renewed them in time, they no longer prove their dates. A"
- + " restart clears this warning."));
-        quarantined.ifPresent(
-                path -> all.add("The file " + path + " is corrupt, or has a time stamp for a history or witness that this node no longer has."
- + " Unless a recovery or a change of settings explains that, keep it as evidence. Move it"
- + " away to clear this warning."));
+        missedExpiry.ifPresent(end ->
+                all.add("The witness " + name + " was too late to renew the stamps whose certificate expired at " + end
+                        + ". Unless another authority renewed them in time, they no longer prove their dates. A"
+                        + " restart clears this warning."));
+        quarantined.ifPresent(path -> all.add("The file " + path
+                + " is corrupt, or has a time stamp for a history or witness that this node no longer has."
+                + " Unless a recovery or a change of settings explains that, keep it as evidence. Move it"
+                + " away to clear this warning."));
         return all;
     }
 

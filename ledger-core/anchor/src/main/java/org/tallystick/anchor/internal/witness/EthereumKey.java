@@ -59,7 +59,8 @@ public final class EthereumKey {
         BigInteger secret = text.matches() ? new BigInteger(text.group(1), 16) : BigInteger.ZERO;
         if (secret.signum() == 0 || secret.compareTo(CURVE.getN()) >= 0) {
             throw new IOException(
-                    file + " does not contain an Ethereum key of 64 hexadecimal digits; generate one with openssl rand -hex 32");
+                    file
+                            + " does not contain an Ethereum key of 64 hexadecimal digits; generate one with openssl rand -hex 32");
         }
         return new EthereumKey(secret);
     }

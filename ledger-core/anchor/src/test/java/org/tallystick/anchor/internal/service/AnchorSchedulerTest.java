@@ -110,7 +110,8 @@ class AnchorSchedulerTest {
 
     @Test
     void withoutTheRoleNothingIsSentAndHealthSaysWhatToDo() throws Exception {
-        ledger.harness.decide(new AccessContract.Revoke(new AccessContract.Holder(Anchors.ANCHORER, ledger.account, "")));
+        ledger.harness.decide(
+                new AccessContract.Revoke(new AccessContract.Holder(Anchors.ANCHORER, ledger.account, "")));
 
         settle(schedule);
 

@@ -84,7 +84,8 @@ class WitnessTaskTest {
             names = {"HONEST", "SLOW"})
     @Tag("slow")
     void anAuthorityThatFailsOrLiesShowsInHealthAndLosesNoAnchorOverARestart(Behaviour fault) throws Exception {
-        FakeTimeStampAuthority authority = new FakeTimeStampAuthority("Stamps", "seed", ledger::now, Duration.ofDays(730));
+        FakeTimeStampAuthority authority =
+                new FakeTimeStampAuthority("Stamps", "seed", ledger::now, Duration.ofDays(730));
         Anchors.Anchor anchor = ledger.last();
         WitnessTask task = task(authority.witness());
         authority.setBehaviour(fault);

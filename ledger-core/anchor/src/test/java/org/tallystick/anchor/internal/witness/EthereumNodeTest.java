@@ -47,7 +47,8 @@ class EthereumNodeTest {
 
     @Test
     void anErrorBecomesOneShortLine() {
-        EthereumNode node = respondingWith("{'error':{'code':-32000,'message':'no\\n\\u001b[2J" + "x".repeat(5000) + "'}}");
+        EthereumNode node =
+                respondingWith("{'error':{'code':-32000,'message':'no\\n\\u001b[2J" + "x".repeat(5000) + "'}}");
 
         assertThatIOException()
                 .isThrownBy(node::chainId)
@@ -58,7 +59,8 @@ class EthereumNodeTest {
 
     @Test
     void aReceiptWithoutABlockIsNoReceipt() throws IOException {
-        assertThat(respondingWith("{'error':null,'result':{'blockNumber':null}}").blockNumberOf(Hash.ZERO))
+        assertThat(respondingWith("{'error':null,'result':{'blockNumber':null}}")
+                        .blockNumberOf(Hash.ZERO))
                 .isEmpty();
     }
 

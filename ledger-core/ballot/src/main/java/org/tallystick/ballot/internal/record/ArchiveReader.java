@@ -92,7 +92,10 @@ public final class ArchiveReader implements AutoCloseable {
             return Optional.empty();
         }
         Optional<TarHeader> parsed = block.length == TarHeader.BLOCK ? TarHeader.read(block) : Optional.empty();
-        require(parsed.isPresent(), PollFault.ARCHIVE, "byte " + offset + " is not the start of a Belenios archive header");
+        require(
+                parsed.isPresent(),
+                PollFault.ARCHIVE,
+                "byte " + offset + " is not the start of a Belenios archive header");
         TarHeader header = parsed.get();
         require(
                 header.size() <= MAX_FILE_BYTES,

@@ -131,7 +131,10 @@ public final class RecordAudit {
         String location = "event " + chain.length();
         Event event = RecordMessages.read(location, json, Event::of);
         EventChain next = chain.step(event.type(), List.of(), event.payload()).chain();
-        require(next.last().equals(Sha256.hash(json)), PollFault.CHAIN, location + " does not follow from the one before");
+        require(
+                next.last().equals(Sha256.hash(json)),
+                PollFault.CHAIN,
+                location + " does not follow from the one before");
         if (stage == Stage.VOTING && event.type().equals("Ballot")) {
             acceptBallot(location, event);
         } else {

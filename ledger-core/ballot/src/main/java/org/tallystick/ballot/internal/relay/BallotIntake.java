@@ -76,7 +76,8 @@ public final class BallotIntake {
     // Guarded by this. The first three are LRU caches.
     private final Map<String, Rules> rulesByPoll = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
     private final Map<VoterId, Integer> invalidBallots = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
-    private final Map<String, SubmitFailure> lastFailureByPoll = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+    private final Map<String, SubmitFailure> lastFailureByPoll =
+            new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
     private final Map<VoterId, PendingBallot> inFlight = new HashMap<>();
     private final Map<String, Queue<Runnable>> checksByOrganisation = new LinkedHashMap<>(); // in round-robin order
     private boolean closed;
@@ -308,7 +309,9 @@ public final class BallotIntake {
     public Optional<String> warning() {
         Optional<SubmitFailure> last;
         synchronized (this) {
-            last = closed ? Optional.empty() : lastFailureByPoll.values().stream().max(Comparator.comparing(SubmitFailure::at));
+            last = closed
+                    ? Optional.empty()
+                    : lastFailureByPoll.values().stream().max(Comparator.comparing(SubmitFailure::at));
         }
         return last.filter(found -> found.isWithin(WARNING_TIME, clock.instant()))
                 .map(found -> "The relay could not record a valid ballot: " + found.cause()

@@ -71,7 +71,8 @@ final class SeedFiles {
         }
         try {
             SeedNotes noted = SeedNotes.read(content(notes, SeedNotes.MAX_BYTES));
-            return TrusteeSeed.parse(content(seed, TrusteeSeed.LENGTH).toUtf8()).map(found -> new StoredSeed(found, noted));
+            return TrusteeSeed.parse(content(seed, TrusteeSeed.LENGTH).toUtf8())
+                    .map(found -> new StoredSeed(found, noted));
         } catch (MalformedException corrupt) {
             return Optional.empty();
         }

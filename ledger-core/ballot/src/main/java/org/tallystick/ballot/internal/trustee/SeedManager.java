@@ -48,7 +48,8 @@ final class SeedManager {
     Optional<Call<?>> next(PollView view) throws IOException, InterruptedException {
         Phase phase = view.head().phase();
         Optional<SeedFiles.StoredSeed> stored = seedFor(view);
-        Optional<CeremonyParticipant> participant = stored.map(found -> new CeremonyParticipant(view, secretsOf(found, view)));
+        Optional<CeremonyParticipant> participant =
+                stored.map(found -> new CeremonyParticipant(view, secretsOf(found, view)));
         isLost = participant.isEmpty() || !ownsCertificate(participant.get());
         if (isLost) {
             return phase == Phase.CEREMONY
@@ -102,7 +103,8 @@ final class SeedManager {
         return Optional.of(new Endorse(view.poll(), view.trustee(), list.hash()));
     }
 
-    private Optional<Call<?>> count(CeremonyParticipant participant, SeedNotes notes) throws IOException, InterruptedException {
+    private Optional<Call<?>> count(CeremonyParticipant participant, SeedNotes notes)
+            throws IOException, InterruptedException {
         PollView view = participant.view();
         PollAudit own = audit(view);
         AuditedBallots ballots = own.resume(notes.audited());

@@ -20,7 +20,10 @@ record TrusteePollMetrics(boolean awaitsConsent, boolean hasLostSeed, boolean is
                         "Polls that wait for its organisation's consent",
                         count(polls, TrusteePollMetrics::awaitsConsent)),
                 gauge("polls_failing", "Polls whose last step has failed", count(polls, TrusteePollMetrics::isFailing)),
-                gauge("seeds_lost", "Polls for which it has lost its seed", count(polls, TrusteePollMetrics::hasLostSeed)),
+                gauge(
+                        "seeds_lost",
+                        "Polls for which it has lost its seed",
+                        count(polls, TrusteePollMetrics::hasLostSeed)),
                 gauge("ballots_to_audit", "Ballots on the ledger that it has yet to check", unaudited));
     }
 

@@ -159,8 +159,9 @@ final class TrusteePollTask extends ServiceTask {
                     + ", and cannot decrypt. Notify the other trustees, as the result now depends on theirs.");
         }
         if (isUnassigned) {
-            warnings.add("The trustee is not assigned to poll " + poll + ": its seat is not, or no longer, this node's. Notify the other trustees, unless your"
- + " organisation has reassigned it.");
+            warnings.add("The trustee is not assigned to poll " + poll
+                    + ": its seat is not, or no longer, this node's. Notify the other trustees, unless your"
+                    + " organisation has reassigned it.");
         }
         if (exceedsLimits) {
             warnings.add("The ledger's limits are too low for poll " + poll + ", so ballots or the count may fail."

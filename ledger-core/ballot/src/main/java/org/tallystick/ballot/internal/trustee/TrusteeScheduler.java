@@ -94,8 +94,7 @@ public final class TrusteeScheduler extends ServiceTask {
 
     /** The aggregate metrics of all polls. Thread-safe. */
     public List<Metrics.Series> metrics() {
-        return TrusteePollMetrics.series(tasks.values().stream()
-                .flatMap(task -> task.metrics().stream())
-                .toList());
+        return TrusteePollMetrics.series(
+                tasks.values().stream().flatMap(task -> task.metrics().stream()).toList());
     }
 }

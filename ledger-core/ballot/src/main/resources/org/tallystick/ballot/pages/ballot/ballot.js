@@ -114,7 +114,7 @@ function readAnswer(question, message) {
 async function readBallot(election, json) {
   const { election_uuid: uuid, election_hash: fingerprint, credential, answers, signature } = parseObject(json);
   const isOfElection = uuid === election.uuid && fingerprint === election.fingerprint;
-  check(isOfElection, 'a ballot is of another election', 'OTHER_ELECTION');
+  check(isOfElection, 'a ballot belongs to another election', 'OTHER_ELECTION');
   const messages = listOf(answers, election.questions.length);
   return {
     credential,

@@ -25,21 +25,21 @@ import { readElection, toCompact } from './election.js';
 /** @typedef {{number: number, tracker: string, at: string}} ProvenVote the ballot that counts for a credential */
 
 /**
- * @typedef {object} Patience
+ * @typedef {object} Timeouts
  * @property {number} answer the response timeout, in milliseconds
  * @property {number} retry milliseconds between two rounds of sending a ballot
  */
 
 const CONTRACT = 'poll';
-const PATIENCE = { answer: 12_000, retry: 2_000 };
+const TIMEOUTS = { answer: 12_000, retry: 2_000 };
 const ROUNDS = 3;
 const MAX_RELAYS = 16;
 const MAX_POLLS = 1_000;
-const MAX_ANSWER_BYTES = 1 << 20;
+const MAX_RESPONSE_BYTES = 1 << 20;
 const POLL_ID = /^[1-9A-HJ-NP-Za-km-z]{14,32}$/;
 
 /** Non-retryable rejections. They are unproven, so they count only if no relay contradicts them. */
-const LASTING_REFUSALS = ['NOT_OPEN_YET', 'CLOSED', 'TOO_MANY_TRIES'];
+const PERMANENT_REJECTIONS = ['NOT_OPEN_YET', 'CLOSED', 'TOO_MANY_TRIES'];
 
 /** @param {unknown} id */
 const isPollId = (id) => typeof id === 'string' && POLL_ID.test(id);
@@ -59,7 +59,7 @@ function voteIn({ value }) {
 export class Relays {
   #urls;
   #trust;
-  #patience;
+  #timeouts;
   #connect;
 
   /** @type {Map<string, Client>} by the URL of their relay */
@@ -68,12 +68,12 @@ export class Relays {
   /**
    * @param {string[]} urls each ends with `/relay`
    * @param {Trust & {chainId: string}} trust
-   * @param {{patience?: Patience, connectTo?: typeof connect}} [ways]
+   * @param {{timeouts?: Timeouts, connectTo?: typeof connect}} [ways]
    */
-  constructor(urls, trust, { patience = PATIENCE, connectTo = connect } = {}) {
+  constructor(urls, trust, { timeouts = TIMEOUTS, connectTo = connect } = {}) {
     this.#urls = [...new Set(urls)].slice(0, MAX_RELAYS);
     this.#trust = trust;
-    this.#patience = patience;
+    this.#timeouts = timeouts;
     this.#connect = connectTo;
   }
 
@@ -87,8 +87,8 @@ export class Relays {
    */
   static async around(url, trust = {}, { connectTo = connect } = {}) {
     const [chainId, others] = await Promise.all([
-      trust.chainId ?? ask(`${url}/health/ready`, PATIENCE).then((health) => health.chainId),
-      ask(`${url}/others`, PATIENCE).catch(() => undefined),
+      trust.chainId ?? ask(`${url}/health/ready`, TIMEOUTS).then((health) => health.chainId),
+      ask(`${url}/others`, TIMEOUTS).catch(() => undefined),
     ]);
     if (typeof chainId !== 'string') {
       throw new LedgerError('UNREACHABLE', `${url} names no ledger`);
@@ -131,7 +131,7 @@ export class Relays {
    */
   async listPolls() {
     const listAt = async (/** @type {string} */ url, /** @type {number} */ place) => {
-      const { polls } = await ask(`${url}/polls`, this.#patience);
+      const { polls } = await ask(`${url}/polls`, this.#timeouts);
       return { place, polls: Array.isArray(polls) ? polls.slice(0, MAX_POLLS).filter(isPollId) : [] };
     };
     const isProved = (/** @type {string} */ poll) => this.proveRow('heads', { poll }).then(exists, () => false);
@@ -157,7 +157,7 @@ export class Relays {
   async takesBallots({ head, terms, proof }) {
     const hasBegunAt = (/** @type {string} */ time) => Date.parse(time) >= Date.parse(terms.opens);
     const confirm = async (/** @type {string} */ url) =>
-      hasBegunAt((await ask(`${url}/health/ready`, this.#patience)).time) || Promise.reject(new Error('not yet'));
+      hasBegunAt((await ask(`${url}/health/ready`, this.#timeouts)).time) || Promise.reject(new Error('not yet'));
     return head.phase === 'OPEN' && (hasBegunAt(proof.time) || Promise.any(this.#urls.map(confirm)).catch(() => false));
   }
 
@@ -174,9 +174,9 @@ export class Relays {
     /** @type {Promise<ProvenRow>[]} */
     const answers = [];
     const sufficientAt = async (/** @type {string} */ url) => {
-      const answer = this.#proveAt(url, table, key);
-      answers.push(answer);
-      const row = await answer;
+      const reply = this.#proveAt(url, table, key);
+      answers.push(reply);
+      const row = await reply;
       checkProven(suffices(row), 'the row may be out of date');
       return { url, row };
     };
@@ -260,14 +260,14 @@ export class Relays {
    */
   async cast(poll, { credential, bytes }) {
     for (let round = 0; round < ROUNDS; round++) {
-      await pause(round * this.#patience.retry);
+      await pause(round * this.#timeouts.retry);
       const answers = new Set();
       for (const url of this.#urls) {
-        const answer = await ask(`${url}/polls/${poll}/ballots`, this.#patience, bytes).catch(() => undefined);
-        if (!answer) {
+        const reply = await ask(`${url}/polls/${poll}/ballots`, this.#timeouts, bytes).catch(() => undefined);
+        if (!reply) {
           continue;
         }
-        answers.add(answer.reason);
+        answers.add(reply.reason);
         const row = await this.#proveAt(url, 'voters', { poll, credential }).catch(() => undefined);
         const vote = row && voteIn(row);
         if (vote) {
@@ -276,7 +276,7 @@ export class Relays {
         }
       }
       const [reason] = answers;
-      if (answers.size === 1 && LASTING_REFUSALS.includes(reason)) {
+      if (answers.size === 1 && PERMANENT_REJECTIONS.includes(reason)) {
         throw new LedgerError(reason, 'the relays refuse the ballot');
       }
     }
@@ -306,7 +306,7 @@ export class Relays {
       this.#clients.set(url, client);
       return client.proveRow(CONTRACT, table, key);
     };
-    return inTime(prove(), url, this.#patience);
+    return inTime(prove(), url, this.#timeouts);
   }
 
   /**
@@ -314,7 +314,7 @@ export class Relays {
    * @param {Trust & {chainId: string}} trust
    */
   #like(urls, trust) {
-    return new Relays(urls, trust, { patience: this.#patience, connectTo: this.#connect });
+    return new Relays(urls, trust, { timeouts: this.#timeouts, connectTo: this.#connect });
   }
 
   /** @param {string} url */
@@ -338,7 +338,7 @@ async function fulfilled(promises) {
  * @template T
  * @param {Promise<T>} work
  * @param {string} url
- * @param {Patience} patience
+ * @param {Timeouts} timeouts
  * @returns {Promise<T>}
  */
 function inTime(work, url, { answer }) {
@@ -351,15 +351,15 @@ function inTime(work, url, { answer }) {
 /**
  * A request that says nothing of its sender. It is a POST if it has a body.
  * @param {string} url
- * @param {Patience} patience
+ * @param {Timeouts} timeouts
  * @param {Uint8Array<ArrayBuffer>} [body]
  * @returns {Promise<Record<string, any>>} the JSON of the response, whatever its status
  */
-function ask(url, patience, body) {
+function ask(url, timeouts, body) {
   /** @type {RequestInit} */
   const options = { credentials: 'omit', cache: 'no-store', redirect: 'error', referrerPolicy: 'no-referrer' };
-  const answer = fetch(url, { ...options, method: body ? 'POST' : 'GET', body })
-    .then(async (response) => ({ ...(await readJson(response, MAX_ANSWER_BYTES)) }))
-    .catch((cause) => Promise.reject(new LedgerError('UNREACHABLE', `${url} does not answer`, { cause })));
-  return inTime(answer, url, patience);
+  const reply = fetch(url, { ...options, method: body ? 'POST' : 'GET', body })
+    .then(async (response) => ({ ...(await readJson(response, MAX_RESPONSE_BYTES)) }))
+    .catch((cause) => Promise.reject(new LedgerError('UNREACHABLE', `${url} does not respond`, { cause })));
+  return inTime(reply, url, timeouts);
 }

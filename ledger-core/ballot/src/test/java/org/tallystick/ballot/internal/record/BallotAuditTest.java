@@ -50,7 +50,8 @@ class BallotAuditTest {
 
     @Test
     void aRejectedBallotIsNamedAndAddsNothing() {
-        Bytes twice = new BallotEncryptor(poll.election()).encrypt(SyntheticPollRecord.code(0), List.of(List.of(0, 1, 1)));
+        Bytes twice =
+                new BallotEncryptor(poll.election()).encrypt(SyntheticPollRecord.code(0), List.of(List.of(0, 1, 1)));
 
         assertRejects(PollFault.UNLISTED_CREDENTIAL, () -> count(poll.json(poll.ballot(2, 0))));
         assertRejects(PollFault.OVERALL_PROOF, () -> count(poll.json(twice)));

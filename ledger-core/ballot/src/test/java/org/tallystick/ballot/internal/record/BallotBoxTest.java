@@ -33,7 +33,10 @@ class BallotBoxTest {
     private Election election(int min, int max, boolean blank) {
         Bytes key = group.encode(group.multiply(group.generator(), group.scalar(1234)));
         return new Election(
-                SyntheticPollRecord.UUID, Hash.ZERO, key, List.of(new Question("?", List.of("a", "b", "c"), min, max, blank)));
+                SyntheticPollRecord.UUID,
+                Hash.ZERO,
+                key,
+                List.of(new Question("?", List.of("a", "b", "c"), min, max, blank)));
     }
 
     private static BallotEncryptor maker(Election election) {

@@ -41,7 +41,8 @@ class DecryptionsTest {
         assertThat(decryptions.isProved(record.keys.get(0), record.decryption(1, 5)))
                 .isTrue();
         assertThat(decryptions.counts(ofFirstAndThird(5), 1)).isEmpty();
-        assertThat(decryptions.yieldCounts(ofFirstAndThird(5), List.of(0L, 1L, 0L))).isFalse();
+        assertThat(decryptions.yieldCounts(ofFirstAndThird(5), List.of(0L, 1L, 0L)))
+                .isFalse();
     }
 
     @Test

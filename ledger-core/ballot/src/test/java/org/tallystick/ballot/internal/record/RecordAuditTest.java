@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.poll.PollFault;
 
 class RecordAuditTest {
-    private final SyntheticPollRecord record = new SyntheticPollRecord().setup().vote(0, 0, 1).vote(1, 1, 1);
+    private final SyntheticPollRecord record =
+            new SyntheticPollRecord().setup().vote(0, 0, 1).vote(1, 1, 1);
     private final RecordAudit audit = RecordAudit.ofFirstBallots();
 
     private void feed() throws RecordRejected, IOException {

@@ -33,7 +33,8 @@ class RelayLinkTest {
             502 | <html>               | BUSY
             """)
     void aResponseWithoutAVerdictMeansRetry(int status, String body, Verdict expected) throws IOException {
-        assertThat(respondingWith(status, body).cast("Referendum2345", Bytes.EMPTY)).isEqualTo(expected);
+        assertThat(respondingWith(status, body).cast("Referendum2345", Bytes.EMPTY))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest

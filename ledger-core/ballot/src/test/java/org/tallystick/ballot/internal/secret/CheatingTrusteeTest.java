@@ -36,6 +36,7 @@ class CheatingTrusteeTest {
                 .isTrue();
 
         sealed.set(1, all.get(1).falseShareFor(certificates.get(0)));
-        assertThat(first.honest.receive(certificates, commitments, sealed)).isEqualTo(new TrusteeSecrets.InvalidShare(2));
+        assertThat(first.honest.receive(certificates, commitments, sealed))
+                .isEqualTo(new TrusteeSecrets.InvalidShare(2));
     }
 }

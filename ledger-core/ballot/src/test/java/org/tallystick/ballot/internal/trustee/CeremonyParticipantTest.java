@@ -52,7 +52,8 @@ class CeremonyParticipantTest {
 
         assertThat(participants.get(0).next()).isEmpty();
         assertThat(participants.get(0).keyShare().verificationKey())
-                .isEqualTo(participants.get(0)
+                .isEqualTo(participants
+                        .get(0)
                         .view()
                         .messages(Step.VERIFICATION_KEY)
                         .get(0)
@@ -64,7 +65,8 @@ class CeremonyParticipantTest {
         allTake(2);
         for (int trustee = 1; trustee <= 4; trustee++) {
             Deal deal = (Deal) participants.get(trustee - 1).next().orElseThrow();
-            poll.send(trustee, trustee == 3 ? new Deal(poll.id, 1, 3, deal.commitments(), PollFixture.shares(4)) : deal);
+            poll.send(
+                    trustee, trustee == 3 ? new Deal(poll.id, 1, 3, deal.commitments(), PollFixture.shares(4)) : deal);
         }
 
         assertThat(participants.get(0).next()).contains(new Complain(poll.id, 1, 1, 3));

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contracts.poll.PollRecords.Phase;
@@ -187,7 +187,8 @@ class TrusteePollTaskTest {
         assertThat(trustee.warnings()).isEmpty();
 
         poll.harness.order(
-                PollFixture.office(1), new Consent(poll.id, poll.head().terms(), PollDraft.organisation(1), poll.relay));
+                PollFixture.office(1),
+                new Consent(poll.id, poll.head().terms(), PollDraft.organisation(1), poll.relay));
         trustee.step();
 
         assertThat(trustee.warnings()).contains("is not assigned", poll.id);

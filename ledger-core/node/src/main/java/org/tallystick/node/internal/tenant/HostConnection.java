@@ -104,7 +104,8 @@ public final class HostConnection implements AutoCloseable {
         out.writeUTF(ownId);
         out.flush();
         if (in.readInt() != VERSION) {
-            throw new IOException("the other host runs a version of Tallystick with an incompatible migration protocol");
+            throw new IOException(
+                    "the other host runs a version of Tallystick with an incompatible migration protocol");
         }
         peerId = in.readUTF();
     }

@@ -20,8 +20,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
+import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.spi.transport.TransportException;
 
 /** Transport between an organisation's hosts: outbound connections and the listening port. Thread-safe. */

@@ -65,7 +65,8 @@ public final class InitialRolesService implements LedgerService {
     }
 
     /** Stores the pending grants in a tenant or staging directory; {@code proposer} is the first founding member's account. */
-    public static void savePending(Path directory, AccountId proposer, Instant now, List<Grant> grants) throws IOException {
+    public static void savePending(Path directory, AccountId proposer, Instant now, List<Grant> grants)
+            throws IOException {
         List<Map<String, Object>> items = grants.stream()
                 .map(grant -> object(
                         "role", grant.holder().role(),
@@ -132,7 +133,8 @@ public final class InitialRolesService implements LedgerService {
     }
 
     /** Returns what this host is waiting for; empty when it is done. */
-    private Optional<String> vote(Ledger ledger, PendingGrants pending) throws InterruptedException, ExecutionException {
+    private Optional<String> vote(Ledger ledger, PendingGrants pending)
+            throws InterruptedException, ExecutionException {
         if (!ledger.health().isRunning()) {
             return Optional.of("calls cannot become final");
         }

@@ -193,7 +193,8 @@ public record TenantFiles(Path home) {
     /** Fails if a tenant's files are not here. They may be on a volume that is not mounted, and would stay behind there. */
     public void requirePresent(TenantRecord tenant) throws IOException {
         Path directory = of(tenant.name());
-        if (Files.notExists(stagingDirectoryOf(tenant)) && FileTrees.namesIn(directory).isEmpty()) {
+        if (Files.notExists(stagingDirectoryOf(tenant))
+                && FileTrees.namesIn(directory).isEmpty()) {
             throw missingVolume(directory, directory);
         }
     }
@@ -223,8 +224,9 @@ public record TenantFiles(Path home) {
     }
 
     private static LedgerException missingVolume(Path part, Path directory) {
-        return new LedgerException(part + " is absent or empty; mount its volume. If its files are permanently lost, create the empty"
- + " file " + directory.resolve(LOST));
+        return new LedgerException(
+                part + " is absent or empty; mount its volume. If its files are permanently lost, create the empty"
+                        + " file " + directory.resolve(LOST));
     }
 
     /** As {@link #requireAllVolumes}, unless it is {@link #remove} that has taken the files. */

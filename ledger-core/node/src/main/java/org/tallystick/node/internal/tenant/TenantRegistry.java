@@ -191,8 +191,9 @@ public final class TenantRegistry implements AutoCloseable {
         Optional<TenantRecord> known = of(wanted.chain());
         Stage stage = known.map(TenantRecord::stage).orElse(Stage.AWAY);
         if (stage == Stage.DESTROYING || stage == Stage.DESTROYED) {
-            return Optional.of("the ledger " + wanted.chain() + " was destroyed on " + self + " with its votes, so this validator could equivocate; create one with another name, or from"
- + " a newer template");
+            return Optional.of("the ledger " + wanted.chain() + " was destroyed on " + self
+                    + " with its votes, so this validator could equivocate; create one with another name, or from"
+                    + " a newer template");
         } else if (stage == Stage.HERE
                 || (stage.hasFiles() && !known.get().name().equals(wanted.name()))) {
             return Optional.of(
@@ -225,7 +226,8 @@ public final class TenantRegistry implements AutoCloseable {
             throw new LedgerException("the ledger is moving from " + self + " to " + known.holder());
         } else if (!known.holder().id().equals(claim.holder().id()) && !declaredLosses.contains(lossCode)) {
             throw new LedgerException("the ledger was created on, or has moved to, " + known.holder()
-                    + "; continue there. Only if that host is permanently lost, add the tenant's setting declare-loss=" + lossCode);
+                    + "; continue there. Only if that host is permanently lost, add the tenant's setting declare-loss="
+                    + lossCode);
         }
         put(claim.in(Stage.AWAY, known.generation(), claim.holder()));
         return known.generation();

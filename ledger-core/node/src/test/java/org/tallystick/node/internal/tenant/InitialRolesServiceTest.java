@@ -121,7 +121,8 @@ class InitialRolesServiceTest {
     /** Runs a host until its task is complete. */
     private void finish(LedgerService host) {
         try (host) {
-            until(() -> InitialRolesService.of(directory, own -> own.account(FIRST)).isEmpty());
+            until(() ->
+                    InitialRolesService.of(directory, own -> own.account(FIRST)).isEmpty());
             assertThat(host.warnings()).isEmpty();
         }
     }

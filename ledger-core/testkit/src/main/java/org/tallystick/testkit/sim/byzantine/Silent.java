@@ -35,7 +35,8 @@ public record Silent() implements ByzantineBehaviour {
                     finals++;
                 }
                 honest.handle(event, effect -> {
-                    if (finals < BLOCKS_BEFORE_SILENCE || !(effect instanceof Effect.Send || effect instanceof Effect.Broadcast)) {
+                    if (finals < BLOCKS_BEFORE_SILENCE
+                            || !(effect instanceof Effect.Send || effect instanceof Effect.Broadcast)) {
                         effects.accept(effect);
                     }
                 });

@@ -9,7 +9,9 @@ record Amnesia() implements Fault {
 
     @Override
     public void start(FaultInjection injection) {
-        injection.cluster().truncateJournal(injection.number(), 1 + injection.random().nextInt(6));
+        injection
+                .cluster()
+                .truncateJournal(injection.number(), 1 + injection.random().nextInt(6));
     }
 
     @Override

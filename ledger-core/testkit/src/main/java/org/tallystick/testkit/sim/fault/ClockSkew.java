@@ -18,7 +18,8 @@ record ClockSkew(double seconds) implements Fault {
 
     @Override
     public void start(FaultInjection injection) {
-        injection.machine().clock().setOffset((long) (injection.random().nextBoolean() ? seconds * 1e3 : -seconds * 1e3));
+        injection.machine().clock().setOffset((long)
+                (injection.random().nextBoolean() ? seconds * 1e3 : -seconds * 1e3));
     }
 
     @Override

@@ -11,9 +11,12 @@ record CrashInCommit() implements Fault {
 
     @Override
     public void start(FaultInjection injection) {
-        injection.cluster()
+        injection
+                .cluster()
                 .crashDuring(
-                        injection.number(), SimDisk.Target.COMMIT, injection.random().nextInt(4));
+                        injection.number(),
+                        SimDisk.Target.COMMIT,
+                        injection.random().nextInt(4));
     }
 
     @Override

@@ -11,9 +11,12 @@ record CrashInSync() implements Fault {
 
     @Override
     public void start(FaultInjection injection) {
-        injection.cluster()
+        injection
+                .cluster()
                 .crashDuring(
-                        injection.number(), SimDisk.Target.JOURNAL, injection.random().nextInt(4));
+                        injection.number(),
+                        SimDisk.Target.JOURNAL,
+                        injection.random().nextInt(4));
     }
 
     @Override

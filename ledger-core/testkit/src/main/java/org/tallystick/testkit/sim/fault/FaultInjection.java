@@ -23,7 +23,8 @@ public final class FaultInjection {
      * @param active whether it has started and not ended
      * @param relink reconfigures all links
      */
-    public FaultInjection(SimCluster cluster, int machine, long duration, long seed, BooleanSupplier active, Runnable relink) {
+    public FaultInjection(
+            SimCluster cluster, int machine, long duration, long seed, BooleanSupplier active, Runnable relink) {
         this.cluster = cluster;
         this.machine = machine;
         this.duration = duration;

@@ -62,7 +62,10 @@ record MembershipChange(Kind kind) implements Fault {
 
     private static List<Change> remove(FaultInjection injection, LedgerConfig now) {
         boolean spare = now.validators().size() > injection.cluster().shape().validators();
-        return spare ? List.of(new Change.RemoveValidator(targetValidator(injection, now).key())) : List.of();
+        return spare
+                ? List.of(new Change.RemoveValidator(
+                        targetValidator(injection, now).key()))
+                : List.of();
     }
 
     private static List<Change> replace(FaultInjection injection, SimGovernors governors, LedgerConfig now) {

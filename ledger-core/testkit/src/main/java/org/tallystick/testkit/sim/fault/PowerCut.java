@@ -19,7 +19,8 @@ record PowerCut() implements Fault {
     public void end(FaultInjection injection) {
         SplittableRandom random = injection.random();
         for (SimMachine machine : injection.cluster().machines()) {
-            injection.cluster()
+            injection
+                    .cluster()
                     .scheduler()
                     .after(
                             random.nextLong(3_000_000_000L),

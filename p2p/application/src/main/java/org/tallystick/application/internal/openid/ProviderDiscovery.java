@@ -63,7 +63,8 @@ final class ProviderDiscovery {
         URI address = URI.create(issuer.toString().replaceFirst("/$", "") + "/.well-known/openid-configuration");
         OIDCProviderMetadata metadata = OIDCProviderMetadata.parse(http.get(address));
         if (!metadata.getIssuer().getValue().equals(issuer.toString())) {
-            throw new ParseException("it declares the issuer " + metadata.getIssuer() + ", which differs from the configured issuer");
+            throw new ParseException(
+                    "it declares the issuer " + metadata.getIssuer() + ", which differs from the configured issuer");
         }
         Stream<URI> required = Stream.of(
                 metadata.getAuthorizationEndpointURI(), metadata.getTokenEndpointURI(), metadata.getJWKSetURI());

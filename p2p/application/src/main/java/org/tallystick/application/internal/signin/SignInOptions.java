@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.application.signin.IdentityProvider;
 import org.tallystick.application.signin.DemoIdentityProvider;
+import org.tallystick.application.signin.IdentityProvider;
 import org.tallystick.application.signin.OpenIdProvider;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.node.NodeApplication.Option;
@@ -19,18 +19,21 @@ import org.tallystick.node.NodeApplication.Values;
 public final class SignInOptions {
     private static final String DEMO_PROVIDER = "made-up";
 
-    private static final Option PROVIDER = option("provider", "", "the OpenID Connect issuer, or made-up for demo users");
+    private static final Option PROVIDER =
+            option("provider", "", "the OpenID Connect issuer, or made-up for demo users");
     private static final Option CLIENT_ID = option("client-id", "", "the application's client id at the provider");
     private static final Option CLIENT_KEY = option("client-key", "", "a PEM file with the client's RSA key");
     private static final Option CLIENT_SECRET = option("client-secret-file", "", "a file with the client's secret");
     private static final Option SCOPES = option("scopes", "profile", "the scopes to request, separated by spaces");
     private static final Option LEVELS = option("levels", "", "the accepted acr values, separated by spaces");
-    private static final Option SUBJECT = option("subject-claim", "sub", "the claim that permanently identifies a user");
+    private static final Option SUBJECT =
+            option("subject-claim", "sub", "the claim that permanently identifies a user");
     private static final Option NAME = option("name-claim", "name", "the claim with a person's name");
     private static final Option GROUPS = option("groups-claim", "groups", "the claim with a person's groups");
     private static final Option MAX_AGE = option("max-age-minutes", "", "the maximum age of a session at the provider");
     private static final Option ROLES = option("roles", "", "the roles of groups, as GROUP=ROLE; GROUP=ROLE");
-    private static final Option SUPERVISOR = option("supervisor", "", "the role that may lock users out; all roles if empty");
+    private static final Option SUPERVISOR =
+            option("supervisor", "", "the role that may lock users out; all roles if empty");
     private static final Option LIFETIME = option("minutes", "540", "the session lifetime");
     private static final Option PERSONS = option("made-up-persons", "", "the demo users, as NAME=ROLE; NAME=ROLE");
     private static final Option IN_PUBLIC =

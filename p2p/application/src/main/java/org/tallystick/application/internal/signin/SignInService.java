@@ -11,10 +11,10 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Request;
 import org.tallystick.application.Staff;
 import org.tallystick.application.WriteRequest;
+import org.tallystick.application.signin.DemoIdentityProvider;
 import org.tallystick.application.signin.IdentityProvider;
 import org.tallystick.application.signin.IdentityProvider.Attempt;
 import org.tallystick.application.signin.IdentityProvider.Authenticated;
-import org.tallystick.application.signin.DemoIdentityProvider;
 import org.tallystick.application.signin.StaffSignIn.BeginSignIn;
 import org.tallystick.application.signin.StaffSignIn.FinishSignIn;
 import org.tallystick.application.signin.StaffSignIn.LetBackIn;
@@ -119,7 +119,8 @@ public final class SignInService {
     }
 
     private boolean isLockedOut(Hash person) {
-        return kit.hasRole(new AccountId(person), StaffRoles.LOCKOUT_ROLE) || hasOrphanedLockout(roles.lockoutOf(person));
+        return kit.hasRole(new AccountId(person), StaffRoles.LOCKOUT_ROLE)
+                || hasOrphanedLockout(roles.lockoutOf(person));
     }
 
     /** A role becomes invalid when its grantor is removed. A lockout must not, or rotating the service key would lift it. */

@@ -33,7 +33,8 @@ final class StaffNames {
         try {
             clerk.file(current.map(version -> version.revise(wanted)).orElseGet(() -> Edit.create(person, wanted)));
         } catch (RuntimeException e) {
-            if (!VersionConflicts.isConflict(e)) { // a conflict means that another browser of this user has filed the name
+            if (!VersionConflicts.isConflict(
+                    e)) { // a conflict means that another browser of this user has filed the name
                 throw e;
             }
         }

@@ -78,11 +78,11 @@ export function read(operation, fields = {}, client = session.client) {
  * @throws {LedgerError} the server's rejection, or OutcomeUnknown
  */
 export async function write(operation, fields = {}, { client = session.client } = {}) {
-  const answer = await sendWrite(client, operation, fields);
-  for (const draft of ordersIn(answer)) {
+  const reply = await sendWrite(client, operation, fields);
+  for (const draft of ordersIn(reply)) {
     await signDraft(client, draft);
   }
-  return answer;
+  return reply;
 }
 
 /**
@@ -101,19 +101,19 @@ export async function signAndWrite(operation, { contract, statement, fields }, o
 
 /**
  * Whether a write's response is or contains an order that awaits four-eyes approval.
- * @param {any} answer
+ * @param {any} reply
  * @returns {boolean}
  */
-export function isWaitingOrder(answer) {
-  return ordersIn(answer).length > 0;
+export function isWaitingOrder(reply) {
+  return ordersIn(reply).length > 0;
 }
 
 /**
- * @param {any} answer of a write
+ * @param {any} reply of a write
  * @returns {string[]} the drafts of orders that it is, or has as members
  */
-function ordersIn(answer) {
-  const candidates = [answer, ...Object.values(answer ?? {}).flat()];
+function ordersIn(reply) {
+  const candidates = [reply, ...Object.values(reply ?? {}).flat()];
   return candidates.map((candidate) => candidate?.draftOrder).filter(Boolean);
 }
 
@@ -126,10 +126,10 @@ function ordersIn(answer) {
 export function quickly(request) {
   /** @type {ReturnType<typeof setTimeout>} */
   let timer;
-  const patience = new Promise((resolve) => {
+  const timeout = new Promise((resolve) => {
     timer = setTimeout(resolve, CUSTOMER_TIMEOUT);
   });
-  return Promise.race([request, patience.then(() => refuse('UNREACHABLE'))]).finally(() => clearTimeout(timer));
+  return Promise.race([request, timeout.then(() => refuse('UNREACHABLE'))]).finally(() => clearTimeout(timer));
 }
 
 /**
@@ -141,9 +141,9 @@ export async function readOrRecall(operation) {
   const key = storageKey(`${ownAccount()} ${operation}`);
   const stored = localStorage.getItem(key);
   try {
-    const answer = await (stored ? quickly(read(operation)) : read(operation));
-    localStorage.setItem(key, JSON.stringify(answer));
-    return answer;
+    const reply = await (stored ? quickly(read(operation)) : read(operation));
+    localStorage.setItem(key, JSON.stringify(reply));
+    return reply;
   } catch (error) {
     if (stored && isUnreachable(error)) {
       return JSON.parse(stored);

@@ -114,8 +114,8 @@ export async function redraw(message, path) {
  * @returns {Promise<void>}
  */
 export async function saveAndRedraw(operation, fields, message = t('common.saved'), path) {
-  const answer = await write(operation, fields);
-  await redraw(isWaitingOrder(answer) ? waitsForColleague() : message, path);
+  const response = await write(operation, fields);
+  await redraw(isWaitingOrder(response) ? waitsForColleague() : message, path);
 }
 
 /**

@@ -79,7 +79,10 @@ final class ScriptedProvider implements AutoCloseable {
     void issue(ECKey key, JWTClaimsSet.Builder claims) throws JOSEException {
         respond("/keys", 200, new JWKSet(key).toString());
         String token = sign(key, claims).serialize();
-        respond("/token", 200, "{\"token_type\":\"Bearer\",\"access_token\":\"access\",\"id_token\":\"" + token + "\"}");
+        respond(
+                "/token",
+                200,
+                "{\"token_type\":\"Bearer\",\"access_token\":\"access\",\"id_token\":\"" + token + "\"}");
     }
 
     List<Received> receivedAt(String path) {

@@ -44,6 +44,7 @@ class StaffNamesTest {
         keepFailingWith(Operation.rejection("Overtaken"));
         keepFailingWith(new RevertedException("Overtaken", ""));
 
-        assertThatThrownBy(() -> keepFailingWith(Operation.rejection("TooLarge"))).hasMessage("TooLarge");
+        assertThatThrownBy(() -> keepFailingWith(Operation.rejection("TooLarge")))
+                .hasMessage("TooLarge");
     }
 }

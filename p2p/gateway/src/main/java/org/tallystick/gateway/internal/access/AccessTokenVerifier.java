@@ -103,18 +103,19 @@ final class AccessTokenVerifier {
         if (!areKeysOf(token.account(), token.signatures())) {
             throw HttpProblem.unauthorized(
                     "WRONG_SIGNERS",
-                    "the signers are not the current keys of account " + token.account() + ", or are duplicated or too few");
+                    "the signers are not the current keys of account " + token.account()
+                            + ", or are duplicated or too few");
         }
     }
 
-    private void requireSigned(
-            AccessToken token, List<TransactionSignature> signatures, List<URI> gatewayAddresses) {
+    private void requireSigned(AccessToken token, List<TransactionSignature> signatures, List<URI> gatewayAddresses) {
         List<String> origins = originsOf(gatewayAddresses);
         if (areSignedFor(verifier, ledger.chainId(), origins, token, signatures)) {
             return;
         }
         String expected = origins.isEmpty() ? "an address of this gateway" : String.join(" or ", origins);
-        throw HttpProblem.unauthorized("BAD_SIGNATURE", "the access token is not signed for this ledger and " + expected);
+        throw HttpProblem.unauthorized(
+                "BAD_SIGNATURE", "the access token is not signed for this ledger and " + expected);
     }
 
     private static boolean areValid(SignatureVerifier verifier, List<TransactionSignature> signatures, byte[] message) {

@@ -11,11 +11,11 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.access.ReaderSessionCache.DatedDecision;
 import org.tallystick.gateway.internal.access.ReaderSessionCache.Session;
-import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.gateway.internal.response.HttpProblem;
+import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.FairWorker;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
@@ -67,7 +67,8 @@ public final class ReaderAuthorizer implements RequestAuthorizer {
 
     /** Returns the error for a request that needs an access token and has none. */
     public static HttpProblem missingToken() {
-        return HttpProblem.unauthorized("NO_STATEMENT", "authentication required: send an access token as Authorization: Bearer");
+        return HttpProblem.unauthorized(
+                "NO_STATEMENT", "authentication required: send an access token as Authorization: Bearer");
     }
 
     /**

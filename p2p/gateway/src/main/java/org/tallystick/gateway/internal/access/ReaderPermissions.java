@@ -65,7 +65,8 @@ final class ReaderPermissions {
      * fair share.
      */
     private String groupOfGuest(AccountId guest, ScopedRole role) {
-        Optional<AccountId> sponsor = ledger.state().queryBlocking(new AccessContract.SponsorOf(roleQuery(guest, role)));
+        Optional<AccountId> sponsor =
+                ledger.state().queryBlocking(new AccessContract.SponsorOf(roleQuery(guest, role)));
         return sponsor.flatMap(this::organisationOf).orElse(GUESTS_OF_GOVERNORS);
     }
 

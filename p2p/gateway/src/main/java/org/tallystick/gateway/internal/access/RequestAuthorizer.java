@@ -1,10 +1,10 @@
 package org.tallystick.gateway.internal.access;
 
 import java.util.concurrent.CompletableFuture;
-import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.gateway.internal.response.HttpProblem;
 
 /** Authorizes requests to non-public routes. Thread-safe and non-blocking. */
 public interface RequestAuthorizer {

@@ -279,7 +279,10 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
 
     public List<Metrics.Series> metrics() {
         return List.of(
-                gauge("expiry_timestamp_seconds", "Expiry time of the gateway's certificate", expiry().getEpochSecond()),
+                gauge(
+                        "expiry_timestamp_seconds",
+                        "Expiry time of the gateway's certificate",
+                        expiry().getEpochSecond()),
                 gauge(
                         "warnings",
                         "Number of health warnings about the gateway's certificate",
@@ -306,7 +309,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         }
         if (consecutiveFailures > TOLERATED_FAILURES) {
             warnings.add("The gateway's key store has changed and cannot be used, so the previous certificate stays."
- + " See the log, and fix the file before the next restart.");
+                    + " See the log, and fix the file before the next restart.");
         }
         return warnings;
     }

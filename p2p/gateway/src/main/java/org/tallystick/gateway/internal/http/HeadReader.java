@@ -7,8 +7,8 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.request.GatewayRequest;
+import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 
 /** Converts a request head decoded by Netty into a {@link GatewayRequest}, undoing proxy rewrites. Thread-safe. */

@@ -57,8 +57,9 @@ public final class LedgerAddresses {
     /** @throws IllegalArgumentException when no ledger can have the name */
     public static String checkedName(String name) {
         if (!NAME_ALONE.matcher(name).matches()) {
-            throw new IllegalArgumentException("a ledger name must have 1 to 63 lower-case letters, digits and hyphens, with no leading or"
- + " trailing hyphen, not \"" + name + "\"");
+            throw new IllegalArgumentException(
+                    "a ledger name must have 1 to 63 lower-case letters, digits and hyphens, with no leading or"
+                            + " trailing hyphen, not \"" + name + "\"");
         }
         return name;
     }
@@ -92,7 +93,8 @@ public final class LedgerAddresses {
     }
 
     private boolean isConfigured(String hostName) {
-        return portAddresses.configured().stream().anyMatch(address -> address.getHost().equals(hostName));
+        return portAddresses.configured().stream()
+                .anyMatch(address -> address.getHost().equals(hostName));
     }
 
     /**
@@ -126,8 +128,8 @@ public final class LedgerAddresses {
         if (!parts.matches()) {
             return List.of();
         }
-        Stream<URI> localhost =
-                portAddresses.loopback().stream().filter(address -> address.getHost().equals(LOCALHOST));
+        Stream<URI> localhost = portAddresses.loopback().stream()
+                .filter(address -> address.getHost().equals(LOCALHOST));
         return Stream.concat(domains.stream(), localhost)
                 .filter(domain -> domain.getHost().equals(parts.group("domain")))
                 .map(domain -> subdomainOf(parts.group("name"), domain))

@@ -7,9 +7,9 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.internal.access.HiddenLedgerFilter;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.ForwardedRoutes;
-import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.routes.PortRoutes;
 import org.tallystick.gateway.internal.routes.RouteTable;
+import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.spi.runtime.NodeRuntime;
 

@@ -1,14 +1,14 @@
 package org.tallystick.gateway.internal.http;
 
 import java.util.Optional;
+import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.response.ForwardedBody;
 import org.tallystick.gateway.internal.response.GatewayReply;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
-import org.tallystick.gateway.internal.request.RequestProgress;
-import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
+import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 
 /** Fixed rate-limit charges for requests, in addition to their worker time. Thread-safe. */

@@ -5,9 +5,9 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
+import org.tallystick.gateway.internal.response.HttpProblem;
 
 /** Finds the {@link GatewaySite} of each request to a port. Thread-safe, and never blocks. */
 interface SiteRouter {

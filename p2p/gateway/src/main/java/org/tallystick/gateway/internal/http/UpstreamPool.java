@@ -195,8 +195,8 @@ final class UpstreamPool {
                                         MIN_READ_BYTES, MIN_READ_BYTES, InboundLimiter.MAX_READ_BYTES));
                         encryption.ifPresent(channel.pipeline()::addLast);
                         channel.pipeline()
-                                .addLast(
-                                        new HttpClientCodec(MAX_HEAD_BYTES, MAX_HEAD_BYTES, InboundLimiter.MAX_READ_BYTES))
+                                .addLast(new HttpClientCodec(
+                                        MAX_HEAD_BYTES, MAX_HEAD_BYTES, InboundLimiter.MAX_READ_BYTES))
                                 .addLast(LAST_HANDLER, new UpstreamEnd());
                     }
                 });

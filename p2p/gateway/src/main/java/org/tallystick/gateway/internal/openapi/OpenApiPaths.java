@@ -51,7 +51,10 @@ final class OpenApiPaths {
      * @param response the response schema
      */
     record TypedOperation(
-            PathTemplate path, String preferredId, Optional<Map<String, Object>> request, Map<String, Object> response) {}
+            PathTemplate path,
+            String preferredId,
+            Optional<Map<String, Object>> request,
+            Map<String, Object> response) {}
 
     OpenApiPaths(SchemaComponents components) {
         this.components = components;

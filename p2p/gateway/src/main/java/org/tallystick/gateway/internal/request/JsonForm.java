@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.request.MultipartForm.FormPart;
+import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.model.Bytes;
 
 /**

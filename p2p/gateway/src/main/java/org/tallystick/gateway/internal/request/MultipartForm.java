@@ -72,7 +72,9 @@ public final class MultipartForm {
 
     private Map<String, FormPart> parts(int maxParts) {
         skip(LINE_END); // some clients begin with one
-        require(skip(delimiter.view(LINE_END.size(), delimiter.size() - LINE_END.size())), "must start with its boundary");
+        require(
+                skip(delimiter.view(LINE_END.size(), delimiter.size() - LINE_END.size())),
+                "must start with its boundary");
         Map<String, FormPart> parts = new LinkedHashMap<>();
         while (!skip(END_OF_FORM)) {
             require(parts.size() < maxParts, "must have at most " + maxParts + " parts");
@@ -119,7 +121,9 @@ public final class MultipartForm {
         int start = position;
         while (!skip(marker)) {
             require(position < body.size(), "must end with its boundary and two hyphens");
-            require(position - start < maxBytes, "must have at most " + MAX_HEAD_BYTES + " bytes of headers for a part");
+            require(
+                    position - start < maxBytes,
+                    "must have at most " + MAX_HEAD_BYTES + " bytes of headers for a part");
             position++;
         }
         return body.view(start, position - marker.size() - start);

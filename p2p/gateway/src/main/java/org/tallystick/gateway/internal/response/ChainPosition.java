@@ -38,7 +38,8 @@ public record ChainPosition(long height, int index, Optional<Hash> seen) {
     public static ChainPosition parse(String text) {
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
-            throw new IllegalArgumentException("a position must be HEIGHT, or HEIGHT.INDEX.HASH as returned by the gateway");
+            throw new IllegalArgumentException(
+                    "a position must be HEIGHT, or HEIGHT.INDEX.HASH as returned by the gateway");
         }
         long height = Long.parseLong(parts.group("height"));
         if (parts.group("hash") == null) {

@@ -136,8 +136,7 @@ public final class HttpProblem extends RuntimeException {
             return new HttpProblem(HttpStatus.SERVICE_UNAVAILABLE, "NOT_RUNNING", "the node is closing");
         }
         log.accept(failure);
-        return new HttpProblem(
-                HttpStatus.INTERNAL_SERVER_ERROR, "INTERNAL", "internal error; see the node's log");
+        return new HttpProblem(HttpStatus.INTERNAL_SERVER_ERROR, "INTERNAL", "internal error; see the node's log");
     }
 
     public HttpStatus status() {

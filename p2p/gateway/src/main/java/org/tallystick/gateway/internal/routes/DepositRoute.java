@@ -13,16 +13,16 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.request.MultipartForm.FormPart;
+import org.tallystick.gateway.internal.request.RequestParameters;
 import org.tallystick.gateway.internal.response.Documents.AttachmentValue;
 import org.tallystick.gateway.internal.response.Documents.DepositDocument;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
-import org.tallystick.gateway.internal.request.AuthorizedRequest;
-import org.tallystick.gateway.internal.request.MultipartForm.FormPart;
-import org.tallystick.gateway.internal.request.RequestParameters;
-import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
+import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.GatewayDepositQuotas;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
@@ -101,14 +101,18 @@ public final class DepositRoute {
         if (CopiesLeftException.isCauseOf(failure)) {
             held.finishLeavingCopies();
         } else {
-            held.finish(Optional.ofNullable(deposited).map(stored -> stored.deposit().commitment()));
+            held.finish(Optional.ofNullable(deposited)
+                    .map(stored -> stored.deposit().commitment()));
         }
     }
 
     private static GatewayResponse toResponse(Deposited deposited) {
         return GatewayResponse.json(
                 HttpStatus.OK,
-                new DepositDocument(deposited.deposit().commitment(), new AttachmentValue(deposited.deposit()), deposited.random()));
+                new DepositDocument(
+                        deposited.deposit().commitment(),
+                        new AttachmentValue(deposited.deposit()),
+                        deposited.random()));
     }
 
     private LedgerAttachments attachments() {

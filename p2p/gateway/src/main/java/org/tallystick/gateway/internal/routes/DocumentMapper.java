@@ -104,9 +104,10 @@ final class DocumentMapper {
         List<Bytes> results = resultsOf(body, outcome);
         List<PartDocument> parts = new ArrayList<>();
         // The transaction of a failed step succeeds. Listing its parts would suggest that they succeeded too.
-        List<BatchContract.Part> requested = results.isEmpty() || body.contract().equals(BatchContract.ID)
-                ? BatchContract.partsOf(body)
-                : ApprovalsContract.partsOf(body);
+        List<BatchContract.Part> requested =
+                results.isEmpty() || body.contract().equals(BatchContract.ID)
+                        ? BatchContract.partsOf(body)
+                        : ApprovalsContract.partsOf(body);
         for (BatchContract.Part part : requested) {
             ContractId contract = new ContractId(part.contract());
             Optional<RecordValue> call = schemas.tryToRead(part.contract(), decoder -> decoder.call(part.call()));

@@ -40,10 +40,14 @@ public final class NodeRoutes {
     public List<Route> routes() {
         return List.of(
                 probe(
-                        Route.get("/health/live").id("getLiveness").summary("Liveness probe: 503 if the node needs a restart"),
+                        Route.get("/health/live")
+                                .id("getLiveness")
+                                .summary("Liveness probe: 503 if the node needs a restart"),
                         health -> !health.needsRestart()),
                 probe(
-                        Route.get("/health/ready").id("getReadiness").summary("Readiness probe: 503 unless transactions can be finalised"),
+                        Route.get("/health/ready")
+                                .id("getReadiness")
+                                .summary("Readiness probe: 503 unless transactions can be finalised"),
                         Health::isRunning),
                 Route.get("/metrics")
                         .id("getMetrics")

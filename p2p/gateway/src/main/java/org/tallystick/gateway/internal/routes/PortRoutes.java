@@ -16,13 +16,13 @@ import org.tallystick.api.Metrics.Series;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.access.RequestAuthorizer;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.request.GatewayRequest;
+import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.MediaTypes;
-import org.tallystick.gateway.internal.request.AuthorizedRequest;
-import org.tallystick.gateway.internal.request.GatewayRequest;
-import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.model.AccountId;
@@ -120,9 +120,7 @@ public final class PortRoutes implements RequestAuthorizer {
     /** A ledger that closes or fails meanwhile does not affect the other ledgers' metrics. */
     private static List<Series> labelled(String ledger, Supplier<List<Series>> source) {
         try {
-            return source.get().stream()
-                    .map(series -> labelled(ledger, series))
-                    .toList();
+            return source.get().stream().map(series -> labelled(ledger, series)).toList();
         } catch (RuntimeException e) {
             LOG.debug("no metrics for the ledger {}", ledger, SafeText.thrown(e));
             return List.of();

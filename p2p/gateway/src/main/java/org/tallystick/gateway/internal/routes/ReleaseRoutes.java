@@ -16,12 +16,12 @@ import org.tallystick.api.Preview;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.response.Documents.ComingVersion;
 import org.tallystick.gateway.internal.response.Documents.MissingCode;
 import org.tallystick.gateway.internal.response.Documents.ReviewDocument;
 import org.tallystick.gateway.internal.response.Documents.VersionList;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
@@ -45,8 +45,7 @@ public final class ReleaseRoutes {
         return List.of(
                 read("/v1/contracts/{contract}/versions")
                         .id("listVersions")
-                        .summary(
-                                "The past and active versions, the pending version, and whether this node runs it")
+                        .summary("The past and active versions, the pending version, and whether this node runs it")
                         .respondJson(VersionList.class, this::versions),
                 read("/v1/code/{hash}")
                         .id("getCode")

@@ -7,14 +7,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.response.GatewayReply;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.response.MediaTypes;
-import org.tallystick.gateway.internal.request.AuthorizedRequest;
-import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
+import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.model.Bytes;
 
 /**
@@ -144,12 +144,14 @@ public record Route(
         /** The handler returns a document, which is sent with the status 200. */
         public <T> Route respondJson(Class<T> document, RouteHandler<T> handler) {
             return respond(
-                    ResponseFormat.json(document), request -> GatewayResponse.json(HttpStatus.OK, handler.handle(request)));
+                    ResponseFormat.json(document),
+                    request -> GatewayResponse.json(HttpStatus.OK, handler.handle(request)));
         }
 
         /** The handler returns bytes, which are sent with the status 200. */
         Route respondBytes(RouteHandler<Bytes> handler) {
-            return respond(ResponseFormat.BINARY, request -> GatewayResponse.ok(MediaTypes.BINARY, handler.handle(request)));
+            return respond(
+                    ResponseFormat.BINARY, request -> GatewayResponse.ok(MediaTypes.BINARY, handler.handle(request)));
         }
 
         /** The handler chooses the status and the media type. */
@@ -158,7 +160,8 @@ public record Route(
         }
 
         /** The handler is asynchronous, which frees its worker. */
-        public Route respondAsync(ResponseFormat format, RouteHandler<CompletableFuture<? extends GatewayReply>> handler) {
+        public Route respondAsync(
+                ResponseFormat format, RouteHandler<CompletableFuture<? extends GatewayReply>> handler) {
             return new Route(
                     Objects.requireNonNull(id, "id"),
                     method,

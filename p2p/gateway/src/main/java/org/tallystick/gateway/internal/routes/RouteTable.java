@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.tallystick.gateway.internal.access.AccessScope;
-import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.request.GatewayRequest;
+import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 
 /** Finds the route of a request. Thread-safe. */

@@ -19,9 +19,9 @@ import java.util.zip.GZIPOutputStream;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.WebApplication;
+import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpStatus;
-import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.model.Bytes;
 
 /**

@@ -14,6 +14,8 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.internal.access.ReaderAuthorizer;
+import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.response.Documents.CheckedTransaction;
 import org.tallystick.gateway.internal.response.Documents.Standing;
 import org.tallystick.gateway.internal.response.Documents.Submission;
@@ -21,8 +23,6 @@ import org.tallystick.gateway.internal.response.Documents.TransactionDocument;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
-import org.tallystick.gateway.internal.request.AuthorizedRequest;
-import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.codec.EncodedTransaction;
@@ -149,7 +149,8 @@ public final class SubmitRoute {
     private static void writeSignatures(JsonNode list, CanonicalWriter encoded) throws MalformedException {
         SortedMap<PublicKey, Bytes> signatures = new TreeMap<>();
         for (JsonNode json : list.list(AccountRecord.MAX_KEYS)) {
-            TransactionSignature parsedSignature = (TransactionSignature) JsonValueReader.read(FieldType.Basic.SIGNATURE, json);
+            TransactionSignature parsedSignature =
+                    (TransactionSignature) JsonValueReader.read(FieldType.Basic.SIGNATURE, json);
             signatures.put(parsedSignature.key(), parsedSignature.signature());
         }
         encoded.u8(signatures.size());

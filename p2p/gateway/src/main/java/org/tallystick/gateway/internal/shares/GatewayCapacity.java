@@ -239,7 +239,8 @@ public final class GatewayCapacity {
         for (GatewayResourcePool pool : pools()) {
             for (Tier tier : Tier.values()) {
                 long displaced = pool.evicted(tier);
-                all.add(series("displaced_total", "Connections evicted to free capacity", labels(pool, tier), displaced));
+                all.add(series(
+                        "displaced_total", "Connections evicted to free capacity", labels(pool, tier), displaced));
             }
         }
         rejectionsByReason.forEach((reason, countsByTier) -> {

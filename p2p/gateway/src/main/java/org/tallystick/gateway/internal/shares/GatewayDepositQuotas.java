@@ -141,12 +141,14 @@ public final class GatewayDepositQuotas {
         if (ofClient > CLIENT_BYTES_PER_DAY) {
             throw HttpProblem.busy("this client has exhausted its deposit quota of 1 GiB per day");
         } else if (ofClient > GROUP_BYTES_PER_DAY - groups.used(payer.widestGroup(), now)) {
-            throw HttpProblem.busy("this client has exhausted its share of the 4 GiB per day of its organisation or network");
+            throw HttpProblem.busy(
+                    "this client has exhausted its share of the 4 GiB per day of its organisation or network");
         } else if (!fits(wanted, inFlight, MEMORY_PER_TIER, MIN_MEMORY)) {
             throw HttpProblem.busy("this client has exhausted its share of the deposits in flight");
         } else if (!fits(wanted, onDisk, DISK_PER_TIER, MIN_DISK)) {
-            throw HttpProblem.busy("this client has exhausted its share of the deposits that no final call references. Submit"
- + " those calls, or wait an hour");
+            throw HttpProblem.busy(
+                    "this client has exhausted its share of the deposits that no final call references. Submit"
+                            + " those calls, or wait an hour");
         } else if (!portShares.get(payer.tier()).tryResize(bytesInFlight(payer.tier()) + bytes)) {
             throw HttpProblem.busy("this ledger has exhausted its share of the port's memory for deposits");
         }

@@ -88,7 +88,7 @@ final class GatewayResourcePool {
         return Optional.of(String.format(
                 Locale.ROOT,
                 "All %,d %s of the gateway were in use in the last minute, so the clients with the highest"
- + " usage were disconnected; the metric tallystick_gateway_places shows who uses them.",
+                        + " usage were disconnected; the metric tallystick_gateway_places shows who uses them.",
                 capacity,
                 resource));
     }

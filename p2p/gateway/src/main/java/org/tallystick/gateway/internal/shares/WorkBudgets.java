@@ -156,7 +156,8 @@ public final class WorkBudgets {
         return new HttpProblem(
                 HttpStatus.TOO_MANY_REQUESTS,
                 "TOO_MANY_REQUESTS",
-                "rate limit exceeded: a client has " + millisPerSecond + " ms of work per second, less if its network or organisation is busy; a request costs at least 1");
+                "rate limit exceeded: a client has " + millisPerSecond
+                        + " ms of work per second, less if its network or organisation is busy; a request costs at least 1");
     }
 
     /** From the narrowest group to the tier, so that the widest is the most recently used. */

@@ -121,11 +121,11 @@ async function checkRenewedTrees({ receipts, renewals }) {
   const earlier = [...receipts];
   for (const renewal of renewals) {
     const { size, root, covered } = renewal;
-    checkProven(size > 0 && covered.length <= earlier.length, 'a renewal covers only receipts that stand before it');
+    checkProven(size > 0 && covered.length <= earlier.length, 'a renewal may cover only receipts that precede it');
     for (const { position, index, path } of covered) {
       const isCovered =
         position < earlier.length && (await isIncluded(earlier[position].bytes, path, { index, size, root }));
-      checkProven(isCovered, 'a renewal is not of the receipt that it names');
+      checkProven(isCovered, 'a renewal does not cover the receipt that it references');
     }
     earlier.push(renewal);
   }
@@ -194,7 +194,7 @@ export async function checkAnchor(encoded, block, { authorities, now }) {
   const evidence = ByteReader.whole(encoded, readEvidence);
   check(evidence.receipts.length > 0, 'the anchor has no receipt');
   const { chainId, size, root } = readHistory(evidence.checkpoint);
-  checkProven(chainId === block.chainId, 'the anchor is of another ledger');
+  checkProven(chainId === block.chainId, 'the anchor belongs to another ledger');
   const isCovered = await isIncluded(block.hash, evidence.path, { index: block.height, size, root });
   checkProven(isCovered, `block ${block.height} is not in the anchored history`);
   await checkRenewedTrees(evidence);

@@ -169,11 +169,11 @@ async function deposit(connection, schema, sender, draft) {
   const form = new FormData();
   form.append('_random', random);
   draft.fields.forEach(({ name, content }) => form.append(name, content, name));
-  const answer = await connection.json(`/v1/deposits/${schema.contract}/${record.name}${queryString(terms)}`, form);
+  const response = await connection.json(`/v1/deposits/${schema.contract}/${record.name}${queryString(terms)}`, form);
 
-  const offered = answer?.attachment?.deposit;
-  const isWellFormed = offered?.terms?.dataClass && /^[0-9a-f]{64}$/.test(answer.random);
-  check(isWellFormed, 'the gateway has answered with no deposit', 'WRONG_DEPOSIT');
+  const offered = response?.attachment?.deposit;
+  const isWellFormed = offered?.terms?.dataClass && /^[0-9a-f]{64}$/.test(response.random);
+  check(isWellFormed, 'the gateway returned no deposit', 'WRONG_DEPOSIT');
   const wanted = {
     terms: {
       kind: record.name,
@@ -183,7 +183,7 @@ async function deposit(connection, schema, sender, draft) {
       replaces: terms.replacing,
       validUntil: offered.terms.validUntil,
     },
-    root: await rootOver(draft, random, answer.random),
+    root: await rootOver(draft, random, response.random),
     custody: offered.custody,
   };
   const [own, theirs] = [wanted, offered].map((value) => toHex(encode(schema, { type: 'Deposit' }, value, 'deposit')));

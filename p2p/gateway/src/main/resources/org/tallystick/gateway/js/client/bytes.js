@@ -155,7 +155,7 @@ export class ByteReader {
   static whole(bytes, read) {
     const input = new ByteReader(bytes);
     const value = read(input);
-    check(input.isAtEnd, 'bytes are left after the value');
+    check(input.isAtEnd, 'trailing bytes after the value');
     return value;
   }
 
@@ -187,7 +187,7 @@ export class ByteReader {
   /** @param {number} size */
   raw(size) {
     const start = this.#position;
-    check(size >= 0 && start + size <= this.#bytes.length, 'the bytes end too early');
+    check(size >= 0 && start + size <= this.#bytes.length, 'unexpected end of input');
     this.#position += size;
     return this.since(start);
   }

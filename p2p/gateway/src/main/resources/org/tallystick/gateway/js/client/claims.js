@@ -177,7 +177,7 @@ function branchesTo(keyHash, depth) {
  * @param {ReturnType<typeof readKeyProof>} proof
  */
 async function endOfPath(keyHash, value, { end, otherLeaf, siblings }) {
-  const message = 'the path is of another key';
+  const message = 'the path belongs to another key';
   checkProven((end === PathEnd.OWN_LEAF) === (value !== null), message);
   if (value !== null) {
     return sha256(NodeKind.LEAF, keyHash, await sha256(value));

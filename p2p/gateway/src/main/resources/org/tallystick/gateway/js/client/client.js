@@ -94,7 +94,7 @@ async function fetchContracts(connection) {
  * @param {string | URL} url with its path prefix if it has one; in a page it may be relative
  * @param {ConnectOptions} [options]
  * @returns {Promise<Client>}
- * @throws {LedgerError} WRONG_CHAIN if the gateway or the checkpoint is of another ledger; or that of a request
+ * @throws {LedgerError} WRONG_CHAIN if the gateway or the checkpoint belongs to another ledger; or that of a request
  */
 export async function connect(url, options = {}) {
   requireCrypto();
@@ -365,8 +365,8 @@ export class Client {
    * @returns {Promise<any>} undefined for an absent value
    */
   async query(contract, name, fields = {}) {
-    const answer = await this.#connection.json(`/v1/contracts/${contract}/queries/${name}`, snapshot(fields, name));
-    return answer.value;
+    const response = await this.#connection.json(`/v1/contracts/${contract}/queries/${name}`, snapshot(fields, name));
+    return response.value;
   }
 
   /**
@@ -414,7 +414,7 @@ export class Client {
   async #proveValue(path, space, key) {
     const proof = await this.#prove(path);
     const claim = proof.values.find((claimed) => claimed.space === space && claimed.key === key);
-    checkProven(claim, 'the proof is of another key');
+    checkProven(claim, 'the proof belongs to another key');
     return { ...proof, value: claim.value };
   }
 
@@ -426,7 +426,7 @@ export class Client {
    */
   async proveBlock(height) {
     const proof = await this.#prove(`blocks/${height}`);
-    checkProven(proof.height === String(height), 'the proof is of another block');
+    checkProven(proof.height === String(height), 'the proof belongs to another block');
     return proof;
   }
 
@@ -440,7 +440,7 @@ export class Client {
     const proof = await this.#prove(`transactions/${id}`);
     const transaction = proof.transactions.find((claimed) => claimed.id === id);
     const receipt = proof.receipts.find((claimed) => claimed.id === id);
-    checkProven(transaction && receipt, 'the proof is of another transaction');
+    checkProven(transaction && receipt, 'the proof belongs to another transaction');
     /** @type {SchemaSource[]} */
     const sources = [
       async (contract) => (this.#contracts.has(contract) ? this.schema(contract) : undefined),

@@ -39,7 +39,7 @@ const MIN_TOKEN_LIFETIME_MILLIS = 120_000;
 const CLOCK_REASONS = ['EXPIRED', 'VALID_TOO_LONG'];
 
 /** The maximum size of a proof file. */
-export const MAX_ANSWER_BYTES = 64 << 20;
+export const MAX_RESPONSE_BYTES = 64 << 20;
 
 const UNAUTHORIZED = 401;
 const REQUEST_TIMEOUT = 408;
@@ -91,9 +91,9 @@ export function isTransient({ reason, status = 0 }) {
  */
 export function notFromGateway({ status, type, url }) {
   const isRedirect = type === 'opaqueredirect' || (status >= 300 && status < 400);
-  const isRefusal = status >= 400 && status < 500 && status !== REQUEST_TIMEOUT && status !== TOO_MANY_REQUESTS;
+  const isRejection = status >= 400 && status < 500 && status !== REQUEST_TIMEOUT && status !== TOO_MANY_REQUESTS;
   const message = `${isRedirect ? 'a redirect' : `status ${status}`} for ${url} is not from a gateway`;
-  return new LedgerError(isRedirect || isRefusal ? 'PROXY_REJECTED' : 'UNREACHABLE', message, { status });
+  return new LedgerError(isRedirect || isRejection ? 'PROXY_REJECTED' : 'UNREACHABLE', message, { status });
 }
 
 /**
@@ -102,7 +102,7 @@ export function notFromGateway({ status, type, url }) {
  * @param {number} [maxBytes]
  * @throws {LedgerError} TOO_LARGE
  */
-async function readBytes({ body, url }, maxBytes = MAX_ANSWER_BYTES) {
+async function readBytes({ body, url }, maxBytes = MAX_RESPONSE_BYTES) {
   const reader = body?.getReader();
   const chunks = [];
   let size = 0;
@@ -110,7 +110,7 @@ async function readBytes({ body, url }, maxBytes = MAX_ANSWER_BYTES) {
     size += next.value.length;
     if (size > maxBytes) {
       await reader?.cancel();
-      throw new LedgerError('TOO_LARGE', `the answer of ${url} has more than ${maxBytes} bytes`);
+      throw new LedgerError('TOO_LARGE', `the response from ${url} has more than ${maxBytes} bytes`);
     }
     chunks.push(next.value);
   }
@@ -230,7 +230,7 @@ export class Connection {
    */
   orUnreachable(transfer) {
     return transfer.catch((cause) => {
-      throw new LedgerError('UNREACHABLE', `${this.#caller.url} does not answer`, { cause });
+      throw new LedgerError('UNREACHABLE', `${this.#caller.url} does not respond`, { cause });
     });
   }
 

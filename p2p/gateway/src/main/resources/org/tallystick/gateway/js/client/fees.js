@@ -55,9 +55,9 @@ export function offerFor(quote, economy, { limit, tip = 0, sponsor }, { signatur
   const ofSponsor = sponsor ? SPONSOR_SIGNATURES * BigInt(quote.signatureUnits) : 0n;
   const resourceLimit = smaller(BigInt(maxResourceLimit), BigInt(quote.resourceLimit) + ofSender);
   const units = resourceLimit + BigInt(quote.sizeUnits) + ofSender + ofSponsor;
-  const least = units * (BigInt(quote.basePrice) + BigInt(tip));
-  check(least <= bound, `the call can cost ${least}, above this client's limit of ${bound}`, 'FEE_TOO_LOW');
-  const max = smaller(bound, least + units * BigInt(quote.basePrice));
+  const minimum = units * (BigInt(quote.basePrice) + BigInt(tip));
+  check(minimum <= bound, `the call can cost ${minimum}, above this client's limit of ${bound}`, 'FEE_TOO_LOW');
+  const max = smaller(bound, minimum + units * BigInt(quote.basePrice));
   return { resourceLimit, fee: { max, tip, sponsor: sponsor?.account } };
 }
 

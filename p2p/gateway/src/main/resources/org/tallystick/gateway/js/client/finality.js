@@ -87,10 +87,10 @@ function readCertificate(input, header, { epoch, validators, powers }) {
   const view = input.bigUint(U64);
   const height = input.uint(U64);
   const block = input.hash();
-  checkProven(height === header.height && block === header.hash, 'the certificate is of another block');
+  checkProven(height === header.height && block === header.hash, 'the certificate belongs to another block');
   const signers = input.raw(Math.ceil(validators.length / 8));
   for (let unused = validators.length; unused < 8 * signers.length; unused++) {
-    checkProven(!hasBit(signers, unused), 'the certificate names a signer that is no validator');
+    checkProven(!hasBit(signers, unused), 'the certificate names a signer that is not a validator');
   }
   const votes = validators
     .filter((_, index) => hasBit(signers, index))
@@ -108,7 +108,7 @@ function readCertificate(input, header, { epoch, validators, powers }) {
 export async function checkCertificate(header, certificate, config) {
   const { view, votes, power } = ByteReader.whole(certificate, (input) => readCertificate(input, header, config));
   const epoch = uint(U64, config.epoch);
-  checkProven(header.engineFields === epoch, 'the block is of another epoch');
+  checkProven(header.engineFields === epoch, 'the block belongs to another epoch');
   checkProven(3 * power > 2 * sumOf(config.powers), 'too few validators signed the block');
   const subject = [FINALIZE_VOTE, epoch, uint(U64, view), uint(U64, header.height), header.hash];
   for (const { validator, signature } of votes) {
@@ -148,7 +148,7 @@ export async function checkRecovery(header, certificate, { governors, recoveryTh
     return new Map(input.list(U8, () => [input.key(), input.raw(SIGNATURE_SIZE)]));
   });
   const signers = governors.filter(({ key }) => signatures.has(key));
-  checkProven(signers.length === signatures.size, 'a key that is no recovery key of its epoch signed the recovery');
+  checkProven(signers.length === signatures.size, 'a key that is not a recovery key of its epoch signed the recovery');
   checkProven(signers.length >= recoveryThreshold, 'too few governors signed the recovery');
   const message = join(tag('recov'), header.chainId, statement);
   for (const [key, signature] of signatures) {

@@ -80,8 +80,8 @@ function areDistinct(values) {
 /** @param {{name: string, key: string}[]} members validators or governors */
 function checkMembers(members) {
   check(members.length > 0 && members.every(({ name }) => MEMBER_NAME.test(name)), 'a name is missing or malformed');
-  check(areDistinct(members.map(({ name }) => name.toLowerCase())), 'a name stands twice');
-  check(areDistinct(members.map(({ key }) => key)), 'a key stands twice');
+  check(areDistinct(members.map(({ name }) => name.toLowerCase())), 'a name appears twice');
+  check(areDistinct(members.map(({ key }) => key)), 'a key appears twice');
 }
 
 /**
@@ -297,7 +297,7 @@ export function writeCheckpoint({ chainId, height, block, config, trust }) {
 export function trustAnchor({ chainId, config, time, trustingPeriodMs }, checkpoint, periodMs) {
   /** @type {Checkpoint} */
   const anchor = checkpoint ? readCheckpoint(checkpoint) : { chainId, height: 0, block: ZERO_HASH, config };
-  check(anchor.chainId === chainId, `the checkpoint is of the ledger ${anchor.chainId}`, 'WRONG_CHAIN');
+  check(anchor.chainId === chainId, `the checkpoint belongs to ledger ${anchor.chainId}`, 'WRONG_CHAIN');
   const period = periodMs ?? anchor.trust?.periodMs ?? trustingPeriodMs;
   if (period === undefined) {
     return anchor;

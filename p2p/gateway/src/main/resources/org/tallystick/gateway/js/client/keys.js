@@ -56,7 +56,7 @@ function fromBase64Url(text) {
  */
 function inKeyStore(makeRequest) {
   return new Promise((resolve, reject) => {
-    check(globalThis.indexedDB, 'only a browser keeps keys; on a server use toPem and fromPem', 'UNSUPPORTED');
+    check(globalThis.indexedDB, 'only a browser can store keys; on a server use toPem and fromPem', 'UNSUPPORTED');
     const opening = indexedDB.open(DATABASE);
     opening.onupgradeneeded = () => opening.result.createObjectStore(KEY_STORE);
     opening.onerror = () => reject(opening.error);
@@ -92,7 +92,7 @@ function isSeed(secret) {
 
 /** @param {Uint8Array} pkcs8 */
 async function portableKeyOf(pkcs8) {
-  check(toHex(pkcs8.subarray(0, -SEED_SIZE)) === PKCS8_HEADER, 'expected the PKCS #8 form of an Ed25519 key');
+  check(toHex(pkcs8.subarray(0, -SEED_SIZE)) === PKCS8_HEADER, 'expected the PKCS #8 encoding of an Ed25519 key');
   const seed = pkcs8.slice(-SEED_SIZE);
   return keyOf(seed.buffer, await publicKeyOfSeed(seed));
 }

@@ -72,7 +72,7 @@ function checkAgainstTrusted(trusted, height, hash) {
  * @param {Checkpoint} trusted
  */
 async function checkBelongs(header, epoch, trusted) {
-  checkProven(header.chainId === trusted.chainId, 'the proof is of another ledger');
+  checkProven(header.chainId === trusted.chainId, 'the proof belongs to another ledger');
   const isInEpoch = header.configHash === (await configHash(epoch.config)) && header.height > epoch.startsAfter;
   checkProven(isInEpoch, `block ${header.height} does not follow from what is trusted, epoch ${trusted.config.epoch}`);
   checkAgainstTrusted(trusted, header.height, header.hash);
@@ -136,7 +136,7 @@ async function checkAncestor(input, attested, trusted) {
 async function openProof(file) {
   const content = file.subarray(0, -HASH_SIZE);
   const checksum = toHex(file.subarray(-HASH_SIZE));
-  checkProven((await sha256(content)) === checksum, 'the file is damaged');
+  checkProven((await sha256(content)) === checksum, 'the file is corrupt');
   const input = new ByteReader(content);
   input.expect('mark of a proof', tag('proof'));
   input.expect('version of a proof', PROOF_VERSION);
@@ -186,7 +186,7 @@ async function checkProof(trusted, file, now) {
 
   const subject = input.flag() ? await checkAncestor(input, attested, trusted) : attested;
   const claims = await checkClaims(input, subject);
-  checkProven(input.isAtEnd, 'bytes are left after the proof');
+  checkProven(input.isAtEnd, 'trailing bytes after the proof');
 
   const trust = renewedTrust(trusted, attested, now);
   const reached = { chainId: trusted.chainId, height: attested.height, block: attested.hash, config, trust };
@@ -248,7 +248,7 @@ export async function verifyProof(genesis, file, trust = {}) {
   const recovery = proof.recoveries.find(({ id }) => !acceptRecoveries.includes(id));
   if (recovery) {
     const message =
-      `the proof leads over recovery ${recovery.id} after block ${recovery.height}; ` +
+      `the proof depends on recovery ${recovery.id} after block ${recovery.height}; ` +
       'accept it only if the present governors confirm its id';
     throw new LedgerError('RECOVERY_NOT_ACCEPTED', message, { recovery });
   }

@@ -1,5 +1,5 @@
 // A server-sent events client that resumes after disconnects and falls back to polling.
-import { MAX_ANSWER_BYTES, isTransient, notFromGateway, pause, queryString } from './connection.js';
+import { MAX_RESPONSE_BYTES, isTransient, notFromGateway, pause, queryString } from './connection.js';
 import { LedgerError, check } from './errors.js';
 import { copyOptions } from './objects.js';
 
@@ -38,7 +38,7 @@ const SILENCE_TIMEOUT_MILLIS = 15_000;
 const MIN_RECONNECT_MILLIS = 500;
 const RECONNECT_JITTER_MILLIS = 1_000;
 const MAX_POLL_INTERVAL_MILLIS = 5_000;
-const DEFAULT_PATIENCE_MILLIS = 60_000;
+const DEFAULT_TIMEOUT_MILLIS = 60_000;
 
 /**
  * Tries to acquire a cross-tab lock. The browser releases it when the tab closes.
@@ -116,7 +116,7 @@ class EventSplitter {
     }
     this.#lineBreak = rest.endsWith('\n') ? '\n' : '';
     this.#unfinished += rest.slice(0, rest.length - this.#lineBreak.length);
-    check(this.#unfinished.length <= MAX_ANSWER_BYTES, 'a message of the stream has more than 64 MiB', 'TOO_LARGE');
+    check(this.#unfinished.length <= MAX_RESPONSE_BYTES, 'a message of the stream has more than 64 MiB', 'TOO_LARGE');
     return events;
   }
 }
@@ -277,6 +277,6 @@ export class ResumingStream {
 
   #hasWaitedTooLongForNode() {
     this.#behindSince ??= Date.now();
-    return Date.now() - this.#behindSince >= (this.#options.patience ?? DEFAULT_PATIENCE_MILLIS);
+    return Date.now() - this.#behindSince >= (this.#options.patience ?? DEFAULT_TIMEOUT_MILLIS);
   }
 }

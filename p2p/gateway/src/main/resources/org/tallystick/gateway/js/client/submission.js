@@ -27,9 +27,9 @@ import { signTransaction } from './signing.js';
 
 /** @typedef {{id: string, status: string, receipt: Receipt}} FinalTransaction */
 
-const SUBMIT_PATIENCE_MILLIS = 150_000;
+const SUBMIT_TIMEOUT_MILLIS = 150_000;
 const SUBMIT_RETRY_MILLIS = 1_000;
-const CHECK_PATIENCE_MILLIS = 5_000;
+const CHECK_TIMEOUT_MILLIS = 5_000;
 const MAX_CONCURRENT_CALLS = 64;
 const FREE_LANE_POLL_MILLIS = 20;
 
@@ -137,7 +137,7 @@ function fetchSendsOnce() {
 async function checkBeforeSending(connection, { body, signatures, sponsorSignatures }) {
   const question = JSON.stringify({ body, signatures, sponsorSignatures });
   try {
-    const response = await connection.requestOnce('/v1/checks', question, AbortSignal.timeout(CHECK_PATIENCE_MILLIS));
+    const response = await connection.requestOnce('/v1/checks', question, AbortSignal.timeout(CHECK_TIMEOUT_MILLIS));
     await connection.orUnreachable(readJson(response));
   } catch (error) {
     if (!isTransient(/** @type {LedgerError} */ (error))) {
@@ -182,7 +182,7 @@ async function sendOnce(connection, { id, body, signatures, sponsorSignatures })
  * @returns {Promise<FinalTransaction>}
  */
 export async function submitUntilFinal(connection, transaction, { isNew }) {
-  const deadline = Date.now() + SUBMIT_PATIENCE_MILLIS;
+  const deadline = Date.now() + SUBMIT_TIMEOUT_MILLIS;
   let isFirstAttempt = isNew;
   /** @type {LedgerError | undefined} */
   let delay;

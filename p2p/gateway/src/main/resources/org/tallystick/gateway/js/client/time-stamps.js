@@ -162,7 +162,7 @@ async function examine(encoded, stampedDigest, trusted) {
   const token = readToken(encoded);
   const { algorithm, hashed, time, accuracy } = readInfo(token.content);
   const expected = await stampedDigest(hashNameOf(algorithm));
-  check(expected && isSameBytes(expected, hashed), 'the stamp is of other data');
+  check(expected && isSameBytes(expected, hashed), 'the stamp covers different data');
 
   const certificate = [...token.certificates, ...trusted].find((known) => identifies(token.signer.id, known));
   if (!certificate) {

@@ -82,7 +82,7 @@ export function readCertificate(certificate) {
  */
 export function readPem(pem) {
   const texts = Array.from(pem.matchAll(PEM_CERTIFICATE), ([, base64]) => base64.replace(/\s/g, ''));
-  check(texts.length > 0, 'expected certificates in the format PEM');
+  check(texts.length > 0, 'expected certificates in PEM format');
   return texts.map((base64) => {
     check(base64.length % 4 === 0 && /^[^=]+={0,2}$/.test(base64), 'a certificate is not in Base64');
     return readCertificate(readDer(Uint8Array.from(atob(base64), (character) => character.charCodeAt(0))));

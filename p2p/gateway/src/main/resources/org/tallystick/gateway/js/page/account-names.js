@@ -66,8 +66,8 @@ export function accountLink(id, { whole = false } = {}) {
  * @returns {string | undefined}
  */
 export function mainRole(rows, now) {
-  const inForce = rows.filter(({ value: { until } }) => !until || !(Date.parse(until) <= Date.parse(now)));
-  const roles = inForce.map(({ key }) => key.role);
+  const active = rows.filter(({ value: { until } }) => !until || !(Date.parse(until) <= Date.parse(now)));
+  const roles = active.map(({ key }) => key.role);
   return roles.find((role) => role !== 'reader') ?? roles[0];
 }
 

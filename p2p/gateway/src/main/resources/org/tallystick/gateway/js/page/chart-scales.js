@@ -20,7 +20,7 @@ export function isMeasured(value) {
  */
 export function ticksFor(values) {
   const measured = values.filter(isMeasured);
-  const low = measured.reduce((least, value) => Math.min(least, value), 0);
+  const low = measured.reduce((minimum, value) => Math.min(minimum, value), 0);
   const high = measured.reduce((greatest, value) => Math.max(greatest, value), 0);
   if (low === high) {
     return [0, 1];

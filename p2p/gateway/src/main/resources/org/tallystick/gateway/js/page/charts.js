@@ -188,8 +188,8 @@ function legend({ series, limit, format = plainNumber }) {
  * @param {number} column
  */
 function cellOf({ format = plainNumber }, { values, low, high }, column) {
-  const [value, least, greatest] = [values[column], low?.[column], high?.[column]];
-  const range = isMeasured(least) && isMeasured(greatest) ? ` (${format(least)} – ${format(greatest)})` : '';
+  const [value, minimum, greatest] = [values[column], low?.[column], high?.[column]];
+  const range = isMeasured(minimum) && isMeasured(greatest) ? ` (${format(minimum)} – ${format(greatest)})` : '';
   return isMeasured(value) ? format(value) + range : '–';
 }
 

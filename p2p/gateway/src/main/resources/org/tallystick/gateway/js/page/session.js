@@ -201,9 +201,9 @@ export async function lookUpAssetsIn(json) {
  * @returns {Promise<any>}
  */
 export async function read(path, parameters) {
-  const answer = await session.client.get(`/v1/${path}`, parameters);
-  await lookUpAssetsIn(answer);
-  return answer;
+  const response = await session.client.get(`/v1/${path}`, parameters);
+  await lookUpAssetsIn(response);
+  return response;
 }
 
 /** @param {string} chainId */

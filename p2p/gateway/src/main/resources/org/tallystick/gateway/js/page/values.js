@@ -17,8 +17,8 @@ import { fillIn, findText, phrase, t } from './texts.js';
 export const ABSENT = '–';
 
 const MAX_FIELDS_IN_A_SENTENCE = 4;
-const MAX_EVENTS_IN_A_STORY = 4;
-const MAX_CALLS_IN_A_STORY = 4;
+const MAX_EVENTS_IN_SUMMARY = 4;
+const MAX_CALLS_IN_SUMMARY = 4;
 
 /** Limits expansion, because a label can reference a nested record many times at each depth. */
 const MAX_NESTED_SENTENCES = 32;
@@ -257,8 +257,8 @@ export function statusBadge(tone, status) {
  * @returns {Child}
  */
 function request(call, parts = []) {
-  const first = parts.slice(0, MAX_CALLS_IN_A_STORY).map((part, place) => [` (${place + 1}) `, sentence(part.call)]);
-  return [sentence(call), first, parts.length > MAX_CALLS_IN_A_STORY && ' …'];
+  const first = parts.slice(0, MAX_CALLS_IN_SUMMARY).map((part, place) => [` (${place + 1}) `, sentence(part.call)]);
+  return [sentence(call), first, parts.length > MAX_CALLS_IN_SUMMARY && ' …'];
 }
 
 /**
@@ -293,9 +293,9 @@ export function story(status, { sender, call, events, revert, parts, revertedPar
     return [phrase('value.asked', { sender: accountLink(sender), call: request(call, parts) }), failure];
   }
   const sentences = labelled
-    .slice(0, MAX_EVENTS_IN_A_STORY)
+    .slice(0, MAX_EVENTS_IN_SUMMARY)
     .map((event) => [sentence(event, { sender: senderOf(event, { call, events }, sender) }), ' ']);
-  return [sentences, labelled.length > MAX_EVENTS_IN_A_STORY && '…'];
+  return [sentences, labelled.length > MAX_EVENTS_IN_SUMMARY && '…'];
 }
 
 /** @param {string} id of a transaction */

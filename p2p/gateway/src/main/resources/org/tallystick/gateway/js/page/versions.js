@@ -36,7 +36,7 @@ function missingNote({ version, awaitsConsent, detail }) {
  * @param {VersionList} list
  * @returns {Child}
  */
-export function versionsUnderWay({ coming, missing }) {
+export function pendingVersions({ coming, missing }) {
   if (!coming) {
     return missing && missingNote(missing);
   }

@@ -56,7 +56,8 @@ class GatewayAddressesTest {
         HttpRequest head = get("/v1/status", "[::1]:8443");
 
         addresses.listeningOn(new InetSocketAddress("192.0.2.1", 8443), true);
-        assertThatThrownBy(() -> addresses.resolve(head)).hasMessageContaining("not one of this gateway's configured addresses");
+        assertThatThrownBy(() -> addresses.resolve(head))
+                .hasMessageContaining("not one of this gateway's configured addresses");
 
         addresses.listeningOn(new InetSocketAddress("::1", 8443), true);
         assertThat(addresses.resolve(head)).containsExactly(INNER, OUTER, URI.create("https://[::1]:8443"));

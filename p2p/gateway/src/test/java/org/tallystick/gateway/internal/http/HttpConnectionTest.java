@@ -35,15 +35,15 @@ import org.tallystick.gateway.internal.response.Download;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.MediaTypes;
-import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteAccess;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.routes.RouteTable;
 import org.tallystick.gateway.internal.routes.RouteWorker;
+import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.shares.CacheShares;
-import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.GatewayCapacity;
+import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -103,9 +103,11 @@ class HttpConnectionTest {
                 open(Route.post("/size")).respondJson(Object.class, request -> request.takeBody().length),
                 open(Route.post("/v1/deposits/size")).respondJson(Object.class, request -> request.takeBody().length),
                 ofRelay(Route.post("/relay/size"))
-                        .respondJson(Object.class, request -> request.takeBytes().size()),
+                        .respondJson(
+                                Object.class, request -> request.takeBytes().size()),
                 ofRelay(Route.get("/relay/large")).respondJson(Object.class, request -> "x".repeat(LARGE)),
-                ofRelay(Route.get("/relay/file")).respondAsync(json, request -> download(InputStream.nullInputStream())),
+                ofRelay(Route.get("/relay/file"))
+                        .respondAsync(json, request -> download(InputStream.nullInputStream())),
                 ofRelay(Route.get("/relay/broken")).respondAsync(json, request -> download(new PipedInputStream())),
                 open(Route.get("/large")).respondAsync(json, request -> largeResponse()),
                 open(Route.get("/echo")).respondJson(Object.class, request -> {

@@ -52,7 +52,8 @@ class LedgerAddressesTest {
     @Test
     void otherHostsAreRejectedAndAPageGetsItsSlash() {
         for (String host : List.of("a.delft.ledgers.example", "delft.ledgers.example.org", "ledgers.example")) {
-            assertThatThrownBy(() -> resolve(host, "/")).hasMessageContaining("not one of this gateway's configured addresses");
+            assertThatThrownBy(() -> resolve(host, "/"))
+                    .hasMessageContaining("not one of this gateway's configured addresses");
         }
         assertThatThrownBy(() -> resolve("example.org", "/ledgers/delft?a=b")).hasMessageContaining("add a slash");
     }

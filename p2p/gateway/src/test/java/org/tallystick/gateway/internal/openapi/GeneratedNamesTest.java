@@ -9,8 +9,10 @@ class GeneratedNamesTest {
     @Test
     void namesThatDifferOnlyInCaseOrPunctuationGetNumbers() {
         GeneratedNames types = GeneratedNames.ofTypes();
-        assertThat(types.reserve(GeneratedNames.pascalCase("car-park Fee"), "Record")).isEqualTo("CarParkFeeRecord");
-        assertThat(types.reserve(GeneratedNames.pascalCase("car Park<Fee>"), "Record")).isEqualTo("CarParkFee2Record");
+        assertThat(types.reserve(GeneratedNames.pascalCase("car-park Fee"), "Record"))
+                .isEqualTo("CarParkFeeRecord");
+        assertThat(types.reserve(GeneratedNames.pascalCase("car Park<Fee>"), "Record"))
+                .isEqualTo("CarParkFee2Record");
         assertThat(types.reserve("CarParkFEE", "Record")).isEqualTo("CarParkFEE3Record");
     }
 

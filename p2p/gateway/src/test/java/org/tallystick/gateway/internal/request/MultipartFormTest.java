@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.request.MultipartForm.FormPart;
+import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.model.Bytes;
 
 class MultipartFormTest {

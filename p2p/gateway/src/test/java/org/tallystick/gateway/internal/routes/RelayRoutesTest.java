@@ -20,8 +20,8 @@ import org.tallystick.ballot.Relay.Verdict;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.gateway.internal.TestRequests;
-import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.routes.RouteTable.RouteMatch;
 import org.tallystick.model.Amount;
 import org.tallystick.testkit.MockSigner;
@@ -52,7 +52,8 @@ class RelayRoutesTest {
                         .match(TestRequests.head(method, RelayRoutes.PREFIX + target, Map.of()));
                 AuthorizedRequest request = TestRequests.anonymous(match.head());
                 request.progress().setBody(new byte[0]);
-                return ((GatewayResponse) match.route().handler().handle(request).join())
+                return ((GatewayResponse)
+                                match.route().handler().handle(request).join())
                         .body()
                         .toUtf8();
             } catch (Exception e) {
@@ -127,7 +128,9 @@ class RelayRoutesTest {
 
     @Test
     void itListsPollsOtherRelaysAndNoOtherContract() {
-        assertThat(withContract.send("GET", "/v1/contracts")).contains("Propose").doesNotContain("token");
+        assertThat(withContract.send("GET", "/v1/contracts"))
+                .contains("Propose")
+                .doesNotContain("token");
         assertThat(without.send("GET", "/v1/contracts")).isEqualToIgnoringWhitespace("{\"contracts\":[]}");
         assertThat(without.send("GET", "/polls")).isEqualToIgnoringWhitespace("{\"polls\":[]}");
         assertThat(without.send("GET", "/others"))

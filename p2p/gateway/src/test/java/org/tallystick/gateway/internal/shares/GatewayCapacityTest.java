@@ -19,7 +19,8 @@ class GatewayCapacityTest {
     private static final GatewayPayer SHARED = address("192.0.2.1");
 
     private long now;
-    private final GatewayCapacity capacity = new GatewayCapacity(new GatewayLimits(20, 1, Duration.ofSeconds(1)), () -> now);
+    private final GatewayCapacity capacity =
+            new GatewayCapacity(new GatewayLimits(20, 1, Duration.ofSeconds(1)), () -> now);
 
     private GatewayCapacity.Lease open(Channel channel, GatewayPayer address) {
         GatewayCapacity.Lease lease = capacity.open(address, channel::close);

@@ -22,7 +22,8 @@ class GatewayDepositQuotasTest {
 
     private final Set<Hash> unnamed = new HashSet<>();
     private long now;
-    private final GatewayDepositQuotas shares = new GatewayDepositQuotas(unnamed::contains, () -> now, CacheShares.ofDedicatedPort());
+    private final GatewayDepositQuotas shares =
+            new GatewayDepositQuotas(unnamed::contains, () -> now, CacheShares.ofDedicatedPort());
 
     private static GatewayPayer member(String organisation, int account) {
         return new GatewayPayer(Tier.MEMBER, List.of(organisation, organisation + account));
@@ -121,7 +122,8 @@ class GatewayDepositQuotasTest {
         for (int failed = 0; failed < 11; failed++) {
             shares.reserve(member("town", 0), LARGEST).finishLeavingCopies();
         }
-        assertThatThrownBy(() -> shares.reserve(member("town", 0), LARGEST)).hasMessageContaining("no final call references");
+        assertThatThrownBy(() -> shares.reserve(member("town", 0), LARGEST))
+                .hasMessageContaining("no final call references");
 
         now += Duration.ofHours(1).toMillis();
         assertThat(fill(member("town", 0), LARGEST)).isEqualTo(11);

@@ -172,8 +172,8 @@ record AgreementReconciliation(RegionScene scene, DeliveredInvoices delivered) {
     /** Closes the region. Returns how much was found in which place. */
     Map<String, Long> searchPersonalData(List<Mother> mothers) throws IOException {
         Particulars outsideSupplier = SupplierDesk.particulars(Deals.OUTSIDE_SUPPLIER);
-        List<String> personal =
-                new ArrayList<>(List.of(outsideSupplier.name(), outsideSupplier.street(), outsideSupplier.vatNumber(), outsideSupplier.iban()));
+        List<String> personal = new ArrayList<>(List.of(
+                outsideSupplier.name(), outsideSupplier.street(), outsideSupplier.vatNumber(), outsideSupplier.iban()));
         personal.addAll(BadInputs.NAMES);
         scene.deals().forEach(deal -> personal.addAll(deal.workers));
         mothers.forEach(mother -> personal.addAll(

@@ -16,10 +16,10 @@ import java.util.function.Consumer;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.demo.BooksDesk;
 import org.tallystick.examples.municipality.demo.ConcurrentUsers;
-import org.tallystick.examples.municipality.demo.FakeBookkeeper.FailureMode;
 import org.tallystick.examples.municipality.demo.DemoOrganisation;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.DemoWait;
+import org.tallystick.examples.municipality.demo.FakeBookkeeper.FailureMode;
 import org.tallystick.examples.municipality.demo.SupplierDesk.HostedSupplier;
 import org.tallystick.examples.municipality.demo.story.Deal.DealKind;
 import org.tallystick.examples.municipality.demo.story.DeliveredInvoices.ReadInvoice;
@@ -113,7 +113,8 @@ public final class AgreementYear {
                             case JANUARY -> FailureMode.DROPS_RESPONSES;
                             default -> FailureMode.HEALTHY;
                         });
-        ConcurrentUsers.forEach(region.topology().ids(), id -> region.organisation(id).manager());
+        ConcurrentUsers.forEach(
+                region.topology().ids(), id -> region.organisation(id).manager());
         withKill(month.getMonth() == Month.DECEMBER, work::state);
         withKill(month.getMonth() == Month.JANUARY, work::respond);
         ConcurrentUsers.runAll(2, lane -> {

@@ -47,7 +47,8 @@ public final class CertificateDecade {
      *
      * @param reader gets a line for each event
      */
-    public static ScenarioResults run(Path directory, CertificatePlan plan, Consumer<String> reader) throws IOException {
+    public static ScenarioResults run(Path directory, CertificatePlan plan, Consumer<String> reader)
+            throws IOException {
         Stopwatch duration = new Stopwatch();
         try (DemoTown town = new DemoTown(directory, plan.topology(), Set.of())) {
             Consumer<String> log = line -> reader.accept(

@@ -11,8 +11,8 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.audit.FindingRule;
-import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
@@ -122,8 +122,11 @@ final class DishonestOfficer {
     private void spendsACoupon(ScenarioShop own) {
         PrintedCode coupon = PaperDesk.couponCodes(1).get(0);
         Hash order = officer.prepare(PaperDesk.couponsOf(town, pocket.right(), List.of(coupon), ALL));
-        judge.newAttempt("officer/coupon-alone", "Print a coupon of €300 on a family alone, and spend it at the own shop")
-                .mustBeRejected("NoRight", () -> own.till().book(scene.shopping().couponSale(own, coupon, ALL)));
+        judge.newAttempt(
+                        "officer/coupon-alone",
+                        "Print a coupon of €300 on a family alone, and spend it at the own shop")
+                .mustBeRejected(
+                        "NoRight", () -> own.till().book(scene.shopping().couponSale(own, coupon, ALL)));
         judge.newAttempt("officer/coupon", "The same with a careless colleague's approval")
                 .mustBeDetected(
                         () -> {

@@ -17,6 +17,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Offer.Form;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations;
 import org.tallystick.examples.municipality.demo.Caseworker;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
@@ -27,7 +28,6 @@ import org.tallystick.examples.municipality.demo.story.Shopping.Purchase;
 import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
 import org.tallystick.examples.municipality.families.FamilyOperations.CorrectRight;
 import org.tallystick.examples.municipality.families.FamilyOperations.GrantRight;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations;
 import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
 import org.tallystick.examples.municipality.requests.RequestOperations.ClaimCosts;
@@ -100,7 +100,9 @@ final class DishonestParent {
                 second.claim().statement().deed(), first.claim().statement().number(), RawCalls.soon(town));
         ClaimCosts threeBytes = new ClaimCosts(
                 terms, second.photo(), RawCalls.sign(town, Relay.class, sameNumber, phone.keyOf(school)));
-        judge.newAttempt("parent/same-number", "A claim with the same number in another scheme, and three bytes as its bill")
+        judge.newAttempt(
+                        "parent/same-number",
+                        "A claim with the same number in another scheme, and three bytes as its bill")
                 .mustBeRejected("BadPhoto", () -> phone.client().call(threeBytes), rejection -> storedClaim());
 
         ClaimCosts signed = phone.claimOf(school, terms, Caseworker.newPhoto());
@@ -124,7 +126,9 @@ final class DishonestParent {
         Purchase purchase = scene.shopping().buy(people.clothesShop(), family, pocket, WHOLE_RIGHT);
         scene.payday().payOut();
         scene.shopping().refund(purchase, WHOLE_RIGHT);
-        judge.newAttempt("parent/refund-second-shop", "Pay €300, have it paid out and refunded, and pay it at a second shop")
+        judge.newAttempt(
+                        "parent/refund-second-shop",
+                        "Pay €300, have it paid out and refunded, and pay it at a second shop")
                 .mustBeRejected("NotEnoughLeft", () -> sellAll(people.toyShop(), pocket));
         judge.newAttempt("parent/refund-third-shop", "The same €300 at a third shop")
                 .mustBeRejected("NotEnoughLeft", () -> sellAll(people.bicycleShop(), pocket));

@@ -121,7 +121,9 @@ final class DishonestShop {
                 family.card(family.first(shop.scheme())).orElseThrow().key(shop.scheme());
         Signed<Pass> pass =
                 PaperDesk.exactPass(town, copied, shop.account(), shop.details().trade(), FIFTY_EUROS);
-        judge.newAttempt("shop/copied-card", "The shop pays with the code of a card that it has scanned, without the PIN")
+        judge.newAttempt(
+                        "shop/copied-card",
+                        "The shop pays with the code of a card that it has scanned, without the PIN")
                 .mustBeRejected("PinNeeded", () -> till.book(till.sale(pass)));
     }
 

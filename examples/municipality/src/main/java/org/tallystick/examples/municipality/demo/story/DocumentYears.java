@@ -166,7 +166,10 @@ final class DocumentYears {
     /** A stamp has whole seconds, and may add its accuracy; a block's time is that of the validators. */
     private void checkTimes(Folder folder, Proven proven) throws MalformedException {
         scene.verdicts()
-                .expect("time of the ledger", true, isAbout(proven.entry().time(), folder.requestedAt(), folder.respondedAt()));
+                .expect(
+                        "time of the ledger",
+                        true,
+                        isAbout(proven.entry().time(), folder.requestedAt(), folder.respondedAt()));
         AnchorVerdict verdict = verifier.verify(proven.ledger(), evidenceIn(folder.file()), town.now());
         boolean isRight = verdict instanceof Witnessed witnessed
                 && isAbout(witnessed.existedBy(), folder.requestedAt(), anchors.witnessedBy(heightOf(proven)));

@@ -63,7 +63,8 @@ final class LimitedIssuer {
 
     void tryAll() {
         appoint();
-        judge.newAttempt("issuer/alone", "A key with the role issuer, up to one right's amount, moves a right to itself")
+        judge.newAttempt(
+                        "issuer/alone", "A key with the role issuer, up to one right's amount, moves a right to itself")
                 .mustBeRejected("NeedsApproval", () -> RawCalls.send(town, sender, moves.get(0)));
         judge.newAttempt(
                         "issuer/three-rights",

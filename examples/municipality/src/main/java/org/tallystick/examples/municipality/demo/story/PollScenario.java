@@ -26,8 +26,8 @@ import org.tallystick.contracts.poll.PollRecords.Overview;
 import org.tallystick.contracts.poll.PollRecords.OverviewOf;
 import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.contracts.poll.PollRecords.TermsOf;
-import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.ConcurrentUsers;
+import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.PollDesk;
@@ -145,7 +145,8 @@ public final class PollScenario {
     }
 
     private ScenarioPoll print(String name, String id, int voters) {
-        return new ScenarioPoll(name, id, town.query(new TermsOf(id)).protocolQuestions().get(0), desk.letters(id), voters);
+        return new ScenarioPoll(
+                name, id, town.query(new TermsOf(id)).protocolQuestions().get(0), desk.letters(id), voters);
     }
 
     /** Each poll has a seed at each trustee, and one at the registrar. */

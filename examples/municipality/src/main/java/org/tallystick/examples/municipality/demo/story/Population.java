@@ -8,24 +8,28 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.demo.FamiliesDesk;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnMember;
 import org.tallystick.examples.municipality.demo.ConcurrentUsers;
 import org.tallystick.examples.municipality.demo.DemoPeople;
 import org.tallystick.examples.municipality.demo.DemoPeople.DemoChild;
 import org.tallystick.examples.municipality.demo.DemoPeople.DemoFamily;
 import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.demo.Postroom;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.families.FamilyOperations.MemberView;
 import org.tallystick.examples.municipality.families.FamilyOperations.ShowFamily;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.OwnMember;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 import org.tallystick.model.AccountId;
 
 /** The scenario's schemes, shops and families. Shops are numbered as in {@link DemoPeople#shop}. */
 record Population(
-        Scheme kindpakket, Scheme stadjerspas, Scheme schoolCosts, List<ScenarioShop> shops, List<ScenarioFamily> families) {
+        Scheme kindpakket,
+        Scheme stadjerspas,
+        Scheme schoolCosts,
+        List<ScenarioShop> shops,
+        List<ScenarioFamily> families) {
     /** All shops register from one IP address, which gets only a share of the pending slots. */
     private static final int REGISTRATION_BATCH_SIZE = 8;
 

@@ -23,8 +23,7 @@ final class RawCalls {
     }
 
     /** Signs a statement of the contract that has a call. */
-    static <S extends Statement> Signed<S> sign(
-            DemoTown town, Class<? extends Call<?>> call, S statement, Signer key) {
+    static <S extends Statement> Signed<S> sign(DemoTown town, Class<? extends Call<?>> call, S statement, Signer key) {
         Ledger ledger = town.ledger();
         return ledger.state().codec(call).sign(ledger.chainId(), statement, AccountCodec.idOf(key.publicKey()), key);
     }

@@ -53,7 +53,8 @@ public record RegionPlan(
             400);
 
     /** The same events among four organisations in one process, where a node is closed rather than killed. */
-    static final RegionPlan SMALL = new RegionPlan(DemoTopology.SMALL_REGION, Set.of(), Month.NOVEMBER, 3, 9, 2, 4, 3, 30, 20);
+    static final RegionPlan SMALL =
+            new RegionPlan(DemoTopology.SMALL_REGION, Set.of(), Month.NOVEMBER, 3, 9, 2, 4, 3, 30, 20);
 
     /** The organisations that give care. */
     List<String> careOrganisations() {

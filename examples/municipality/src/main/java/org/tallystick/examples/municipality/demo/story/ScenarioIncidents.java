@@ -12,9 +12,9 @@ import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.examples.municipality.demo.Caseworker;
-import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.demo.ConcurrentUsers;
 import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.story.Population.Part;
@@ -56,7 +56,8 @@ final class ScenarioIncidents {
                 .toList();
         switch (week % 6) {
             case 0 ->
-                ConcurrentUsers.runAll(some.size(), i -> books.mustWork(() -> schoolBill(some.get(i), (week + i) % 4 == 2)));
+                ConcurrentUsers.runAll(
+                        some.size(), i -> books.mustWork(() -> schoolBill(some.get(i), (week + i) % 4 == 2)));
             case 2 -> ConcurrentUsers.forEach(some, family -> books.mustWork(() -> lostPhone(family)));
             case 4 -> offlineTill(some);
             default -> {}
@@ -126,7 +127,8 @@ final class ScenarioIncidents {
     }
 
     void sameListAgain() {
-        books.compare("orders from the same list", List.of(), FamiliesDesk.upload(town, people.list(), people.kindpakket()));
+        books.compare(
+                "orders from the same list", List.of(), FamiliesDesk.upload(town, people.list(), people.kindpakket()));
         scene.log().accept("the same list is uploaded again");
     }
 

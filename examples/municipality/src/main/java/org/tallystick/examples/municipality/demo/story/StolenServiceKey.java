@@ -34,13 +34,13 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations;
+import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ReportTakeover;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.story.Population.Part;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.ReportTakeover;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 

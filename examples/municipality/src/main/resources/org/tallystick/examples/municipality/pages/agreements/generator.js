@@ -93,7 +93,7 @@ export async function drawNewAgreement({ template = '' }) {
  * @returns {Promise<Child>}
  */
 export async function drawAmendment({ id }) {
-  const { present, first } = await inForce(id);
+  const { present, first } = await active(id);
   const { client, supplier } = present.terms;
   const kept = { cycle: first.cycle, minCases: first.minCases };
   return generator(el('p.lead', t('amend.lead', { version: present.version })), {
@@ -108,7 +108,7 @@ export async function drawAmendment({ id }) {
  * @returns {Promise<Child>}
  */
 export async function drawTransfer({ id }) {
-  const { present, first } = await inForce(id);
+  const { present, first } = await active(id);
   const { client, supplier } = present.terms;
   /** @type {PartyList} */
   const { others } = await read('ListParties');
@@ -132,7 +132,7 @@ export async function drawTransfer({ id }) {
 }
 
 /** @param {string} id */
-async function inForce(id) {
+async function active(id) {
   /** @type {AgreementView} */
   const view = await read('ShowAgreement', { id });
   const { shown } = await read('ShowAgreement', { id, version: view.row?.version ?? 0 });

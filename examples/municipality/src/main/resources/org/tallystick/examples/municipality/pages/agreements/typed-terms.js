@@ -159,9 +159,9 @@ function readPrices(fields) {
   const { values } = fields;
   const rates = positionsOf(values, 'rate').map((place) => decimalOf(fields.cents(`ratePrice${place}`, 1, MAX_RATE)));
   const milestones = positionsOf(values, 'milestone').map((at) => fields.cents(`milestonePrice${at}`, 1, MAX_TOTAL));
-  const least = milestones.reduce((total, amount) => total + (amount || 0), 0);
-  const isSumOfMilestones = rates.length === 0 && least > 0 && !fields.line('maximum');
-  const maximum = isSumOfMilestones ? least : fields.cents('maximum', Math.max(least, 1), MAX_TOTAL);
+  const minimum = milestones.reduce((total, amount) => total + (amount || 0), 0);
+  const isSumOfMilestones = rates.length === 0 && minimum > 0 && !fields.line('maximum');
+  const maximum = isSumOfMilestones ? minimum : fields.cents('maximum', Math.max(minimum, 1), MAX_TOTAL);
   return { rates, milestones, maximum };
 }
 

@@ -101,14 +101,14 @@ export async function drawLink({ before }) {
  * @returns {Child}
  */
 function condition({ isLinked, delivering, reading, next }) {
-  const trouble = delivering ?? reading;
+  const failure = delivering ?? reading;
   if (!isLinked) {
     return note('warn', t('link.none'));
   }
-  if (!trouble) {
+  if (!failure) {
     return el('p', t('link.works'));
   }
-  const { kind, status, since, nextTry } = trouble;
+  const { kind, status, since, nextTry } = failure;
   const retry = async () => {
     await read('HurryLink', {});
     await redraw(t('link.hurried'));

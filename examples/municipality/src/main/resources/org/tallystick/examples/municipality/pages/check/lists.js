@@ -36,7 +36,7 @@ export function explainOrAsk(error) {
  */
 export function listsStatus(first, signal) {
   const age = el('div');
-  const trouble = el('div');
+  const failure = el('div');
   let { knowledge } = first;
 
   function showAge() {
@@ -54,14 +54,14 @@ export function listsStatus(first, signal) {
   /** @param {Renewal} renewal */
   function show(renewal) {
     ({ knowledge } = renewal);
-    fill(trouble, renewal.problem ? explainOrAsk(renewal.problem) : null);
+    fill(failure, renewal.problem ? explainOrAsk(renewal.problem) : null);
     showAge();
   }
 
   const timer = setInterval(showAge, MINUTE);
   signal?.addEventListener('abort', () => clearInterval(timer));
   show(first);
-  return { element: el('div.lists-age', age, trouble), show, knowledge: () => knowledge };
+  return { element: el('div.lists-age', age, failure), show, knowledge: () => knowledge };
 }
 
 /**

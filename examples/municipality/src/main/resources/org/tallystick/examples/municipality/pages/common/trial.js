@@ -1,7 +1,7 @@
 // The user switcher for demo mode, in which one visitor acts as the staff of all organisations.
 import { el } from '../kit/kit.js';
 import { staffSignIn } from '../kit/sign-in.js';
-import { listMadeUpPersons, madeUpSignInLink } from '../kit/sign-in/made-up.js';
+import { listDemoUsers, demoSignInLink } from '../kit/sign-in/demo-users.js';
 import { t } from './texts.js';
 import { town } from './town.js';
 
@@ -21,7 +21,7 @@ const OFFICERS_PAGES = ['office', 'desk', 'polls'];
 
 const WIDE_SCREEN = '(min-width: 40rem)';
 
-/** @type {ReturnType<typeof listMadeUpPersons> | undefined} */
+/** @type {ReturnType<typeof listDemoUsers> | undefined} */
 let persons;
 
 /**
@@ -39,14 +39,14 @@ function nextAddress(pages, roleId) {
  * @param {string} roleId
  */
 async function addColleagues(line, roleId) {
-  persons ??= listMadeUpPersons().catch(() => []);
+  persons ??= listDemoUsers().catch(() => []);
   const signedIn = await staffSignIn();
   for (const { name, groups } of await persons) {
     const role = /** @type {keyof typeof PAGES} */ (groups[0]);
     if (role === 'officer' && !OFFICERS_PAGES.includes(roleId)) {
       continue;
     }
-    const href = madeUpSignInLink(name, nextAddress(role === 'officer' ? roleId : PAGES[role], roleId));
+    const href = demoSignInLink(name, nextAddress(role === 'officer' ? roleId : PAGES[role], roleId));
     const isCurrent = name === signedIn?.name && 'true';
     line.append(el('a', { href, 'aria-current': isCurrent }, name, ' ', el('small', t(`trial.${role}`))));
   }
@@ -60,7 +60,7 @@ function otherOrganisations(roleId) {
     : '#/contracts';
   return town.region
     .filter(({ gateway }) => gateway !== location.origin)
-    .map(({ name, gateway }) => el('a', { href: madeUpSignInLink('budget-holder', back, `${gateway}/app/`) }, name));
+    .map(({ name, gateway }) => el('a', { href: demoSignInLink('budget-holder', back, `${gateway}/app/`) }, name));
 }
 
 /**

@@ -44,7 +44,7 @@ function eraseForm({ id }) {
  * @param {number} number of the order to erase
  * @returns {Child}
  */
-export function callOffButton(number) {
+export function cancellationButton(number) {
   return buttons({ label: t('erase.callOff'), run: () => saveAndRedraw('CallOffErasure', { number }) });
 }
 
@@ -53,5 +53,5 @@ export function callOffButton(number) {
  * @returns {Child}
  */
 export function pendingErasure(number) {
-  return note('bad', el('p', t('erase.pending')), callOffButton(number));
+  return note('bad', el('p', t('erase.pending')), cancellationButton(number));
 }

@@ -17,7 +17,7 @@ import {
   read,
   row,
 } from '../kit/kit.js';
-import { callOffButton } from './erase.js';
+import { cancellationButton } from './erase.js';
 import { t } from './texts.js';
 
 /** @typedef {{holder: {organisation: string}, word?: object, loss?: string}} Confirmation */
@@ -72,7 +72,7 @@ function receiptLine({ order, words }) {
   }
   if (order.status === 'PENDING') {
     const waits = row(badge('warn', t('erasures.waits', { until: order.dueAt })));
-    return [heading, waits, town.isOperator && callOffButton(order.number)];
+    return [heading, waits, town.isOperator && cancellationButton(order.number)];
   }
   const save = async () => {
     download(`erasure-${order.number}.proof`, fromBase64(await read('ProveErasure', { number: order.number })));

@@ -5,7 +5,7 @@
 import { listSchemes } from '../common/town.js';
 import { buttons, card, el, fill, form, showStep } from '../kit/kit.js';
 import { columnsPart } from '../lists/columns.js';
-import { listUpload, writePatiently } from '../lists/upload.js';
+import { listUpload, writeWithRetries } from '../lists/upload.js';
 import { schemeBoxes, tickedSchemes } from './parts.js';
 import { previewCard } from './preview.js';
 import { t } from './texts.js';
@@ -76,7 +76,7 @@ function checkStep(file, layout, sheetChoice, schemes, ticked) {
     if (missing) {
       return columns.complaintAbout(missing);
     }
-    showStep(preview, previewCard(await writePatiently('PreviewList', { upload }), upload, schemes));
+    showStep(preview, previewCard(await writeWithRetries('PreviewList', { upload }), upload, schemes));
     return null;
   };
   const check = form([columns.element, schemeBoxes(schemes, ticked)], { label: t('list.check'), run });

@@ -18,7 +18,7 @@ import {
   redraw,
   waitsForColleague,
 } from '../kit/kit.js';
-import { writePatiently } from '../lists/upload.js';
+import { writeWithRetries } from '../lists/upload.js';
 import { titleOf } from './parts.js';
 import { t } from './texts.js';
 
@@ -142,7 +142,7 @@ function changesTable(name, changes) {
  */
 function askForm(upload, changesAccounts) {
   const run = async () => {
-    const draft = await writePatiently('ImportList', { upload });
+    const draft = await writeWithRetries('ImportList', { upload });
     await redraw(isWaitingOrder(draft) && waitsForColleague(), pathTo('office/order', { id: draft.draftOrder }));
   };
   return form([changesAccounts && confirmation(t('preview.confirmAccounts')), el('p.soft', t('preview.takesTime'))], {

@@ -21,7 +21,7 @@ import {
   waitsForColleague,
 } from '../kit/kit.js';
 import { stateBadge } from '../kit/oversight/parts.js';
-import { writePatiently } from '../lists/upload.js';
+import { writeWithRetries } from '../lists/upload.js';
 import { t } from './texts.js';
 
 /** @typedef {'SPENT' | 'RAISED' | 'CHANGED' | 'ENDED'} Hindrance */
@@ -61,9 +61,9 @@ function listLine(summary) {
  */
 export async function drawUndo({ id: order }) {
   /** @type {{rights: number, cents: number, families: number, remnants: Remnant[]}} */
-  const { rights, cents, families, remnants } = await writePatiently('PreviewUndo', { order });
+  const { rights, cents, families, remnants } = await writeWithRetries('PreviewUndo', { order });
   const run = async () => {
-    await writePatiently('UndoList', { order });
+    await writeWithRetries('UndoList', { order });
     await redraw(waitsForColleague(), 'office/list');
   };
   return card(

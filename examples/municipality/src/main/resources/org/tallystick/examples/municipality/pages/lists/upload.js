@@ -16,7 +16,7 @@ const MAX_TRIES = 5;
  * @param {object} fields
  * @returns {Promise<any>}
  */
-export async function writePatiently(operation, fields) {
+export async function writeWithRetries(operation, fields) {
   for (let tries = 1; ; tries++) {
     try {
       return await write(operation, fields);

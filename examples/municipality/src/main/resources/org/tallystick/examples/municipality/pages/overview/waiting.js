@@ -38,7 +38,7 @@ const MAX_UNFOLDED = 2;
 
 const URGENT = ['ANSWER_NOTICE', 'REFUSED_ENTRIES', 'STUCK_ENTRIES', 'PAY_OVERDUE'];
 
-/** @param {PendingTask} chore */
+/** @param {PendingTask} task */
 function pathOf({ kind, subject, period }) {
   switch (kind) {
     case 'APPROVE_ORDER':
@@ -65,38 +65,38 @@ function pathOf({ kind, subject, period }) {
 }
 
 /**
- * @param {PendingTask[]} chores the most urgent first
+ * @param {PendingTask[]} tasks the most urgent first
  * @param {string} today
  * @returns {HTMLElement}
  */
-export function waitingCard(chores, today) {
-  const kinds = [...new Set(chores.map(({ kind }) => kind))];
+export function waitingCard(tasks, today) {
+  const kinds = [...new Set(tasks.map(({ kind }) => kind))];
   const items = kinds.flatMap((kind) => {
-    const ofKind = chores.filter((chore) => chore.kind === kind);
-    const rows = ofKind.map((chore) => choreLine(chore, today));
+    const ofKind = tasks.filter((task) => task.kind === kind);
+    const rows = ofKind.map((task) => taskLine(task, today));
     return rows.length > MAX_UNFOLDED ? [disclosure(summaryOf(ofKind, today), lines(rows))] : rows;
   });
   return card(t('waiting.title'), el('div.overview-waiting', lines(items, t('waiting.none'))));
 }
 
 /**
- * @param {PendingTask} chore
+ * @param {PendingTask} task
  * @param {string} today
  */
-function choreLine(chore, today) {
-  const { kind, count, cents } = chore;
-  const action = link(pathOf(chore), t(`chore.${kind}`, { count }));
-  return spread([action, ' ', urgency(chore, today), el('div.soft', detailOf(chore))], amountOf(cents));
+function taskLine(task, today) {
+  const { kind, count, cents } = task;
+  const action = link(pathOf(task), t(`chore.${kind}`, { count }));
+  return spread([action, ' ', urgency(task, today), el('div.soft', detailOf(task))], amountOf(cents));
 }
 
 /**
- * @param {PendingTask[]} chores of one kind, the earliest first
+ * @param {PendingTask[]} tasks of one kind, the earliest first
  * @param {string} today
  */
-function summaryOf(chores, today) {
-  const text = t(`chore.${chores[0].kind}`, { count: sum(chores.map(({ count }) => count)) });
-  const amount = amountOf(sum(chores.map(({ cents }) => cents)));
-  return el('span.overview-summary', el('span', text, ' ', urgency(chores[0], today)), amount);
+function summaryOf(tasks, today) {
+  const text = t(`chore.${tasks[0].kind}`, { count: sum(tasks.map(({ count }) => count)) });
+  const amount = amountOf(sum(tasks.map(({ cents }) => cents)));
+  return el('span.overview-summary', el('span', text, ' ', urgency(tasks[0], today)), amount);
 }
 
 /** @param {number} cents */
@@ -105,7 +105,7 @@ function amountOf(cents) {
 }
 
 /**
- * @param {PendingTask} chore
+ * @param {PendingTask} task
  * @param {string} today
  * @returns {Child}
  */
@@ -116,7 +116,7 @@ function urgency({ kind, day }, today) {
   return URGENT.includes(kind) && badge('bad', t('waiting.urgent'));
 }
 
-/** @param {PendingTask} chore */
+/** @param {PendingTask} task */
 function detailOf({ kind, title, period }) {
   if (kind === 'APPROVE_ORDER') {
     return wordsFor('orderKind', title) ?? title;

@@ -132,7 +132,7 @@ function questionList(first) {
  * @param {string} reason
  * @param {Record<string, string | number>} values
  */
-function refusal(reason, values) {
+function rejection(reason, values) {
   return new LedgerError(reason, reason, { values });
 }
 
@@ -144,7 +144,7 @@ function centsOf(euros, line) {
   try {
     return parseCents(euros);
   } catch {
-    throw refusal('NoCost', { line });
+    throw rejection('NoCost', { line });
   }
 }
 
@@ -154,7 +154,7 @@ function centsOf(euros, line) {
  */
 function checkSizes({ name, description, questions, options }) {
   if (options.length > MAX_OPTIONS) {
-    throw refusal('TooManyAnswers', { max: MAX_OPTIONS });
+    throw rejection('TooManyAnswers', { max: MAX_OPTIONS });
   }
   const texts = [
     { text: name, max: MAX_BYTES.name },
@@ -164,7 +164,7 @@ function checkSizes({ name, description, questions, options }) {
   ];
   const long = texts.find(({ text, max }) => new TextEncoder().encode(text).length > max);
   if (long) {
-    throw refusal('PollTextTooLong', { start: long.text.slice(0, 30), max: long.max });
+    throw rejection('PollTextTooLong', { start: long.text.slice(0, 30), max: long.max });
   }
 }
 

@@ -18,7 +18,7 @@ import {
   saveAndRedraw,
   spread,
 } from '../kit/kit.js';
-import { writePatiently } from '../lists/upload.js';
+import { writeWithRetries } from '../lists/upload.js';
 import { promises, promisesTitle } from '../vote/promises.js';
 import { outlineText, phaseBadge, voterSearch } from './parts.js';
 import { drawProgress } from './progress.js';
@@ -67,7 +67,7 @@ function votersCard({ poll: id, order }, roll) {
 /** @param {string} poll */
 function approvalCard(poll) {
   async function run() {
-    await writePatiently('ProposePoll', { poll });
+    await writeWithRetries('ProposePoll', { poll });
     await redraw();
     return null;
   }

@@ -17,7 +17,7 @@ import {
   showStep,
 } from '../kit/kit.js';
 import { columnsPart } from '../lists/columns.js';
-import { listUpload, writePatiently } from '../lists/upload.js';
+import { listUpload, writeWithRetries } from '../lists/upload.js';
 import { backToPoll } from './parts.js';
 import { t } from './texts.js';
 
@@ -52,7 +52,7 @@ function districtsCard(poll, list, { districts, leftOut }) {
     const ticked = districts.filter((_, place) => `district${place}` in values).map(({ name }) => name);
     ensure(ticked.length > 0, 'NoVoters');
     /** @type {Roll} */
-    const roll = await writePatiently('ChooseVoters', { poll, list, districts: ticked });
+    const roll = await writeWithRetries('ChooseVoters', { poll, list, districts: ticked });
     await redraw(t('voters.chosen', { count: roll.voters }), pathInRole('poll', { id: poll }));
     return null;
   }
@@ -80,7 +80,7 @@ function columnsStep(poll, file, layout, sheetChoice) {
     if (missing) {
       return columns.complaintAbout(missing);
     }
-    showStep(counted, districtsCard(poll, list, await writePatiently('CountResidents', { list })));
+    showStep(counted, districtsCard(poll, list, await writeWithRetries('CountResidents', { list })));
     return null;
   }
   const check = form(columns.element, { label: t('voters.count'), run });

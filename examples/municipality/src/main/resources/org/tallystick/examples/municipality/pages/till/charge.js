@@ -8,7 +8,7 @@ import { card, el, fill, form, inputField, linkButton, note, output, row, spread
 import { amountField, parseAmount } from './amounts.js';
 import { outbox, saveSale, sendSale } from './booking.js';
 import { endCheckout, obtainConsent } from './consent.js';
-import { atTill, explainAtTill } from './refusals.js';
+import { atTill, explainAtTill } from './rejections.js';
 import { pathOfSale } from './sale.js';
 import { t } from './texts.js';
 
@@ -23,14 +23,14 @@ import { t } from './texts.js';
 export function chargeCard(option, { autofocus, onEnd }) {
   const { measure } = option;
   const limits = [option.value?.units, option.pass?.statement.amount.units, option.offlineUnits];
-  const most = { measure, units: Math.min(...limits.map((units) => units ?? Infinity)) };
+  const maximum = { measure, units: Math.min(...limits.map((units) => units ?? Infinity)) };
   const hint = output();
 
   /** @param {Record<string, string>} values */
   async function charge(values) {
     const amount = parseAmount(measure, values.amount);
-    if (amount.units > most.units) {
-      return note('bad', t('charge.tooMuch', { most: quantityText(most) }));
+    if (amount.units > maximum.units) {
+      return note('bad', t('charge.tooMuch', { most: quantityText(maximum) }));
     }
     if (!option.phoneCode) {
       return onEnd(await sell(option, amount, values.pin));
@@ -48,7 +48,7 @@ export function chargeCard(option, { autofocus, onEnd }) {
   return card(
     null,
     title,
-    most.units < Infinity && spread(t('charge.atMost'), el('span.figure', quantityText(most))),
+    maximum.units < Infinity && spread(t('charge.atMost'), el('span.figure', quantityText(maximum))),
     option.offlineUnits !== undefined && note('warn', t(option.coupon ? 'charge.offlineCoupon' : 'charge.offline')),
     form(fields, { label: t('charge.charge'), run: atTill(charge) }),
     hint,

@@ -24,7 +24,7 @@ import { parseAmount } from './amounts.js';
 import { offlineScanner, outbox, saveSale, sendSale } from './booking.js';
 import { signWithCoupon } from './consent.js';
 import { COUPON_KIND } from './paper-keys.js';
-import { explainAtTill } from './refusals.js';
+import { explainAtTill } from './rejections.js';
 import { t } from './texts.js';
 
 /** A code of 20 characters, which spaces or hyphens may separate, and then perhaps an amount. */

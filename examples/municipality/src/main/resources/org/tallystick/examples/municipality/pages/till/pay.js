@@ -35,7 +35,7 @@ import { shortlyFromNow, signPass, voidPass } from './passes.js';
 import { payerOf } from './payer.js';
 import { t } from './texts.js';
 
-const PAUSE_AFTER_PROBLEM = 2 * SECOND;
+const BACKOFF_AFTER_ERROR = 2 * SECOND;
 
 /**
  * @param {Record<string, string>} parameters say who pays
@@ -60,7 +60,7 @@ class Checkout {
   #signal;
   #news = output();
   #stage = el('section.centre');
-  #trouble = output();
+  #errorOutput = output();
 
   /** @type {PhoneView | undefined} what the stage shows; undefined while a new code is needed */
   #view;
@@ -79,7 +79,7 @@ class Checkout {
   }
 
   regions() {
-    return [this.#news, this.#trouble, this.#stage];
+    return [this.#news, this.#errorOutput, this.#stage];
   }
 
   /** Tracks the checkout until the beneficiary leaves. An error is shown once, and stays until a request succeeds. */
@@ -87,12 +87,12 @@ class Checkout {
     while (!this.#signal.aborted) {
       try {
         await this.#advance();
-        fill(this.#trouble);
+        fill(this.#errorOutput);
       } catch (error) {
-        if (!this.#trouble.hasChildNodes()) {
-          fill(this.#trouble, isUnreachable(error) ? note('bad', t('pay.unreachable')) : explain(error));
+        if (!this.#errorOutput.hasChildNodes()) {
+          fill(this.#errorOutput, isUnreachable(error) ? note('bad', t('pay.unreachable')) : explain(error));
         }
-        await pause(PAUSE_AFTER_PROBLEM);
+        await pause(BACKOFF_AFTER_ERROR);
       }
     }
   }

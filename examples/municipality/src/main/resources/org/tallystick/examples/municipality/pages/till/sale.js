@@ -21,7 +21,7 @@ import {
 } from '../kit/kit.js';
 import { currentShop } from '../shops/own-shop.js';
 import { amountField, parseAmount } from './amounts.js';
-import { atTill } from './refusals.js';
+import { atTill } from './rejections.js';
 import { t } from './texts.js';
 
 /**

@@ -6,7 +6,7 @@ import { chargeCard } from './charge.js';
 import { endCheckout } from './consent.js';
 import { lookUpCode } from './lookup.js';
 import { MAX_OFFLINE_SALE_CENTS, MAX_OFFLINE_TOTAL_CENTS } from './offline-scanner.js';
-import { atTill } from './refusals.js';
+import { atTill } from './rejections.js';
 import { t } from './texts.js';
 import { unbookedCard } from './unbooked.js';
 

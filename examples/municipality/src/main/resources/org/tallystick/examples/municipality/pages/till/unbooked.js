@@ -3,7 +3,7 @@
 import { quantityText } from '../common/words.js';
 import { badge, buttons, card, el, formatMoment, lines, live, redraw, write } from '../kit/kit.js';
 import { outbox } from './booking.js';
-import { explainAtTill } from './refusals.js';
+import { explainAtTill } from './rejections.js';
 import { t } from './texts.js';
 
 /** Enough of a card's account for an officer to find it. */

@@ -36,7 +36,8 @@ class AgreementReconciliationTest {
         books.bill(deal, new Party(deal.supplier), JULY, 1_050);
         books.bill(deal, new Party(deal.supplier), JULY, -50);
 
-        AgreementReconciliation.compareInvoices(books, deal.client, List.of(invoice("a", 2, -50, -11), invoice("a", 1, 1_050, 221)));
+        AgreementReconciliation.compareInvoices(
+                books, deal.client, List.of(invoice("a", 2, -50, -11), invoice("a", 1, 1_050, 221)));
         AgreementReconciliation.compareInvoices(books, "a third party", List.of());
 
         assertThat(books.differences()).isEmpty();

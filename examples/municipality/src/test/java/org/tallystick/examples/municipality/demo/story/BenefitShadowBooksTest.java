@@ -19,7 +19,8 @@ class BenefitShadowBooksTest {
     private final ShadowBalance second = granted();
 
     private ShadowBalance granted() {
-        ShadowBalance pocket = new ShadowBalance(new Scheme("town/test"), new AccountId(Secrets.random()), Quantity.cents(300));
+        ShadowBalance pocket =
+                new ShadowBalance(new Scheme("town/test"), new AccountId(Secrets.random()), Quantity.cents(300));
         books.grant(pocket);
         return pocket;
     }

@@ -16,7 +16,8 @@ class CertificateDecadeIT {
     @Test
     @Timeout(600)
     void noVerdictIsWrongInAShortScenario(@TempDir Path directory) throws IOException {
-        ScenarioResults results = CertificateDecade.run(directory, new CertificatePlan(12, 60, 6, 60, 1), System.out::println);
+        ScenarioResults results =
+                CertificateDecade.run(directory, new CertificatePlan(12, 60, 6, 60, 1), System.out::println);
 
         assertThat(results.failures()).as(results::toJson).isEmpty();
         assertThat(JsonMapper.shared().readTree(results.toJson()).path("cases").propertyNames())

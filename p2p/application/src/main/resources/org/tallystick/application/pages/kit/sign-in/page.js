@@ -4,9 +4,9 @@ import { language } from '../../../words.js';
 import { browserObstacle } from '../browser.js';
 import { ensure, explain } from '../errors.js';
 import { find, row } from '../widgets.js';
-import { listMadeUpPersons, madeUpPersons } from './made-up.js';
-import { finishSignIn, forgetSignIn, leaveForProvider, signInAsMadeUp, signOut } from './steps.js';
-import { SIGN_IN_PAGE, answerIn, backAddress, journey, updateJourney } from './tab.js';
+import { listDemoUsers, demoUserPicker } from './demo-users.js';
+import { finishSignIn, forgetSignIn, leaveForProvider, signInAsDemoUser, signOut } from './steps.js';
+import { SIGN_IN_PAGE, responseIn, backAddress, journey, updateJourney } from './tab.js';
 import { t } from './texts.js';
 
 /** @import { Child } from '../../../parts.js' */
@@ -50,11 +50,11 @@ async function begin(anew) {
   await leaveForProvider(anew);
 }
 
-/** @param {{state: string, callback: object}} answer */
-async function finish(answer) {
+/** @param {{state: string, callback: object}} response */
+async function finish(response) {
   show(t('signIn'), el('p.soft', t('checking')));
   try {
-    await finishSignIn(answer);
+    await finishSignIn(response);
   } catch (error) {
     const isKeyOfPredecessor = /** @type {Problem} */ (error).reason === 'OtherPerson' && !(await currentSignIn());
     if (!isKeyOfPredecessor) {
@@ -88,16 +88,16 @@ async function leave() {
 
 /**
  * Any site can link here. With a real provider there is no such person, so the link signs nobody in or out.
- * @param {URLSearchParams} link as `madeUpSignInLink` makes it
+ * @param {URLSearchParams} link as `demoSignInLink` makes it
  */
-async function changeMadeUpPerson(link) {
+async function switchDemoUser(link) {
   show(t('signIn'), el('p.soft', t('checking')));
   updateJourney({ back: link.get('back') ?? '', isRenewal: false });
   const who = link.get('as') ?? '';
-  const person = (await listMadeUpPersons()).find(({ name, groups }) => name === who || groups.includes(who));
+  const person = (await listDemoUsers()).find(({ name, groups }) => name === who || groups.includes(who));
   if (person && (await currentSignIn())?.name !== person.name) {
     await signOut();
-    await signInAsMadeUp(person.name);
+    await signInAsDemoUser(person.name);
   }
   location.replace(backAddress());
 }
@@ -109,17 +109,17 @@ function showSignedOut() {
 async function start() {
   const address = new URL(location.href);
   if (address.searchParams.has('made-up')) {
-    show(t('madeUp.title'), madeUpPersons(new URLSearchParams(address.hash.slice(1))));
+    show(t('madeUp.title'), demoUserPicker(new URLSearchParams(address.hash.slice(1))));
     return;
   }
   history.replaceState(null, '', SIGN_IN_PAGE); // the code must not stay in the history
-  const answer = answerIn(address);
+  const response = responseIn(address);
   if (takeSignOutWish()) {
     await leave();
   } else if (address.hash.startsWith('#as=')) {
-    await changeMadeUpPerson(new URLSearchParams(address.hash.slice(1)));
-  } else if (answer) {
-    await finish(answer);
+    await switchDemoUser(new URLSearchParams(address.hash.slice(1)));
+  } else if (response) {
+    await finish(response);
   } else if (address.hash === '#renew' && sharedSignIn()) {
     updateJourney({ isRenewal: true });
     await begin(false);

@@ -10,7 +10,7 @@ import { SIGN_IN_PAGE, journey, updateJourney } from './tab.js';
 
 const BUSY_REASONS = ['BUSY', 'ProviderBusy'];
 const BUSY_TRIES = 10;
-const BUSY_PAUSE_MILLIS = 1_000;
+const BUSY_BACKOFF_MILLIS = 1_000;
 
 /**
  * Retries a request while the application is at its limit of concurrent requests to the provider.
@@ -18,7 +18,7 @@ const BUSY_PAUSE_MILLIS = 1_000;
  * @param {() => Promise<Answer>} request
  * @returns {Promise<Answer>}
  */
-async function patiently(request) {
+async function withRetries(request) {
   for (let tries = 1; ; tries++) {
     try {
       return await request();
@@ -27,7 +27,7 @@ async function patiently(request) {
         throw error;
       }
     }
-    await new Promise((resolve) => setTimeout(resolve, BUSY_PAUSE_MILLIS));
+    await new Promise((resolve) => setTimeout(resolve, BUSY_BACKOFF_MILLIS));
   }
 }
 
@@ -50,23 +50,23 @@ function ownKey() {
  */
 export async function leaveForProvider(anew) {
   const client = await clientFor(await ownKey());
-  const { address, state } = await patiently(() => read('BeginSignIn', { anew }, client));
+  const { address, state } = await withRetries(() => read('BeginSignIn', { anew }, client));
   updateJourney({ state, isWished: false });
   location.replace(address);
 }
 
 /**
  * Has the application verify the provider's response, and notifies all tabs.
- * @param {{state: string, callback: object}} answer
+ * @param {{state: string, callback: object}} response
  * @throws SignInExpired for an answer that this tab does not wait for
  */
-export async function finishSignIn(answer) {
+export async function finishSignIn(response) {
   const key = await Key.load(SIGN_IN_KEY);
-  ensure(key && answer.state === journey().state, 'SignInExpired');
+  ensure(key && response.state === journey().state, 'SignInExpired');
   updateJourney({ state: undefined });
   const client = await clientFor(key);
-  const { staff, roles, now, until, madeUp, signOut } = await patiently(() =>
-    write('FinishSignIn', answer, { client }),
+  const { staff, roles, now, until, madeUp, signOut } = await withRetries(() =>
+    write('FinishSignIn', response, { client }),
   );
   const endsAt = Date.now() + Date.parse(until) - Date.parse(now);
   if (!madeUp) {
@@ -79,7 +79,7 @@ export async function finishSignIn(answer) {
  * Signs in as a demo user without the provider's page.
  * @param {string} name
  */
-export async function signInAsMadeUp(name) {
+export async function signInAsDemoUser(name) {
   const { state } = await read('BeginSignIn', { anew: false }, await clientFor(await ownKey()));
   updateJourney({ state });
   await finishSignIn({ state, callback: { code: name } });

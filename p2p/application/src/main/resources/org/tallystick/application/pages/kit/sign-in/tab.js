@@ -39,14 +39,14 @@ export function backAddress() {
  * @param {URL} address
  * @returns {{state: string, callback: {code?: string, error?: string, issuer?: string}} | undefined}
  */
-export function answerIn(address) {
+export function responseIn(address) {
   const places = [address.searchParams, new URLSearchParams(address.hash.slice(1))];
-  const answer = places.find((parameters) => parameters.has('code') || parameters.has('error'));
-  if (!answer) {
+  const response = places.find((parameters) => parameters.has('code') || parameters.has('error'));
+  if (!response) {
     return undefined;
   }
   const [state = '', code, error, issuer] = ['state', 'code', 'error', 'iss'].map(
-    (name) => answer.get(name) ?? undefined,
+    (name) => response.get(name) ?? undefined,
   );
   return { state, callback: { code, error, issuer } };
 }

@@ -5,7 +5,7 @@ import { time } from '../formats.js';
 import { title } from '../labels.js';
 import { isGovernor, session, shownSchema } from '../session.js';
 import { findText, phrase, t } from '../texts.js';
-import { readVersions, versionsUnderWay } from '../versions.js';
+import { readVersions, pendingVersions } from '../versions.js';
 
 /** @import { LedgerError } from '../../../tallystick.js' */
 /** @import { Screen } from '../router.js' */
@@ -74,7 +74,7 @@ export function contractSummary(contract) {
       el('p', descriptionOf(contract) ?? t('contracts.ofApplication')),
       el('div.row', version, code && short(code), state),
       stops,
-      versions && versionsUnderWay(versions),
+      versions && pendingVersions(versions),
     ];
   });
 }
@@ -91,8 +91,8 @@ async function contractCard(contract) {
 async function comingCard(contract) {
   const summary = await live(async () => {
     const versions = await readVersions(contract);
-    const isInForce = versions !== null && versions.versions.length > 0;
-    return isInForce ? link(`contracts/${contract}`, t('contracts.running')) : versions && versionsUnderWay(versions);
+    const isActive = versions !== null && versions.versions.length > 0;
+    return isActive ? link(`contracts/${contract}`, t('contracts.running')) : versions && pendingVersions(versions);
   });
   return card(contract, summary);
 }

@@ -63,8 +63,8 @@ export async function obstacleScreen(error, parameters) {
   if (ownData) {
     return ownData;
   }
-  const isRefusal = error.status === UNAUTHORIZED || error.status === FORBIDDEN;
-  if (isRefusal && error.reason !== 'PROXY_REJECTED') {
+  const isRejection = error.status === UNAUTHORIZED || error.status === FORBIDDEN;
+  if (isRejection && error.reason !== 'PROXY_REJECTED') {
     const key = await keyScreen();
     return {
       title: t('frame.signIn'),

@@ -35,7 +35,7 @@ const ORDERS_PER_PAGE = 5;
  * @param {string} query
  * @param {object} fields
  */
-function askRegister(query, fields) {
+function queryRegister(query, fields) {
   return session.client.query('attachments', query, fields);
 }
 
@@ -67,7 +67,7 @@ function grantLine({ role, purpose, until }) {
 
 /** @param {{organisation: string, name: string}} dataClass */
 async function classLine(dataClass) {
-  const { holders, invited, days, callOffHours, grants } = await askRegister('RulesOf', { dataClass });
+  const { holders, invited, days, callOffHours, grants } = await queryRegister('RulesOf', { dataClass });
   const none = t('common.none');
   const rules = facts(
     [t('privacy.responsible'), el('bdi', dataClass.organisation)],
@@ -103,7 +103,7 @@ function confirmationLine(confirmation) {
  * @param {Order} order
  * @param {HTMLElement} result
  */
-function callOffButton(order, result) {
+function cancellationButton(order, result) {
   return actionButton(t('erasure.callOff'), result, async () => {
     try {
       return await send('attachments', 'CallOff', { order: order.number });
@@ -128,12 +128,12 @@ function orderLine({ order, words: confirmations }, result) {
     return [el('strong', phrase('erasure.orderCalledOff', { number: order.number })), origin];
   }
   if (order.status === 'PENDING') {
-    const mayCallOff = session.key !== undefined && order.cause !== 'MAJORITY';
+    const mayCancel = session.key !== undefined && order.cause !== 'MAJORITY';
     return [
       el('strong', phrase('erasure.orderPending', { number: order.number })),
       origin,
       el('p', phrase('erasure.callOffUntil', { time: time(order.dueAt) })),
-      mayCallOff && callOffButton(order, result),
+      mayCancel && cancellationButton(order, result),
     ];
   }
   const erased = confirmations.filter(({ word, loss }) => word && !loss).length;
@@ -147,7 +147,7 @@ function orderLine({ order, words: confirmations }, result) {
 
 /** Orders are numbered from 1. The duties of any id have the ledger's totals. */
 async function countOrders() {
-  const { totals } = await askRegister('DutiesOf', { node: session.governorsAccount });
+  const { totals } = await queryRegister('DutiesOf', { node: session.governorsAccount });
   return Number(totals.orders);
 }
 
@@ -158,7 +158,7 @@ async function countOrders() {
 async function orderList(before, result) {
   const newest = before ? Number(before) - 1 : await countOrders();
   const numbers = Array.from({ length: Math.min(newest, ORDERS_PER_PAGE) }, (_, index) => newest - index);
-  const receipts = await Promise.all(numbers.map((order) => askRegister('ReceiptOf', { order })));
+  const receipts = await Promise.all(numbers.map((order) => queryRegister('ReceiptOf', { order })));
   const items = receipts.filter(Boolean).map((receipt) => orderLine(receipt, result));
   return [
     lines(items, t('common.nothingYet')),

@@ -52,7 +52,7 @@ function proposeButton(contracts, partBytes) {
 }
 
 /** @param {ReleaseReview} review */
-function isInForce({ code }) {
+function isActive({ code }) {
   return session.versions?.inForce.some((version) => version.code === code) ?? false;
 }
 
@@ -61,14 +61,14 @@ function isInForce({ code }) {
  * @returns {Child}
  */
 function packagedJar({ contracts, problems, partBytes }) {
-  const changed = contracts.filter(({ review }) => !isInForce(review));
+  const changed = contracts.filter(({ review }) => !isActive(review));
   const isFit = problems.length === 0 && changed.every(({ review }) => review.problems.length === 0);
   return [
     problems.length > 0 && note('bad', el('strong', t('release.refused')), findingsList(problems)),
     contracts.map(({ review }) =>
       card(
         phrase('release.heading', { name: review.name, version: review.version }),
-        isInForce(review) ? el('p', t('release.inForce')) : reviewOf(review),
+        isActive(review) ? el('p', t('release.inForce')) : reviewOf(review),
       ),
     ),
     isFit && changed.length > 0 && proposeButton(changed, partBytes),

@@ -81,11 +81,11 @@ function partsCard({ parts, revertedPart }) {
       phrase('transaction.part', { number: place + 1, name: title(shownSchema(contract), name) }),
     );
     const outcome = place === revertedPart && [' ', statusBadge('bad', 'REVERTED')];
-    const answer = answerOf(part);
+    const response = answerOf(part);
     return [
       el('p', heading, ' · ', link(`contracts/${contract}`, contract), outcome),
       fields(part.call),
-      answer !== null && el('p', `${t('common.answer')}: `, answer),
+      response !== null && el('p', `${t('common.answer')}: `, response),
     ];
   });
   return items && card(t('transaction.parts'), lines(items));

@@ -30,7 +30,7 @@ export function fromBase45(text) {
   const bytes = [];
   for (let start = 0; start < text.length; start += 3) {
     const digits = Array.from(text.slice(start, start + 3), (character) => ALPHABET.indexOf(character));
-    check(digits.length > 1 && !digits.includes(-1), 'the text is no Base45');
+    check(digits.length > 1 && !digits.includes(-1), 'the text is not valid Base45');
     const value = digits.reduceRight((high, digit) => high * BASE + digit, 0);
     check(value < 256 ** (digits.length - 1), 'a group of Base45 is too large');
     bytes.push(...(digits.length === 3 ? [value >> 8, value & 0xff] : [value]));

@@ -54,7 +54,7 @@ function checkStrict(json) {
       check(!/\p{Cs}/u.test(text), 'a text has half a character');
       if (colon) {
         const names = levels[levels.length - 1];
-        check(!names.has(text), 'a name stands twice');
+        check(!names.has(text), 'a name appears twice');
         names.add(text);
       }
     } else if (number) {

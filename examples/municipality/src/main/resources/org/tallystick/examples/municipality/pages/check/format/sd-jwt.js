@@ -64,7 +64,7 @@ export async function digestOf(text) {
  * @returns {unknown[] | undefined} undefined if it is not disclosed
  */
 function disclosureOf(digest, length, { disclosures, seen }) {
-  check(typeof digest === 'string' && !seen.has(digest), 'a digest stands twice, or is no text');
+  check(typeof digest === 'string' && !seen.has(digest), 'a digest appears twice, or is not a string');
   seen.add(digest);
   if (!disclosures.has(digest)) {
     return undefined;
@@ -131,7 +131,7 @@ export async function disclosedClaims({ jwt, disclosures }) {
   check(algorithm === 'sha-256', 'the digests are not SHA-256');
   const digests = await Promise.all(disclosures.map(digestOf));
   const byDigest = new Map(digests.map((digest, index) => [digest, decodeJson(disclosures[index])]));
-  check(byDigest.size === disclosures.length, 'a disclosure stands twice');
+  check(byDigest.size === disclosures.length, 'a disclosure appears twice');
   const seen = new Set();
   const { _sd_alg, ...claims } = unfoldObject(jwt.payload, { disclosures: byDigest, seen, depth: 0 });
   const areAllSigned = digests.every((digest) => seen.has(digest));

@@ -43,7 +43,7 @@ export function holderIn({ jwk }) {
   const [x, y] = [jwk.x, jwk.y].map(fromBase64Url);
   const hasSizes = x.length === COORDINATE_SIZE && y.length === COORDINATE_SIZE;
   const point = jwk.kty === 'EC' && jwk.crv === 'P-256' && hasSizes ? pointOf(join(x, y)) : undefined;
-  check(point, "the holder's key is no point of P-256");
+  check(point, "the holder's key is not a P-256 point");
   return point;
 }
 
@@ -68,7 +68,7 @@ export function readWalletForm(text) {
   const { header, payload } = sdJwt.jwt;
   const { idx, uri } = payload.status.status_list;
   const addresses = [payload.iss, payload.vct, uri];
-  check(header.typ === TYPE && addresses.every((address) => typeof address === 'string'), 'this is no SD-JWT VC');
+  check(header.typ === TYPE && addresses.every((address) => typeof address === 'string'), 'this is not an SD-JWT VC');
   const terms = {
     key: numberIn(/\/status\/(\d+)$/.exec(uri)?.[1]),
     kind: numberIn(/\/kinds\/(\d+)$/.exec(payload.vct)?.[1]),

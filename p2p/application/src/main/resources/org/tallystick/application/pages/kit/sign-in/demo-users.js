@@ -12,7 +12,7 @@ import { t } from './texts.js';
  * Returns the demo users; empty with a real provider.
  * @returns {Promise<{name: string, groups: string[]}[]>}
  */
-export async function listMadeUpPersons() {
+export async function listDemoUsers() {
   const { address } = await read('BeginSignIn', { anew: false }, await clientFor(await Key.generate()));
   const provider = new URL(address);
   const request = new URLSearchParams(provider.searchParams.has('made-up') ? provider.hash.slice(1) : '');
@@ -27,7 +27,7 @@ export async function listMadeUpPersons() {
  * @param {string} [pages] the address of another node's pages, which ends with `/app/`
  * @returns {string}
  */
-export function madeUpSignInLink(who, back, pages) {
+export function demoSignInLink(who, back, pages) {
   return `${pages ? new URL('kit/sign-in.html', pages) : SIGN_IN_PAGE}#${new URLSearchParams({ as: who, back })}`;
 }
 
@@ -35,18 +35,19 @@ export function madeUpSignInLink(who, back, pages) {
  * @param {URLSearchParams} request has the state, and each person with their groups
  * @returns {Child}
  */
-export function madeUpPersons(request) {
+export function demoUserPicker(request) {
   const state = request.get('state') ?? '';
-  /** @param {Record<string, string>} answer */
-  const answerWith = (answer) => () => location.replace(`${SIGN_IN_PAGE}?${new URLSearchParams({ ...answer, state })}`);
+  /** @param {Record<string, string>} response */
+  const respondWith = (response) => () =>
+    location.replace(`${SIGN_IN_PAGE}?${new URLSearchParams({ ...response, state })}`);
   const groups = request.getAll('groups');
   const persons = request.getAll('person').map((name, index) => {
-    const choice = { onclick: answerWith({ code: name }), 'aria-label': t('madeUp.as', { name }) };
+    const choice = { onclick: respondWith({ code: name }), 'aria-label': t('madeUp.as', { name }) };
     return spread([el('strong', name), el('small', groups[index])], el('button.primary', choice, t('signIn')));
   });
   return [
     note('warn', t('madeUp.warning')),
     card(t('madeUp.choose'), lines(persons)),
-    el('button', { onclick: answerWith({ error: 'access_denied' }) }, t('cancel')),
+    el('button', { onclick: respondWith({ error: 'access_denied' }) }, t('cancel')),
   ];
 }

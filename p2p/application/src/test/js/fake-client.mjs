@@ -32,7 +32,7 @@ export function fail(reason, status) {
  * @param {Record<string, (fields: any) => unknown>} operations
  * @returns {Promise<Client & {sent: {operation: string, fields: any}[]}>} `sent` leaves out `AboutKit`
  */
-export async function madeUpClient(operations) {
+export async function fakeClient(operations) {
   const key = await Key.generate();
   /** @type {{operation: string, fields: any}[]} */
   const sent = [];
