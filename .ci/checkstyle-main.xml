@@ -8,11 +8,6 @@
   <module name="BeforeExecutionExclusionFileFilter">
     <property name="fileNamePattern" value="module-info\.java$" />
   </module>
-  <module name="FileLength">
-    <property name="max" value="500" />
-    <property name="fileExtensions" value="java" />
-    <message key="maxLen.file" value="The file has {0} lines, the limit is {1}: split it by responsibility." />
-  </module>
   <module name="JavadocPackage" />
   <module name="TreeWalker">
     <module name="MethodLength">

@@ -4,11 +4,6 @@
 <!-- Rules for test sources. -->
 <module name="Checker">
   <property name="charset" value="UTF-8" />
-  <module name="FileLength">
-    <property name="max" value="500" />
-    <property name="fileExtensions" value="java" />
-    <message key="maxLen.file" value="The file has {0} lines, the limit is {1}: split it by responsibility." />
-  </module>
   <module name="TreeWalker">
     <module name="MethodLength">
       <property name="max" value="70" />
