@@ -22,7 +22,7 @@ require_command() {
 }
 
 # The JVM rejects two garbage collectors, and Maven, nodes and load generators select their own. This removes the option
-# that names one out of some variables of the environment. It leaves it in collector, which is otherwise empty.
+# that selects one from some environment variables, and stores it in collector, which is otherwise empty.
 take_collector() {
     option='-XX:\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC'
     collector=

@@ -166,7 +166,7 @@ test('a block needs the finalize votes of three of four validators', async () =>
   await assertBadProof(certifiedBy(certificate(FIRST_BLOCK, [assen, breda, null, null])), /too few/);
   await assertBadProof(certifiedBy(certificate(FIRST_BLOCK, [assen, breda, breda, null])), /Delft is wrong/);
   await assertBadProof(certifiedBy(certificate(FIRST_BLOCK, undefined, notarizeVotes)), /kind of votes/);
-  await assertBadProof(certifiedBy(certificate(newBlock(FIRST_EPOCH, 2))), /of another block/);
+  await assertBadProof(certifiedBy(certificate(newBlock(FIRST_EPOCH, 2))), /to another block/);
 });
 
 test('a certificate cannot name a signer beyond the validators', async () => {
@@ -202,8 +202,8 @@ test('a claim that is not in the block is rejected', async () => {
   await assertBadProof(proofOfFullBlock(transactionClaim(2, transaction, longerPath)), /not in the block/);
   await assertBadProof(proofOfFullBlock(receiptClaim(RECEIPTS[1], merkleTree(RECEIPTS, 0).path)), /not in the block/);
   await assertBadProof(proofOfFullBlock(valueClaim('k3', 'v4', KEY_PROOFS.k3)), /not in the state/);
-  await assertBadProof(proofOfFullBlock(valueClaim('k3', null, KEY_PROOFS.k3)), /of another key/);
-  await assertBadProof(proofOfFullBlock(valueClaim('k30', 'v30', KEY_PROOFS.k30)), /of another key/);
+  await assertBadProof(proofOfFullBlock(valueClaim('k3', null, KEY_PROOFS.k3)), /to another key/);
+  await assertBadProof(proofOfFullBlock(valueClaim('k30', 'v30', KEY_PROOFS.k30)), /to another key/);
 });
 
 test('an earlier block is proven by its place in the history of a final one', async () => {

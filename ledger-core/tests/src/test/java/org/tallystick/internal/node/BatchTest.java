@@ -259,7 +259,8 @@ class BatchTest {
                 .toBytes();
 
         assertThat(rejectionOf(ASSEN, forged).message()).contains("a separate transaction");
-        assertThatThrownBy(() -> new BatchContract.RunDue(contract, call)).hasMessageContaining("of its own");
+        assertThatThrownBy(() -> new BatchContract.RunDue(contract, call))
+                .hasMessageContaining("a separate transaction");
     }
 
     @Test
