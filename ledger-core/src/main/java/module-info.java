@@ -1,7 +1,7 @@
 /**
- * The API, the model, the built-in contracts, the SPIs, and the node behind them.
+ * The API, model, built-in contracts and SPIs, and the node implementation.
  *
- * <p>A module with contracts must open their packages to this one, which constructs and reads their records.
+ * <p>A module that contains contracts must open their packages to this module, which instantiates and reads their records.
  */
 @SuppressWarnings({"module", "requires-automatic"}) // our other modules are built later; protobuf has no descriptor
 module org.tallystick.core {

@@ -85,8 +85,8 @@ test('a statement signed here counts once', async () => {
 });
 
 /**
- * Where the proposer, the transaction count and the four roots of the recovery block stand in a proof.
- * Governors do not sign these, and no verifier uses them.
+ * The positions of the recovery block's proposer, transaction count and four roots within a proof. Governors do not
+ * sign these, and no verifier uses them.
  * @param {Buffer} proof
  */
 function unsignedPartOf(proof) {

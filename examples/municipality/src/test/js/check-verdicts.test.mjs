@@ -54,7 +54,8 @@ test('no byte of the paper form can be changed', async () => {
 });
 
 /**
- * A recorded certificate with another holder. The issuer's signature is wrong then, but the holder's can be tried.
+ * A recorded certificate with its holder replaced. This invalidates the issuer's signature, but the holder's can be
+ * tested.
  * @param {string} form
  * @param {Awaited<ReturnType<typeof newHolderKey>>} holder
  */

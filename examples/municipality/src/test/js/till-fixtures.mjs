@@ -5,7 +5,7 @@ import '../../../../../p2p/application/src/test/js/browser.mjs';
 export const CHAIN_ID = 'c4'.repeat(32);
 
 /**
- * An empty stand-in for `localStorage`. As in a browser, its items are its enumerable properties.
+ * An empty fake `localStorage`. As in a browser, its items are its enumerable properties.
  * @returns {Storage}
  */
 export function memoryStorage() {

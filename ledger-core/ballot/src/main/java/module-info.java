@@ -1,4 +1,4 @@
-/** Secret ballots by the Belenios protocol: trustee, registrar, relay, export and verifier. */
+/** Secret ballots using the Belenios protocol: trustee, registrar, relay, export and verifier. */
 module org.tallystick.ballot {
     requires transitive org.tallystick.contracts;
     requires transitive org.tallystick.core;

@@ -9,7 +9,7 @@ export const UUID = 'TestPo11Number1';
 export const CODE = 'abcde-fghijk-mnopq-rstuvw';
 
 /**
- * @param {number} answers how many
+ * @param {number} answers the number of answers
  * @param {number} min
  * @param {number} max
  * @param {true} [blank]

@@ -50,7 +50,7 @@ function relaysOf(t, ...fakes) {
       return { height: String(height), value, recoveries: recoveries.map((id) => ({ id })) };
     },
   });
-  // A relay that answers does so without a timer, so it is in time however slow the machine is.
+  // Responsive relays use no timer, so they never time out, even on a slow machine.
   const ways = { timeouts: { answer: 1, retry: 0 }, connectTo };
   return { relays: new Relays(Object.keys(fakes), { chainId: '' }, ways), requests };
 }

@@ -1,5 +1,5 @@
-// The npm package @sd-jwt/sd-jwt-vc as verifier, holder and issuer, for SdJwtPeerIT. It answers each line of JSON with
-// one line, and ends with its input. It shares no code with the JavaScript of this project.
+// Runs the npm package @sd-jwt/sd-jwt-vc as verifier, holder and issuer for SdJwtPeerIT. Writes one response line per
+// JSON input line and exits at end of input. Shares no code with this project's JavaScript.
 import {
   X509Certificate,
   createHash,

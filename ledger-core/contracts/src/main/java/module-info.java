@@ -1,5 +1,5 @@
 /** Reusable smart contracts that are not built into every ledger. */
-@SuppressWarnings("module") // only tests bring the test kit
+@SuppressWarnings("module") // the test kit is present only in tests
 module org.tallystick.contracts {
     requires transitive org.tallystick.core;
 

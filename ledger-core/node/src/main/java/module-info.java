@@ -1,5 +1,5 @@
 /** Settings-based node configuration, a local test cluster, and the {@code tallystick} CLI. */
-@SuppressWarnings("requires-automatic") // PostgreSQL's driver has no descriptor
+@SuppressWarnings("requires-automatic") // the PostgreSQL driver has no module descriptor
 module org.tallystick.node {
     requires transitive org.tallystick.core;
     requires transitive org.tallystick.anchor;

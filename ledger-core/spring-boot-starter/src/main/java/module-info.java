@@ -1,5 +1,5 @@
 /** Spring Boot starter for an embedded blockchain node. */
-@SuppressWarnings("requires-automatic") // Spring has no descriptors
+@SuppressWarnings("requires-automatic") // Spring has no module descriptors
 module org.tallystick.spring {
     requires transitive org.tallystick.node;
     requires org.slf4j;
@@ -23,6 +23,6 @@ module org.tallystick.spring {
 
     exports org.tallystick.spring;
 
-    // Spring makes the beans by reflection, in modules that differ between its versions.
+    // Spring creates the beans by reflection, from modules that vary between Spring versions.
     opens org.tallystick.spring;
 }

@@ -10,7 +10,7 @@ const ORDER = 'aa'.repeat(32);
 const STEPS = ['01', '02'].map((call) => ({ calls: [{ contract: 'token', call }] }));
 const HASH = await hashOfSteps(STEPS);
 
-/** A server that answers a write with a draft, and gives its steps one by one. */
+/** A server that responds to a write with a draft, and returns its steps one at a time. */
 function drafting(steps = STEPS, changes = {}) {
   const summary = { order: ORDER, state: 'DRAFT', office: { scope: 'Assen' }, kind: 'pay', hash: HASH, steps: 2 };
   return fakeClient({

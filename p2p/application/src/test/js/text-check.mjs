@@ -67,8 +67,8 @@ function problemsOfFolder(english, dutch, sources) {
 }
 
 /**
- * What is wrong with the texts of all folders whose texts.js calls `defineTexts`: a key or placeholder that only one
- * language has, a key without a text, a text without a use, a refusal without words, and a shared key with two wordings.
+ * Finds translation problems in all folders whose texts.js calls `defineTexts`: a key or placeholder in only one
+ * language, a key without a text, an unused text, a rejection without a message, and a shared key with two wordings.
  * @param {string} pages the folder of an application's pages
  * @param {string} [kit] the folder of the kit, whose reasons count too
  * @returns {Promise<string[]>} empty if all is well

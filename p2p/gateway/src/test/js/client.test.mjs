@@ -55,7 +55,7 @@ async function clientWith(context, ...responses) {
 }
 
 /**
- * Lets the client's pauses end at once, and its timeouts, which are longer, never.
+ * Makes the client's backoff timers fire immediately, and its longer timeouts never.
  * @param {TestContext} context
  */
 function skipPauses(context) {

@@ -1,5 +1,5 @@
 /** SQL projection: a read model of a ledger's contract tables and events in PostgreSQL or H2. */
-@SuppressWarnings("requires-automatic") // H2 has no descriptor
+@SuppressWarnings("requires-automatic") // H2 has no module descriptor
 module org.tallystick.projection {
     requires transitive org.tallystick.core;
     requires transitive java.sql;

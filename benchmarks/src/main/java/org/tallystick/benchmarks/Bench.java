@@ -77,7 +77,7 @@ public final class Bench {
             usageHelp = true,
             scope = ScopeType.INHERIT,
             description = "Show this help and exit.")
-    @SuppressWarnings("UnusedVariable") // picocli acts on the option
+    @SuppressWarnings("UnusedVariable") // picocli handles the option
     private boolean help;
 
     private Bench() {}
@@ -136,7 +136,8 @@ public final class Bench {
     }
 
     private static int reportFailure(Exception failure, CommandLine command, ParseResult parsed) {
-        // The lab reads faults, networks and scenarios with the simulator's parsers, which reject with this exception.
+        // The lab parses faults, networks and scenarios with the simulator's parsers, which throw this exception on bad
+        // input.
         boolean inLab = command.getParent().getCommand() instanceof Lab;
         if (inLab && failure instanceof IllegalArgumentException) {
             return reportUsageError(new ParameterException(command, failure.getMessage(), failure));

@@ -3,15 +3,15 @@ package org.tallystick.benchmarks;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Finds the checkout of the project, so that the commands work from any directory. */
+/** Locates the project checkout, so that the commands work from any directory. */
 public final class Checkout {
     private static final String SCRIPT = "benchmarks/bench.sh";
 
     private Checkout() {}
 
     /**
-     * The absolute path of the checkout. {@code bench.sh} gives it in the system property {@code tallystick.root}. Tests
-     * and IDEs have no such property, and run somewhere inside the checkout.
+     * Returns the absolute path of the checkout. {@code bench.sh} passes it in the system property {@code tallystick.root}.
+     * Tests and IDEs do not set the property, and run from a directory inside the checkout.
      *
      * @throws IllegalStateException if there is no property and the working directory is outside a checkout
      */

@@ -15,7 +15,7 @@ public final class Json {
 
     private Json() {}
 
-    /** A value as indented text that ends with a line feed. */
+    /** Serialises a value as indented JSON with a trailing line feed. */
     public static String text(Object value) {
         return MAPPER.writeValueAsString(value) + "\n";
     }
@@ -30,7 +30,7 @@ public final class Json {
     }
 
     /** Reads an object. */
-    @SuppressWarnings("unchecked") // an object's names are strings
+    @SuppressWarnings("unchecked") // JSON object keys are strings
     public static Map<String, Object> read(Path file) throws IOException {
         return MAPPER.readValue(Files.readString(file), Map.class);
     }

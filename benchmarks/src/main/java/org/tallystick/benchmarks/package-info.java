@@ -1,2 +1,2 @@
-/** Microbenchmarks of the hot path, the lab that compares consensus engines, and clusters of processes under load. */
+/** Hot-path microbenchmarks, the lab that compares consensus engines, and load tests on multi-process clusters. */
 package org.tallystick.benchmarks;

@@ -42,10 +42,10 @@ public interface AccountClient {
      */
     AccountClient sponsoredBy(AccountId sponsor, Signer... keys);
 
-    /** Calls the contract that a record belongs to, with a validity of 60 seconds. */
+    /** Calls the contract that declares the given record. The transaction is valid for 60 seconds. */
     <R> CompletableFuture<CallResult<R>> call(Call<R> call);
 
-    /** Calls the contract that a record belongs to; see {@link #call(ContractId, Bytes, Duration)}. */
+    /** Calls the contract that declares the given record; see {@link #call(ContractId, Bytes, Duration)}. */
     <R> CompletableFuture<CallResult<R>> call(Call<R> call, Duration validFor);
 
     /** Executes several calls atomically, with a validity of 60 seconds; see {@link #callAll(List, Duration)}. */
@@ -72,7 +72,7 @@ public interface AccountClient {
      */
     <R> CompletableFuture<List<CallResult<R>>> callInOrder(List<? extends Call<R>> calls);
 
-    /** Calls a contract, with a validity of 60 seconds. */
+    /** Calls a contract. The transaction is valid for 60 seconds. */
     CompletableFuture<SubmitResult> call(ContractId contract, Bytes call);
 
     /**

@@ -4,11 +4,11 @@ import java.time.Instant;
 import org.tallystick.model.Hash;
 
 /**
- * A reference to a final block: height, hashes and time.
+ * A reference to a final block.
  *
- * @param height its height
- * @param hash its hash
- * @param stateRoot the state after it
- * @param timestamp its time, in whole milliseconds
+ * @param height the block height
+ * @param hash the block hash
+ * @param stateRoot the state root after executing the block
+ * @param timestamp the block timestamp, with millisecond precision
  */
 public record BlockRef(long height, Hash hash, Hash stateRoot, Instant timestamp) {}

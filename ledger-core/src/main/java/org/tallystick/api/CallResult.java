@@ -33,11 +33,11 @@ public final class CallResult<R> {
     }
 
     /**
-     * Interprets the result of a transaction. {@link AccountClient} does this for the calls that it sends.
+     * Decodes the result of a transaction. {@link AccountClient} does this automatically for the calls it sends.
      *
-     * @param call what the transaction carried
-     * @param state of the ledger to which it was submitted
-     * @throws IllegalArgumentException when the ledger lists no contract with the call
+     * @param call the call in the transaction
+     * @param state the state of the ledger the transaction was submitted to
+     * @throws IllegalArgumentException if no contract on the ledger declares the call
      */
     public CallResult(SubmitResult submitted, Call<R> call, LedgerState state) {
         this(submitted, call, state, (codec, result) -> codec.decodeResult(call, result));
@@ -52,10 +52,10 @@ public final class CallResult<R> {
     }
 
     /**
-     * Interprets the result of a transaction with several calls, as {@link AccountClient#callAll} does.
+     * Decodes the result of a batch transaction, as {@link AccountClient#callAll} does.
      *
-     * @param calls what its batch carried, in order
-     * @param state of the ledger to which it was submitted
+     * @param calls the calls in the batch, in order
+     * @param state the state of the ledger the transaction was submitted to
      */
     public static CallResult<BatchContract.Results> ofAll(
             SubmitResult submitted, List<? extends Call<?>> calls, LedgerState state) {

@@ -22,7 +22,7 @@ public record FinalBlock(Block block, Hash hash, List<Receipt> receipts, Bytes c
         receipts = List.copyOf(receipts);
     }
 
-    /** The block's time, in whole milliseconds. */
+    /** Returns the block timestamp, with millisecond precision. */
     public Instant timestamp() {
         return Instant.ofEpochMilli(block.header().timestamp());
     }

@@ -23,10 +23,10 @@ public record FinalEvent<E extends Event>(E event, Position at, Receipt receipt)
      * @param block the block's hash; empty only for a subscriber that has seen nothing yet
      */
     public record Position(long height, int index, Optional<Hash> block) {
-        /** Before the first event of the ledger. */
+        /** The position before the ledger's first event. */
         public static final Position START = startOf(0);
 
-        /** The index after all events of a block. */
+        /** The index past the last event of a block. */
         public static final int END_OF_BLOCK = Integer.MAX_VALUE;
 
         /** Rejects negative numbers, and a position inside or after a block without its hash. */

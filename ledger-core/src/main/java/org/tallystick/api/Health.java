@@ -12,18 +12,18 @@ import org.tallystick.proof.RecoveryNotice;
 
 /** The health status of a node. */
 public sealed interface Health {
-    /** The node is being opened. */
+    /** The node is starting. */
     record Starting() implements Health {}
 
     /** The node is syncing blocks from its peers. */
     record CatchingUp(long height, long target) implements Health {}
 
     /**
-     * The node downloads a snapshot of a recent state, since it is new or its peers have pruned its next block.
+     * The node is downloading a recent state snapshot, because it is new or its peers have pruned the next block it needs.
      *
-     * @param height of the snapshot; 0 while the node searches for one
-     * @param percent of the state downloaded so far, 0 to 100
-     * @param bytes downloaded so far
+     * @param height the snapshot height; 0 during snapshot discovery
+     * @param percent the percentage of the state downloaded so far, 0 to 100
+     * @param bytes the number of bytes downloaded so far
      */
     record SnapshotSync(long height, int percent, long bytes) implements Health {}
 
@@ -48,17 +48,17 @@ public sealed interface Health {
         }
     }
 
-    /** A problem of a node that is {@link Running}. Later versions may add kinds. */
+    /** A problem reported by a {@link Running} node. Later versions may add warning types. */
     sealed interface Warning
             permits ValidatorsOffline, StoreCorruption, ClockDifference, MissingVersion, Projection.Lag, Notice {
-        /** The reason and the remedy, for operators. */
+        /** Describes the cause and the suggested fix, for operators. */
         String suggestion();
     }
 
     /**
-     * Validators are offline. The ledger tolerates them, but fewer further faults.
+     * Some validators are offline. The ledger continues with reduced fault tolerance.
      *
-     * @param names of these validators; at least one
+     * @param names the names of the offline validators; never empty
      */
     record ValidatorsOffline(List<String> names) implements Warning {
         /** Copies the list. */
@@ -152,7 +152,7 @@ public sealed interface Health {
         OBSERVER
     }
 
-    /** The node is open but makes no progress. It resumes once the cause is gone. */
+    /** The node is open but is not making progress. It resumes once the cause is resolved. */
     record Stalled(StallReport report) implements Health {}
 
     /**
@@ -169,7 +169,7 @@ public sealed interface Health {
         return this instanceof Running;
     }
 
-    /** The warnings of one kind, such as {@code MissingVersion.class}; empty unless this is {@link Running}. */
+    /** Returns the warnings of the given type, such as {@code MissingVersion.class}; empty unless this is {@link Running}. */
     default <W extends Warning> List<W> warningsOf(Class<W> kind) {
         if (!(this instanceof Running running)) {
             return List.of();
@@ -221,9 +221,9 @@ public sealed interface Health {
         return this instanceof Closed ? "The node is closed." : "The node is starting.";
     }
 
-    /** Why a node makes no progress. */
+    /** The reason a node is stalled. */
     sealed interface StallReport {
-        /** The reason and the remedy, for operators. */
+        /** Describes the cause and the suggested fix, for operators. */
         String suggestion();
 
         /**
@@ -243,9 +243,9 @@ public sealed interface Health {
         }
 
         /**
-         * No peer is connected.
+         * No peers are connected.
          *
-         * @param attempts the result of the last attempt at each configured address; at most 32
+         * @param attempts the result of the last connection attempt for each configured address; at most 32
          */
         record NoPeers(List<String> attempts) implements StallReport {
             /** Copies the list. */
@@ -273,7 +273,7 @@ public sealed interface Health {
             }
         }
 
-        /** The node makes no progress, and a peer offers a recovery that the operator has not accepted. */
+        /** The node is stalled, and a peer is offering a recovery that the operator has not accepted. */
         record RecoveryPending(RecoveryNotice recovery) implements StallReport {
             @Override
             public String suggestion() {
@@ -283,7 +283,7 @@ public sealed interface Health {
             }
         }
 
-        /** This validator does not vote, since its vote journal is lost or not confirmed yet. */
+        /** This validator is not voting, because its vote journal is lost or not yet confirmed. */
         record VotingSuspended(String reason) implements StallReport {
             @Override
             public String suggestion() {
@@ -335,10 +335,10 @@ public sealed interface Health {
         }
 
         /**
-         * All peers have pruned the next block of this node, and none offers a snapshot that it may use.
+         * All peers have pruned the next block this node needs, and none offers a usable snapshot.
          *
-         * @param height of its last block
-         * @param target height of its peers
+         * @param height this node's block height
+         * @param target the peers' block height
          */
         record BlocksPrunedByPeers(long height, long target) implements StallReport {
             @Override
@@ -350,11 +350,11 @@ public sealed interface Health {
         }
 
         /**
-         * Validators have diverged: they compute different results for a proposed block, so no quorum agrees on it.
+         * Validators have diverged: they compute different results for a proposed block, so it cannot reach a quorum.
          *
-         * @param height of the block
-         * @param proposer name of the validator that proposed it
-         * @param what differs, such as the state root
+         * @param height the block height
+         * @param proposer the name of the proposing validator
+         * @param what the value that differs, such as the state root
          */
         record DivergedResults(long height, String proposer, String what) implements StallReport {
             @Override
@@ -381,9 +381,9 @@ public sealed interface Health {
         }
     }
 
-    /** Why a node has stopped. */
+    /** The reason a node has stopped. */
     sealed interface Failure {
-        /** The reason and the remedy, for operators. */
+        /** Describes the cause and the suggested fix, for operators. */
         String suggestion();
 
         /** Executing a certified block produced a different result from the one that the validators agreed on. */
@@ -404,7 +404,10 @@ public sealed interface Health {
             }
         }
 
-        /** A voting key could not sign. An open ledger waits for it instead: see {@link StallReport.KeyUnavailable}. */
+        /**
+         * Signing with a voting key failed. A ledger that is already open waits for the key instead: see
+         * {@link StallReport.KeyUnavailable}.
+         */
         record KeyFailed(PublicKey key, String message) implements Failure {
             @Override
             public String suggestion() {

@@ -112,10 +112,10 @@ public interface Ledger extends AutoCloseable {
     }
 
     /**
-     * Delivers every event of one type in final blocks, each once and in order; otherwise as {@link
-     * LedgerChain#subscribe(FinalEvent.Position, BlockListener)}.
+     * Delivers each event of the given type from final blocks, once and in order. Otherwise behaves like
+     * {@link LedgerChain#subscribe(FinalEvent.Position, BlockListener)}.
      *
-     * @param from where to begin: {@link FinalEvent.Position#START}, or the {@code next()} of the last event that was handled
+     * @param from the start position: {@link FinalEvent.Position#START}, or the {@code next()} of the last event handled
      */
     default <E extends Event> Subscription subscribe(
             Class<E> type, FinalEvent.Position from, Consumer<FinalEvent<E>> listener) {
@@ -166,8 +166,8 @@ public interface Ledger extends AutoCloseable {
     AccountClient account(AccountId account, List<Signer> signers);
 
     /**
-     * Stops the node and returns when its ports and files are released. Open submissions complete as indeterminate. Does
-     * not wait for callbacks that block. Idempotent; may be called from a callback.
+     * Stops the node and returns once its ports and files are released. In-flight submissions complete as indeterminate. Does
+     * not wait for blocked callbacks. Idempotent; may be called from a callback.
      */
     @Override
     void close();

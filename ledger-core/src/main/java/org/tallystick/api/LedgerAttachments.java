@@ -31,15 +31,15 @@ public interface LedgerAttachments extends LedgerService {
     /** Maximum total size of an attachment's fields, in bytes. */
     int MAX_BYTES = 32 << 20;
 
-    /** An attachment that is being read. */
+    /** An attachment opened for reading. */
     interface OpenAttachment {
-        /** Its entry in the register. */
+        /** Returns the attachment's registry entry. */
         Registration entry();
 
-        /** Its fields, for readers without its class. */
+        /** Returns the fields, for callers that do not have the record class. */
         List<Part> parts();
 
-        /** Its value; blobs are read when they are opened. */
+        /** Decodes the attachment as a record. Blobs are read lazily, when opened. */
         default <T extends Record> T as(Class<T> type) {
             return type.cast(PersonalCodec.of(type).value(parts()));
         }

@@ -242,9 +242,11 @@ public final class LedgerBuilder {
     }
 
     /**
-     * Adds a gateway, a projection or another service. They start in this order after the node, and close in reverse before it.
+     * Adds a gateway, projection or other service. Services start after the node in the order added, and close before it in
+     * reverse order.
      *
-     * @throws IllegalArgumentException for a second {@link Projection}: health and the confirmation of erasures wait for one
+     * @throws IllegalArgumentException if a second {@link Projection} is added: health checks and erasure confirmation track
+     *     only one
      */
     public LedgerBuilder service(LedgerService value) {
         if (value instanceof Projection && services.stream().anyMatch(Projection.class::isInstance)) {
@@ -298,9 +300,10 @@ public final class LedgerBuilder {
     }
 
     /**
-     * Adds a listener for {@link Ledger#health()}. It is called after the node was opened, and within a second of each change,
-     * until the node is closed. Its calls come one after another; a slow listener misses intermediate changes, and delays no
-     * other listener. On an idle tenant of a {@link LedgerHost}, a change that no block or peer causes takes up to 20 seconds.
+     * Adds a listener for {@link Ledger#health()}. It is called once the node has opened, then within a second of each change
+     * until the node is closed. Calls are sequential; a slow listener misses intermediate changes but does not delay other
+     * listeners. On an idle tenant of a {@link LedgerHost}, a change not caused by a block or peer is reported within 20
+     * seconds.
      */
     public LedgerBuilder onHealthChange(Consumer<Health> listener) {
         onHealthChange.add(Objects.requireNonNull(listener, "listener"));
@@ -348,12 +351,12 @@ public final class LedgerBuilder {
     }
 
     /**
-     * Opens the node. Blocks while the store is opened and until the node listens, not until it has peers. An interrupt of
-     * the calling thread has no effect.
+     * Opens the node. Blocks until the store is open and the node is listening, but does not wait for peers. Not interruptible.
      *
-     * @throws LedgerException when a part is missing or does not fit the genesis, or the Java runtime or class path lacks one
-     * @throws org.tallystick.spi.storage.StorageException when the store cannot be opened
-     * @throws org.tallystick.spi.transport.TransportException when the address cannot be listened on
+     * @throws LedgerException if a component is not configured, does not match the genesis, or is missing from the Java runtime
+     *     or class path
+     * @throws org.tallystick.spi.storage.StorageException if the store cannot be opened
+     * @throws org.tallystick.spi.transport.TransportException if the listen address cannot be bound
      */
     public Ledger open() {
         require(genesis, "genesis");

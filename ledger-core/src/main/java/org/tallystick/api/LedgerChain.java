@@ -38,7 +38,7 @@ public interface LedgerChain {
      */
     CompletableFuture<Optional<List<Hash>>> historyPath(long height, long size);
 
-    /** A transaction in a final block, or empty. */
+    /** Looks up a transaction in the final blocks; empty if not found. */
     CompletableFuture<Optional<SignedTransaction>> transaction(Hash transactionId);
 
     /** The status of a transaction on this node. Use it to resolve an indeterminate outcome. */

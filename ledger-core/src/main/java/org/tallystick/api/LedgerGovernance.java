@@ -92,13 +92,13 @@ public interface LedgerGovernance {
     CompletableFuture<OpenedRelease> release(
             AccountClient governor, List<ContractCode> code, Call<?>... additionalCalls);
 
-    /** {@link #release(AccountClient, List, Call...)} of {@linkplain #codeOf one contract's code}. */
+    /** Calls {@link #release(AccountClient, List, Call...)} with {@linkplain #codeOf one contract's code}. */
     default CompletableFuture<OpenedRelease> release(
             AccountClient governor, Contract<?> contract, Call<?>... additionalCalls) {
         return release(governor, List.of(codeOf(contract)), additionalCalls);
     }
 
-    /** {@link #release(AccountClient, List, Call...)} of {@linkplain #codeIn all contracts in a jar}. */
+    /** Calls {@link #release(AccountClient, List, Call...)} with {@linkplain #codeIn all contracts in a jar}. */
     default CompletableFuture<OpenedRelease> release(AccountClient governor, Path jar, Call<?>... additionalCalls) {
         return release(governor, codeIn(jar), additionalCalls);
     }
@@ -192,10 +192,11 @@ public interface LedgerGovernance {
     CompletableFuture<RecoveryResult> recover(RecoveryCertificate certificate);
 
     /**
-     * Consents to a recovery: the node follows it when a peer offers it, and follows none without consent. The consent lasts
-     * until the ledger is closed; a node that has followed needs it again only for an empty store. Does not block.
+     * Consents to a recovery, which the node then applies when a peer offers it. No recovery is applied without consent.
+     * Consent lasts until the ledger is closed; once the recovery is applied, it is needed again only with an empty store.
+     * Non-blocking.
      *
-     * @param id {@code RecoveryStatement.id}, as the present governors confirm it
+     * @param id the {@code RecoveryStatement.id}, as confirmed by the current governors
      */
     void acceptRecovery(Hash id);
 

@@ -45,7 +45,7 @@ public final class LedgerHost implements AutoCloseable {
         private static final int DEFAULT_THREADS = 2_048;
         private static final long MIN_MEMORY = 16L << 20;
 
-        /** Checks the bounds, and throws {@link IllegalArgumentException} outside them. */
+        /** Throws {@link IllegalArgumentException} if a limit is out of range. */
         public Limits {
             if (processors < 1 || processors > MAX_PROCESSORS) {
                 throw new IllegalArgumentException("processors must be from 1 to 1024, not " + processors);

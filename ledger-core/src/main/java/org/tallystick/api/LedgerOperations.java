@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.PeerInfo;
 
-/** Metrics, peers, backup and repair of a running node. For a store that no node has open see {@link LedgerStores}. */
+/** Metrics, peers, backup and repair for a running node. For offline stores, see {@link LedgerStores}. */
 public interface LedgerOperations {
     /**
      * Writes a backup as of the latest final block to a new file, and completes with that block once the file is on disk. One

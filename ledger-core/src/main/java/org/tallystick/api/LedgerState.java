@@ -25,10 +25,10 @@ import org.tallystick.schema.SchemaDecoder;
  * {@link Ledger#state()}. Thread-safe.
  */
 public interface LedgerState {
-    /** A key of a contract's state with its value, which is empty when a block has removed it. */
+    /** A key-value pair of contract state. The value is empty if a block deleted the key. */
     record StateEntry(String contract, Bytes key, Optional<Bytes> value) {}
 
-    /** The entries that a block wrote, each key once, in no particular order. */
+    /** The entries written by a block, one per key, in no particular order. */
     record BlockChanges(BlockRef block, Hash parent, List<StateEntry> entries) {}
 
     /** A consistent snapshot of the state after one final block. Pins the disk space of overwritten data until it is closed. */
@@ -72,18 +72,18 @@ public interface LedgerState {
     /** Like {@link #query(ContractId, Bytes)}, and passes the {@linkplain StateReader#reader() reader's identity} to the contract. */
     CompletableFuture<QueryResult> queryAs(AccountId reader, ContractId contract, Bytes request);
 
-    /** The keys of an account; empty when it has only its first one. */
+    /** Returns an account's keys; empty if it has only its initial key. */
     CompletableFuture<Optional<AccountRecord>> keys(AccountId account);
 
     /** As {@link #keys}, but {@linkplain #queryBlocking(ContractId, Bytes) on the calling thread}. */
     Optional<AccountRecord> keysBlocking(AccountId account);
 
     /**
-     * The codec of the contract that a call, query or event belongs to.
+     * Returns the codec of the contract that declares a call, query or event.
      *
-     * @throws IllegalArgumentException when the ledger lists no such contract
-     * @throws org.tallystick.model.LedgerException when a name means something else in this application's classes than on
-     *     the ledger, so that bytes would be misread. Classes of an earlier or a later version are fine.
+     * @throws IllegalArgumentException if the ledger has no such contract
+     * @throws org.tallystick.model.LedgerException if this application's classes define a name differently from the ledger, so
+     *     data would be decoded incorrectly. Classes from an earlier or later contract version are compatible.
      */
     ContractCodec codec(Class<?> type);
 
@@ -135,15 +135,15 @@ public interface LedgerState {
     }
 
     /**
-     * The value of a state key after a block, as {@link #query(ContractId, Bytes, long)}.
+     * Returns the value of a state key as of a block, like {@link #query(ContractId, Bytes, long)}.
      *
-     * @param namespace a contract's name, or empty for the ledger's own keys, see {@link org.tallystick.codec.StateKeys}
-     * @param height from 0
+     * @param namespace a contract name, or empty for system keys; see {@link org.tallystick.codec.StateKeys}
+     * @param height the block height, 0 or greater
      */
     CompletableFuture<StateResult> value(String namespace, Bytes key, long height);
 
     /**
-     * The sequence number that the ledger expects next in a lane of an account, as of the last final block.
+     * Returns the next expected sequence number for an account's lane, as of the last final block.
      *
      * @param lane from 0 to 65,535
      */

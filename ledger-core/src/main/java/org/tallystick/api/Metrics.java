@@ -148,7 +148,7 @@ public record Metrics(
             all.add(seriesOf(
                     "projection_skipped_blocks", "Pruned blocks whose events the database lacks", lag.skippedBlocks()));
         });
-        // Two services of one kind, such as relays, have the same families.
+        // Services of the same type, such as two relays, report the same metric families.
         services.stream()
                 .collect(Collectors.groupingBy(Series::family, LinkedHashMap::new, Collectors.toList()))
                 .values()

@@ -55,7 +55,7 @@ public record Preview(
             problems = List.copyOf(problems);
         }
 
-        /** The hash, the difference and the problems, each on a line that names the contract. */
+        /** Returns the hash, the diff and the problems as lines prefixed with the contract name. */
         public List<String> lines() {
             String name = release.name() + ": ";
             List<String> lines = new ArrayList<>();
@@ -68,11 +68,11 @@ public record Preview(
     }
 
     /**
-     * A value of the state, or an item of a list in it.
+     * A change to a state value or list item.
      *
      * @param path contract, table, key and field, such as {@code governance.decided.parameters.maxLanes}
-     * @param before empty when it is added
-     * @param after empty when it is removed
+     * @param before the old value; empty for an addition
+     * @param after the new value; empty for a removal
      */
     public record ValueChange(String path, Optional<String> before, Optional<String> after) {
         @Override
@@ -81,7 +81,7 @@ public record Preview(
         }
     }
 
-    /** The difference from an earlier preview: a line with "- " for each effect that is gone, with "+ " for each new one. */
+    /** Returns a diff against an earlier preview: a "- " line for each removed effect and a "+ " line for each added one. */
     public List<String> since(Preview earlier) {
         List<String> then = earlier.effects();
         List<String> now = effects();

@@ -49,7 +49,7 @@ public interface Projection extends LedgerService {
         }
     }
 
-    /** How a field is compared with a value: equal, not equal, less, at most, greater, at least. */
+    /** Comparison operator: equal, not equal, less than, less or equal, greater than, greater or equal. */
     enum Comparison {
         EQ,
         NE,
@@ -60,12 +60,12 @@ public interface Projection extends LedgerService {
     }
 
     /**
-     * A condition on rows.
+     * A row filter.
      *
-     * @param field a path such as {@code key.account} or {@code value.amount}, or {@code height}; of events also {@code time},
-     *     {@code sender} and {@code transaction}
-     * @param comparison never true for an absent value
-     * @param value as in JSON, without quotation marks
+     * @param field a path such as {@code key.account} or {@code value.amount}, or {@code height}; events also support
+     *     {@code time}, {@code sender} and {@code transaction}
+     * @param comparison the operator; never matches an absent value
+     * @param value the operand in JSON notation, without quotation marks
      */
     record Filter(String field, Comparison comparison, String value) {}
 
@@ -100,12 +100,12 @@ public interface Projection extends LedgerService {
     /**
      * A row in the contract's encoding.
      *
-     * @param key in the contract's state; of an event its position
-     * @param value in the contract's state, or the event's data
-     * @param height of an event's block; an entry of a table has not changed after it
-     * @param transaction that emitted an event
-     * @param time of an event's block
-     * @param sender of that transaction
+     * @param key the state key, or the event's position
+     * @param value the state value, or the event's data
+     * @param height the event's block height; for a table entry, a height after which it has not changed
+     * @param transaction the transaction that emitted the event
+     * @param time the event's block timestamp
+     * @param sender the sender of that transaction
      */
     record Row(
             Bytes key,

@@ -34,10 +34,10 @@ public record ProofRequest(Subject subject, long sinceEpoch) {
         record ReceiptOf(Hash id) implements Subject {}
 
         /**
-         * The value of a state key after the last final block, or its absence.
+         * The value or absence of a state key as of the last final block.
          *
-         * @param space a contract's name, or empty for the ledger's own keys
-         * @param key the key in that name space
+         * @param space a contract name, or empty for system keys
+         * @param key the key within that namespace
          */
         record ValueOf(String space, Bytes key) implements Subject {}
 
@@ -104,8 +104,8 @@ public record ProofRequest(Subject subject, long sinceEpoch) {
     }
 
     /**
-     * The schemas with which contracts executed the block at a height, so that a reader without their classes can read
-     * another proof. Each is the value of {@link org.tallystick.codec.StateKeys#schema(ContractId, int)}.
+     * Requests the contract schemas in effect for the block at a height, so that a verifier can decode another proof without
+     * the contract classes. Each schema is stored under {@link org.tallystick.codec.StateKeys#schema(ContractId, int)}.
      */
     public static ProofRequest schemas(long height, List<ContractId> contracts) {
         return new ProofRequest(new Subject.SchemasAt(height, contracts), 0);

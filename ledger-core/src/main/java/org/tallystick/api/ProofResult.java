@@ -18,9 +18,9 @@ public sealed interface ProofResult {
     record Pruned(String message) implements ProofResult {}
 
     /**
-     * The proof.
+     * Returns the proof.
      *
-     * @throws LedgerException when there is none, with the reason
+     * @throws LedgerException if no proof was created; the message gives the reason
      */
     default Proof resultOrThrow() {
         if (this instanceof Created made) {

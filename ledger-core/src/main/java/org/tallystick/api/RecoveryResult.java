@@ -11,9 +11,9 @@ public sealed interface RecoveryResult {
     record Rejected(String reason) implements RecoveryResult {}
 
     /**
-     * The block from which the ledger continues.
+     * Returns the block from which the ledger resumes.
      *
-     * @throws LedgerException when the certificate was rejected, with the reason
+     * @throws LedgerException if the certificate was rejected; the message gives the reason
      */
     default BlockRef resultOrThrow() {
         if (this instanceof Recovered recovered) {

@@ -16,53 +16,53 @@ public record Rejection(Reason reason, String message) {
 
     /** The reason for a rejection. */
     public enum Reason {
-        /** It cannot be encoded or decoded, or offers a fee on a ledger without fees. */
+        /** The transaction cannot be encoded or decoded, or offers a fee on a ledger without fees. */
         MALFORMED,
-        /** It is larger than the ledger's parameters allow. */
+        /** The transaction exceeds the ledger's size limit. */
         TOO_LARGE,
-        /** Its chain id is that of another ledger. */
+        /** The chain id belongs to a different ledger. */
         WRONG_CHAIN,
-        /** A signature does not verify. */
+        /** A signature is invalid. */
         BAD_SIGNATURE,
-        /** The signatures are not those that the account needs. */
+        /** The signers do not match those the account requires. */
         WRONG_SIGNERS,
         /** The network is closed or hybrid, and no gatekeeper has admitted the account. */
         NOT_ADMITTED,
-        /** Its valid-until time has passed. */
+        /** The valid-until time has passed. */
         EXPIRED,
-        /** Its valid-until time lies further ahead than the ledger's parameters allow. */
+        /** The valid-until time is further in the future than the ledger's parameters allow. */
         VALID_TOO_LONG,
-        /** Its sequence number has been used. */
+        /** The sequence number has already been used. */
         SEQUENCE_USED,
-        /** Its sequence number is too far ahead of what the ledger expects. */
+        /** The sequence number is too far ahead of the next expected one. */
         SEQUENCE_TOO_HIGH,
-        /** Another transaction with its lane and sequence number is pending, and this one does not outbid it. */
+        /** A pending transaction has the same lane and sequence number, and this one does not outbid it. */
         SEQUENCE_TAKEN,
-        /** Its lane number is beyond what the ledger's parameters allow. */
+        /** The lane number exceeds the ledger's limit. */
         LANE_TOO_HIGH,
         /** It requests more resource units than the ledger's parameters allow. */
         RESOURCE_LIMIT,
-        /** The ledger lists no such contract. */
+        /** The contract does not exist on this ledger. */
         UNKNOWN_CONTRACT,
         /** The contract cannot decode the call. */
         BAD_CALL,
         /** The mempool is full; retry later. */
         POOL_FULL,
-        /** Too many transactions of this sender are pending; retry later. */
+        /** The sender has too many pending transactions; retry later. */
         SENDER_LIMIT,
         /** The node is overloaded, or the sender has exceeded a per-minute rate limit; retry later. */
         BUSY,
-        /** The node accepts no transactions in its current state; see {@link Ledger#health()}. */
+        /** The node is not accepting transactions in its current state; see {@link Ledger#health()}. */
         NOT_RUNNING,
         /** The sender or its organisation has exhausted its quota, which refills over a day. */
         QUOTA_EXCEEDED,
-        /** It offers no fee, or too little for the present price; or that price is above the client's own limit. */
+        /** The fee is missing or too low for the current price, or that price exceeds the client's own limit. */
         FEE_TOO_LOW,
-        /** The balance of the account that would pay does not cover the fee. */
+        /** The paying account's balance does not cover the fee. */
         INSUFFICIENT_FUNDS
     }
 
-    /** Whether the same transaction may be accepted within seconds, so that a retry makes sense. */
+    /** Returns whether the rejection is retryable: the same transaction may be accepted within seconds. */
     public boolean isTransient() {
         return switch (reason) {
             case POOL_FULL, SENDER_LIMIT, BUSY, NOT_RUNNING, SEQUENCE_TOO_HIGH, SEQUENCE_TAKEN -> true;

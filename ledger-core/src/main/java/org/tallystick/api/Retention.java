@@ -20,10 +20,10 @@ import org.tallystick.model.ContractId;
  * @param oldState whether to retain historical state
  */
 public record Retention(OptionalLong blocks, Optional<Duration> age, boolean oldState) {
-    /** The minimum number of recent blocks that a node keeps, for peers that catch up. */
+    /** The minimum number of recent blocks a node retains, so that peers can catch up. */
     public static final long MIN_BLOCKS = 256;
 
-    /** The default: keeps all blocks, and the state after the last one. */
+    /** The default: retains all blocks and only the latest state. */
     public static final Retention ALL_BLOCKS = new Retention(OptionalLong.empty(), Optional.empty(), false);
 
     /** Keeps all blocks and all historical state. */
@@ -41,12 +41,12 @@ public record Retention(OptionalLong blocks, Optional<Duration> age, boolean old
         }
     }
 
-    /** Keeps a number of recent blocks, and the state after each. */
+    /** Retains the given number of recent blocks and their historical state. */
     public static Retention ofBlocks(long blocks) {
         return new Retention(OptionalLong.of(blocks), Optional.empty(), true);
     }
 
-    /** Keeps the blocks of a recent period, at least {@link #MIN_BLOCKS}, and the state after each. */
+    /** Retains blocks up to the given age (at least {@link #MIN_BLOCKS} blocks) and their historical state. */
     public static Retention ofAge(Duration age) {
         return new Retention(OptionalLong.of(MIN_BLOCKS), Optional.of(age), true);
     }

@@ -57,11 +57,11 @@ public final class RevertedException extends LedgerException {
         try {
             return Optional.of(codec.reason(reverted));
         } catch (MalformedException e) {
-            return Optional.empty(); // it holds a value that a later version has added to an enum
+            return Optional.empty(); // contains an enum constant added in a later version
         }
     }
 
-    /** @param decoder null for a contract without records */
+    /** @param decoder null if the contract is not record-based */
     private static String describe(Outcome.Reverted reverted, SchemaDecoder decoder, String language) {
         String plain = "the contract reverted with " + reverted.code() + ": ";
         if (decoder == null) {
@@ -85,7 +85,7 @@ public final class RevertedException extends LedgerException {
                 : " An account with that organisation's role controller can create the class with the call attachments SetClass.";
     }
 
-    /** The contract's own code, or the name of an {@link org.tallystick.model.Outcome.Cause}. */
+    /** Returns the contract-defined error code, or the name of an {@link org.tallystick.model.Outcome.Cause}. */
     public String code() {
         return code;
     }
@@ -95,7 +95,7 @@ public final class RevertedException extends LedgerException {
         return call == null ? OptionalInt.empty() : call;
     }
 
-    /** The record with which the contract reverted, if it is one that this application has. */
+    /** Returns the revert reason, if this application has its record class. */
     public Optional<Reason> reason() {
         return Optional.ofNullable(reason);
     }

@@ -32,15 +32,15 @@ public record StoreReport(long height, long blocks, long keys, List<Finding> fin
         String what();
     }
 
-    /** The record of the last final block, without which the store cannot be opened. */
+    /** Corruption in the chain head record, which is required to open the store. */
     public record BadHead(String what) implements Finding {}
 
-    /** A block, its receipts or its index entries. */
+    /** Corruption in a block, its receipts or its index entries. */
     public record BadBlock(long height, String what) implements Finding {}
 
     /** The historical state. */
     public record BadOldState(String what) implements Finding {}
 
-    /** Part of the state, from a hashed key on. */
+    /** Corruption in a range of the state, starting at a hashed key. */
     public record BadState(Hash from, String what) implements Finding {}
 }

@@ -2,7 +2,7 @@ package org.tallystick.api;
 
 import org.tallystick.model.LedgerException;
 
-/** A transaction has no receipt, or could not be signed; {@link #result()} says why. */
+/** Thrown when a transaction has no receipt or could not be signed; see {@link #result()} for the reason. */
 public final class SubmitException extends LedgerException {
     private static final long serialVersionUID = 1L;
 

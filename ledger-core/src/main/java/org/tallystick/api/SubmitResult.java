@@ -7,7 +7,7 @@ import org.tallystick.model.Receipt;
 
 /** The result of submitting a transaction. */
 public sealed interface SubmitResult {
-    /** It is in a final block, on this node's disk. The contract may have reverted it: see {@link #resultOrThrow()}. */
+    /** The transaction is in a final block persisted on this node. It may have reverted: see {@link #resultOrThrow()}. */
     record Final(Receipt receipt) implements SubmitResult {}
 
     /**
@@ -16,14 +16,14 @@ public sealed interface SubmitResult {
      */
     record Rejected(Rejection rejection) implements SubmitResult {}
 
-    /** It was accepted but never becomes final: it expired, or another transaction took its sequence number. */
+    /** The transaction was accepted but will never become final: it expired, or another one used its sequence number. */
     record Dropped(Hash transactionId, String reason) implements SubmitResult {}
 
     /**
-     * The outcome is unknown: the transaction may or may not become final. Ask {@link LedgerChain#status}, or submit the same
-     * transaction again.
+     * The outcome is unknown: the transaction may or may not become final. Check {@link LedgerChain#status}, or resubmit the
+     * same transaction.
      *
-     * @param transactionId its id
+     * @param transactionId the transaction id
      * @param reason why the outcome is unknown
      */
     record Indeterminate(Hash transactionId, String reason) implements SubmitResult {}

@@ -4,10 +4,10 @@ import org.tallystick.model.Receipt;
 
 /** The status of a transaction on one node. */
 public sealed interface TransactionStatus {
-    /** It is in a final block. */
+    /** The transaction is in a final block. */
     record Final(Receipt receipt) implements TransactionStatus {}
 
-    /** It is pending and may become final. */
+    /** The transaction is pending and may become final. */
     record Pending() implements TransactionStatus {}
 
     /**
@@ -17,9 +17,9 @@ public sealed interface TransactionStatus {
     record Dropped(String reason) implements TransactionStatus {}
 
     /**
-     * This node does not know it. Until the chain's head is later than its valid-until time, it can become final through
-     * another node. It may also be in a final block that this node does not keep ({@link Retention}); then {@link
-     * LedgerState#nextSequence} is above its sequence number.
+     * The transaction is unknown to this node. It can still become final through another node until the chain head passes its
+     * valid-until time. It may also be in a final block that this node does not retain ({@link Retention}), in which case
+     * {@link LedgerState#nextSequence} is greater than its sequence number.
      */
     record Unknown() implements TransactionStatus {}
 }

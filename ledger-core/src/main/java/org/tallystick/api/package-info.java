@@ -1,5 +1,5 @@
 /**
- * The API for applications: open a ledger, submit transactions, read blocks and state, receive events. It exposes no
- * third-party type.
+ * The application API: open a ledger, submit transactions, read blocks and state, and subscribe to events. It exposes no
+ * third-party types.
  */
 package org.tallystick.api;

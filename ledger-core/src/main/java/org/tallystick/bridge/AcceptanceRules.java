@@ -71,7 +71,7 @@ record AcceptanceRules(
         acceptances.put(context, acceptance, context.height());
     }
 
-    /** A name never changes its meaning in a contract's history, so the form of any version serves for all its events. */
+    /** A name keeps its meaning across contract versions, so any version's schema works for all events with that name. */
     void proveSchema(ProveSchema call, CallContext context) throws ContractRevert {
         Client client = tables.active(context, call.ledger());
         ForeignContract emitter = new ForeignContract(call.ledger(), client.registration(), call.contract());

@@ -37,10 +37,10 @@ import org.tallystick.spi.consensus.FinalityVerifier;
  * move it past a recovery. Both ledgers must use the same consensus engine.
  */
 public final class BridgeContract extends RecordContract {
-    /** The name under which a genesis lists it. */
+    /** The contract id used in the genesis. */
     public static final ContractId ID = new ContractId("bridge");
 
-    /** The version of this behaviour. */
+    /** The contract version. */
     public static final int VERSION = 1;
 
     /** The maximum trusting period. */
@@ -87,7 +87,7 @@ public final class BridgeContract extends RecordContract {
      * Freezes a client with evidence of a fork: blocks that {@linkplain BlockMark#conflictsWith conflict} with one another,
      * or with one that the client has recorded.
      *
-     * @param epoch in which the proofs begin: the client's, or one that it has left less than a trusting period ago
+     * @param epoch the epoch in which the proofs start: the client's current one, or one that it left less than a trusting period ago
      */
     @AlwaysPossible
     public record ReportFork(
@@ -106,7 +106,7 @@ public final class BridgeContract extends RecordContract {
             int version,
             @MaxItems(2) List<@MaxBytes(Proven.MAX_PROOF) Bytes> parts)
             implements Call<Void> {
-        /** Cuts a proof file into parts. */
+        /** Creates the call, splitting the proof file into parts. */
         public static ProveSchema of(String ledger, ContractId contract, int version, Bytes proof) {
             int cut = Math.min(proof.size(), Proven.MAX_PROOF);
             List<Bytes> parts = List.of(proof.slice(0, cut), proof.slice(cut, proof.size() - cut));
@@ -136,10 +136,10 @@ public final class BridgeContract extends RecordContract {
 
     // Queries
 
-    /** The client of a ledger. */
+    /** Queries the light client for a ledger. */
     public record ClientOf(@MaxBytes(64) String ledger) implements Query<Optional<Client>> {}
 
-    /** An epoch of a ledger, from its client's first to its present one. */
+    /** Queries a remote ledger's epoch, between the client's first and current epochs. */
     public record EpochOf(@MaxBytes(64) String ledger, long epoch) implements Query<Optional<Epoch>> {}
 
     /** Returns whether a ledger's contract is proven to have an event with this format. */
@@ -154,13 +154,13 @@ public final class BridgeContract extends RecordContract {
 
     // Events
 
-    /** The governors trust a checkpoint. */
+    /** The governors registered a trusted checkpoint. */
     public record Registered(@MaxBytes(64) String ledger, Hash chainId, long epoch) implements Event {}
 
     /** An {@link Update} has succeeded. Other proofs advance a client without this event. */
     public record Updated(@MaxBytes(64) String ledger, long epoch) implements Event {}
 
-    /** A client is frozen, for a fork or by the governors. */
+    /** A client was frozen because of a fork or by the governors. */
     public record Frozen(@MaxBytes(64) String ledger, boolean forked) implements Event {}
 
     // Reasons
@@ -168,10 +168,10 @@ public final class BridgeContract extends RecordContract {
     /** Only the governors can make this call. */
     public record NotGovernors() implements Reason {}
 
-    /** The checkpoint is unreadable, was not offered, is this ledger's own, or its engine has no light clients. */
+    /** The checkpoint is malformed, was not offered, belongs to this ledger, or uses an engine without light client support. */
     public record BadCheckpoint() implements Reason {}
 
-    /** The trusting period is out of bounds, has not begun, or is over. */
+    /** The trusting period is out of range, has not started, or has expired. */
     public record BadTrustingPeriod() implements Reason {}
 
     /** The checkpoint's ledger is registered under another name. */
@@ -199,42 +199,42 @@ public final class BridgeContract extends RecordContract {
     /** The event has already been consumed. */
     public record AlreadyAccepted() implements Reason {}
 
-    /** The contract expects the event from another ledger. */
+    /** The contract expects the event to come from a different ledger. */
     public record OtherOrigin() implements Reason {}
 
     /** The event's field {@code destination} is not this ledger's chain id. */
     public record OtherDestination() implements Reason {}
 
-    /** What is wrong with a proof. */
+    /** Reasons for rejecting a proof. */
     public enum Fault {
         /** It is not a proof file. */
         UNREADABLE,
-        /** It is about another ledger than the one that is named. */
+        /** The proof is for a different ledger. */
         OTHER_LEDGER,
         /** It does not start with the validators that the client trusts; regenerate it from the client's epoch. */
         OTHER_EPOCH,
-        /** A certificate, a change of validators or a path of hashes does not verify. */
+        /** A certificate, validator set change or Merkle path failed verification. */
         INVALID,
         /** It crosses a recovery. The governors must register a later checkpoint. */
         RECOVERY,
         /** It conflicts with a block that the client trusts; see {@link ReportFork}. */
         CONFLICT,
-        /** Its block is dated too far after this ledger's time. */
+        /** The block's timestamp is too far ahead of this ledger's time. */
         FROM_THE_FUTURE,
-        /** It claims something else, or more, than the event or schema of the call. */
+        /** The proof's claims are not exactly the call's event or schema. */
         OTHER_CLAIM
     }
 
     // State
 
     /**
-     * The light client of a ledger.
+     * The light client state for a remote ledger.
      *
-     * @param registration counts how often the governors have registered its name, from 1
-     * @param firstEpoch the oldest epoch that is kept for evidence
-     * @param epoch the one whose validators it trusts
-     * @param latest the highest block that it has verified; empty just after a registration
-     * @param trustedUntil the moment from which it is expired
+     * @param registration the number of times that the governors have registered this name, starting at 1
+     * @param firstEpoch the oldest epoch retained for evidence
+     * @param epoch the epoch whose validators are trusted
+     * @param latest the highest verified block; empty immediately after registration
+     * @param trustedUntil the time at which the client expires
      */
     public record Client(
             Hash chainId,
@@ -247,10 +247,10 @@ public final class BridgeContract extends RecordContract {
             boolean frozen) {}
 
     /**
-     * An epoch of another ledger.
+     * An epoch of a remote ledger.
      *
-     * @param file of the checkpoint with its validators
-     * @param end present once the client has left it
+     * @param file the checkpoint file with the epoch's validators
+     * @param end present once the client has advanced past the epoch
      */
     public record Epoch(Bytes file, Optional<EpochEnd> end) {}
 
@@ -263,7 +263,7 @@ public final class BridgeContract extends RecordContract {
      * @param config the hash of its epoch's configuration
      */
     public record BlockMark(long height, Hash block, Instant time, Hash config, boolean endsEpoch) {
-        /** The mark of a header. */
+        /** Creates a mark from a block header. */
         public static BlockMark of(BlockHeader header) {
             return new BlockMark(
                     header.height(),
@@ -273,7 +273,10 @@ public final class BridgeContract extends RecordContract {
                     !header.nextConfigHash().equals(header.configHash()));
         }
 
-        /** Whether no chain has both: they differ at one height, the higher is not later, or it outlasts its epoch. */
+        /**
+         * Whether the blocks cannot be on the same chain: they differ at one height, or the higher one is not later or is past
+         * its epoch's end.
+         */
         public boolean conflictsWith(BlockMark other) {
             if (height == other.height) {
                 return !block.equals(other.block);
@@ -296,7 +299,7 @@ public final class BridgeContract extends RecordContract {
     public record Bookmark(
             long height, Hash block, @MaxItems(MAX_PARKED) List<Delivery> parked) {}
 
-    /** An event of the other ledger, and the number of the relay's route that it takes. */
+    /** An event from the remote ledger and the number of its relay route. */
     public record Delivery(Hash transaction, int index, int route) {}
 
     record ClientKey(@MaxBytes(64) String ledger) {}
@@ -315,7 +318,7 @@ public final class BridgeContract extends RecordContract {
 
     record BookmarkKey(AccountId relay, Hash routes) {}
 
-    /** For a typed client and for the schema. It has no engine, so it can register no ledger. */
+    /** Creates an instance for typed clients and schema access. It has no engine, so it cannot register ledgers. */
     public BridgeContract() {
         this(parameters -> ProofChecks.NO_ENGINE);
     }

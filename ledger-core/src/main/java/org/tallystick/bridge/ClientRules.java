@@ -36,8 +36,8 @@ record ClientRules(ClientTables tables, ProofChecks checks) {
     }
 
     /**
-     * Verifies a proof from an active client's epoch, and moves the client to its attested block if that is the latest.
-     * Writes nothing if it reverts.
+     * Verifies a proof from an active client's epoch, and advances the client if the attested block is the newest. Writes
+     * nothing on revert.
      */
     Client follow(CallContext context, String ledger, Client client, Proof unverified) throws ContractRevert {
         Epoch trusted = stored(context, ledger, client.epoch());

@@ -17,10 +17,10 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The state of the light clients.
+ * Light client state.
  *
- * @param names of the registered ledgers by chain id, so that none has two clients
- * @param offers files of checkpoints by their ids
+ * @param names the registered ledger names by chain id, which prevents duplicate clients
+ * @param offers the offered checkpoint files by id
  */
 record ClientTables(
         StateMap<ClientKey, Client> clients,
@@ -37,7 +37,7 @@ record ClientTables(
         return find(state, ledger).orElseThrow(() -> new ContractRevert(new UnknownLedger(ledger)));
     }
 
-    /** The client, if it is neither frozen nor expired. */
+    /** Returns the client. Reverts if it is frozen or expired. */
     Client active(CallContext context, String ledger) throws ContractRevert {
         Client client = known(context, ledger);
         ProofChecks.require(!client.frozen(), new ClientFrozen(ledger));
@@ -50,7 +50,7 @@ record ClientTables(
         clients.put(context, new ClientKey(ledger), client);
     }
 
-    /** An epoch of the present registration; rows that an earlier one has left behind do not count. */
+    /** Finds an epoch of the current registration, ignoring stale rows from earlier registrations. */
     Optional<Epoch> findEpoch(StateReader state, String ledger, long epoch) {
         return find(state, ledger)
                 .filter(client -> client.firstEpoch() <= epoch && epoch <= client.epoch())

@@ -51,7 +51,7 @@ record ProofChecks(Function<Parameters, FinalityVerifier> finality) {
         }
     }
 
-    /** Reads a proof file, and verifies nothing. */
+    /** Parses a proof file without verifying it. */
     static Proof read(Bytes file) throws ContractRevert {
         try {
             return Proof.read(file);
@@ -68,7 +68,7 @@ record ProofChecks(Function<Parameters, FinalityVerifier> finality) {
         }
     }
 
-    /** Verifies a proof at the block's time. Accepts no recovery. */
+    /** Verifies a proof at the current block time. Recoveries are not accepted. */
     VerificationResult.Verified verify(CallContext context, Checkpoint trusted, Proof proof) throws ContractRevert {
         VerificationResult result = LightClient.at(trusted, finality)
                 .at(context.timestamp())
@@ -91,7 +91,7 @@ record ProofChecks(Function<Parameters, FinalityVerifier> finality) {
         };
     }
 
-    /** All blocks of a proof. The first is one that the validators of its first epoch have certified. */
+    /** Returns all blocks in a proof. The first is certified by the validators of the proof's first epoch. */
     static List<BlockMark> blocksOf(Proof proof) {
         List<BlockMark> blocks = new ArrayList<>();
         proof.steps().forEach(step -> blocks.add(BlockMark.of(step.last())));
@@ -100,7 +100,7 @@ record ProofChecks(Function<Parameters, FinalityVerifier> finality) {
         return blocks;
     }
 
-    /** Whether any two blocks conflict. The size of a call keeps them below 250. */
+    /** Whether any two blocks conflict. The call size limit keeps their number below 250. */
     static boolean isFork(List<BlockMark> blocks) {
         return blocks.stream().anyMatch(block -> blocks.stream().anyMatch(block::conflictsWith));
     }

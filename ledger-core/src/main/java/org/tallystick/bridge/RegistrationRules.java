@@ -71,7 +71,7 @@ record RegistrationRules(ClientTables tables, ProofChecks checks) {
         context.emit(new Registered(name, checkpoint.chainId(), epoch));
     }
 
-    /** A ledger with stake puts a trusting period into its checkpoints, which the governors may shorten only. */
+    /** A proof-of-stake ledger's checkpoints specify a trusting period, which the governors may only shorten. */
     private static Instant trustExpiry(Register call, Checkpoint checkpoint, Instant now) throws ContractRevert {
         Duration period = call.trustingPeriod();
         Duration own = checkpoint.trust().map(Checkpoint.Trust::period).orElse(period);

@@ -20,7 +20,7 @@ public final class AccountCodec {
     private AccountCodec() {}
 
     /**
-     * The id of the account with this first key: SHA-256 of the ASCII text {@code "tallystick/acct "}, the scheme's tag and
+     * Derives an account id from its initial key: SHA-256 of the ASCII string {@code "tallystick/acct "}, the scheme tag and
      * the key.
      */
     public static AccountId idOf(PublicKey firstKey) {
@@ -29,8 +29,8 @@ public final class AccountCodec {
     }
 
     /**
-     * The id under which a contract itself makes calls: SHA-256 of the ASCII text {@code "tallystick/contr"} and the contract's
-     * name with its length before it. No key belongs to it.
+     * Derives the keyless account id that a contract uses for its own calls: SHA-256 of the ASCII string
+     * {@code "tallystick/contr"} and the length-prefixed contract name.
      */
     public static AccountId idOf(ContractId contract) {
         return new AccountId(Sha256.hash(
@@ -41,7 +41,7 @@ public final class AccountCodec {
         return new CanonicalWriter(128).part(out -> write(account, out)).toBytes();
     }
 
-    /** Decodes an account that fills the input exactly. */
+    /** Decodes an account, rejecting trailing bytes. */
     public static AccountRecord decode(Bytes encoded) throws MalformedException {
         return CanonicalReader.whole(encoded, "account", AccountCodec::read);
     }

@@ -184,7 +184,7 @@ public final class CanonicalReader {
         return bytes;
     }
 
-    /** A four-byte length, at most {@code max}, and that many bytes. */
+    /** Reads up to {@code max} bytes with a four-byte length prefix. */
     public Bytes bytes32(String what, int max) throws MalformedException {
         int length = u32(what, Integer.MAX_VALUE); // build the message only on error
         if (length > max) {
@@ -193,7 +193,7 @@ public final class CanonicalReader {
         return raw(what, length);
     }
 
-    /** A two-byte length, at most {@code max}, and that many bytes. */
+    /** Reads up to {@code max} bytes with a two-byte length prefix. */
     public Bytes bytes16(String what, int max) throws MalformedException {
         int length = u16(what);
         if (length > max) {
@@ -222,7 +222,7 @@ public final class CanonicalReader {
         return bytes16(what, max);
     }
 
-    /** A two-byte length and that many bytes of well-formed UTF-8. */
+    /** Reads a well-formed UTF-8 string with a two-byte length prefix. */
     public String text(String what, int maxBytes) throws MalformedException {
         return text(what, bytes16(what, maxBytes));
     }
@@ -253,7 +253,7 @@ public final class CanonicalReader {
         return true;
     }
 
-    /** A scheme's tag and a key of that scheme. */
+    /** Reads a signature scheme tag followed by a public key. */
     public PublicKey publicKey(String what) throws MalformedException {
         SignatureScheme scheme = scheme(what);
         return new PublicKey(scheme, raw(what, scheme.keySize()));

@@ -96,7 +96,7 @@ public final class CanonicalWriter {
         return this;
     }
 
-    /** A four-byte length and that many bytes. */
+    /** Writes bytes with a four-byte length prefix. */
     public CanonicalWriter bytes32(Bytes value) {
         return u32(value.size()).raw(value);
     }
@@ -107,7 +107,7 @@ public final class CanonicalWriter {
         return size;
     }
 
-    /** Writes the length of what has been written since {@link #begin32}. */
+    /** Fills in the length prefix for the bytes written since {@link #begin32}. */
     public void end32(int begin) {
         int length = size - begin;
         size = begin - 4;
@@ -115,7 +115,7 @@ public final class CanonicalWriter {
         size += length;
     }
 
-    /** A two-byte length and that many bytes, at most 65,535. */
+    /** Writes up to 65,535 bytes with a two-byte length prefix. */
     public CanonicalWriter bytes16(Bytes value) {
         return u16(value.size()).raw(value);
     }
@@ -134,7 +134,7 @@ public final class CanonicalWriter {
      * @throws IllegalArgumentException if it contains an unpaired surrogate
      */
     public CanonicalWriter text(String value) {
-        chargeCopy(value.length()); // also for a text that turns out to be too long
+        chargeCopy(value.length()); // charged even if the string turns out to be too long
         if (isAscii(value)) {
             return ascii(value);
         }
@@ -191,7 +191,7 @@ public final class CanonicalWriter {
         return true;
     }
 
-    /** The scheme's tag and the key, whose length the scheme determines. */
+    /** Writes the scheme tag and the key. The key length is implied by the scheme. */
     public CanonicalWriter publicKey(PublicKey key) {
         return u8(key.scheme().tag()).raw(key.encoded());
     }
@@ -201,7 +201,7 @@ public final class CanonicalWriter {
         return size;
     }
 
-    /** A copy of what has been written. */
+    /** Returns a copy of the bytes written. */
     public byte[] toArray() {
         chargeCopy(size);
         return Arrays.copyOf(buffer, size);

@@ -44,7 +44,7 @@ public final class GenesisCodec {
         return new CanonicalWriter(2048).part(out -> write(genesis, out)).toBytes();
     }
 
-    /** Decodes a genesis that fills the input exactly. It is {@linkplain Genesis#withoutClasses without classes}. */
+    /** Decodes a genesis, rejecting trailing bytes. The result has {@linkplain Genesis#withoutClasses no classes}. */
     public static Genesis decode(Bytes encoded) throws MalformedException {
         return CanonicalReader.whole(encoded, "genesis", GenesisCodec::read);
     }

@@ -32,7 +32,7 @@ public final class HeaderCodec {
                 .toBytes();
     }
 
-    /** Decodes a header that fills the input exactly. */
+    /** Decodes a header, rejecting trailing bytes. */
     public static BlockHeader decode(Bytes encoded) throws MalformedException {
         return CanonicalReader.whole(encoded, "block header", HeaderCodec::read);
     }

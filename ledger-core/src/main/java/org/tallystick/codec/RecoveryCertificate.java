@@ -52,7 +52,7 @@ public record RecoveryCertificate(RecoveryStatement statement, List<TransactionS
         return MARK;
     }
 
-    /** Combines signatures that were made separately. */
+    /** Builds a certificate from separately collected signatures. */
     public static RecoveryCertificate of(RecoveryStatement statement, List<TransactionSignature> signatures) {
         return new RecoveryCertificate(
                 statement,

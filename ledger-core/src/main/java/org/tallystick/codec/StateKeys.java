@@ -17,7 +17,7 @@ import org.tallystick.model.Hash;
  * rows, which are therefore never another contract's.
  */
 public final class StateKeys {
-    /** The ledger's own name space, which no contract can have. */
+    /** The system namespace, which no contract can use. */
     public static final String LEDGER = "";
 
     /** Number of leading bits of a hashed key that identify its subtree. */
@@ -32,8 +32,8 @@ public final class StateKeys {
     private StateKeys() {}
 
     /**
-     * The hashed key: SHA-256 of the ASCII text {@code tallystick/state}, one byte length of the space, space and key, with
-     * the number of the key's subtree in place of the first four bytes.
+     * Hashes a key: SHA-256 of the ASCII string {@code tallystick/state}, the namespace length (one byte), the namespace and
+     * the key. The first four bytes of the digest are replaced with the key's subtree number.
      */
     public static Hash hash(String space, Bytes key) {
         return new Hasher().hash(space, key);
@@ -115,7 +115,7 @@ public final class StateKeys {
         return Bytes.utf8("h" + contract.name());
     }
 
-    /** The ledger's own key of an account's record, which exists once its keys are not just its first key. */
+    /** Returns the system key of an account record. The record exists once the account's keys differ from its initial key. */
     public static Bytes account(AccountId account) {
         return new CanonicalWriter(33).u8('a').hash(account.hash()).toBytes();
     }
@@ -127,7 +127,7 @@ public final class StateKeys {
                 : Optional.empty();
     }
 
-    /** The ledger's own key of the next sequence number of a lane; absent means 0. */
+    /** Returns the system key of a lane's next sequence number; an absent value means 0. */
     public static Bytes lane(AccountId account, int lane) {
         return new CanonicalWriter(35).u8('l').hash(account.hash()).u16(lane).toBytes();
     }

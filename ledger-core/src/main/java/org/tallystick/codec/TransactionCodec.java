@@ -28,7 +28,7 @@ public final class TransactionCodec {
         return TransactionEncoder.id(body);
     }
 
-    /** The bytes of a body, which its signatures follow in a signed transaction. */
+    /** Encodes a transaction body. In a signed transaction, the signatures follow these bytes. */
     public static Bytes encodeBody(Transaction body) {
         return TransactionEncoder.body(body).toBytes();
     }
@@ -42,34 +42,34 @@ public final class TransactionCodec {
         return EncodedTransaction.of(transaction).bytes();
     }
 
-    /** Decodes a transaction that fills the input exactly. The signatures are not verified here. */
+    /** Decodes a transaction, rejecting trailing bytes. Does not verify the signatures. */
     public static SignedTransaction decode(Bytes encoded) throws MalformedException {
         return EncodedTransaction.decode(encoded).transaction();
     }
 
-    /** The message that each key of a transaction signs. */
+    /** Returns the message to sign with each of the sender's keys. */
     public static byte[] signingMessage(Hash chainId, Hash id) {
         return SigningDomain.TRANSACTION.message(chainId, id);
     }
 
     /**
-     * Signs a transaction with each of the keys and puts the signatures in their order.
+     * Signs a transaction with each key and sorts the signatures into canonical order.
      *
-     * @throws IllegalArgumentException when there are none, too many, or two of the same key
+     * @throws IllegalArgumentException if there are no signers, too many, or duplicate keys
      */
     public static SignedTransaction sign(Transaction body, List<? extends Signer> signers) {
         return new SignedTransaction(body, signAll(signingMessage(body.chainId(), id(body)), signers));
     }
 
-    /** The message that each key of a sponsor signs. It differs from the sender's, so it authorizes no call. */
+    /** Returns the message that a sponsor's keys sign. It differs from the sender's, so it cannot authorize a call. */
     public static byte[] sponsorMessage(Hash chainId, Hash id) {
         return SigningDomain.SPONSOR.message(chainId, id);
     }
 
     /**
-     * Adds the signatures of the sponsor that a transaction names. The sponsor then pays at most the fee's {@code max}, once.
+     * Adds the signatures of the transaction's sponsor, who is then charged once, up to the fee's {@code max}.
      *
-     * @throws IllegalArgumentException when it names none; and as {@link #sign}
+     * @throws IllegalArgumentException if the transaction has no sponsor, or for the same reasons as {@link #sign}
      */
     public static SignedTransaction sponsor(SignedTransaction transaction, List<? extends Signer> signers) {
         Transaction body = transaction.body();

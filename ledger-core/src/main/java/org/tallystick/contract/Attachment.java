@@ -75,7 +75,7 @@ public final class Attachment<T extends Record> {
 
     /** Called by the node once it has collected the custodians' signatures; discards the value. */
     public synchronized void deposited(Deposit made) {
-        if (deposit == null) { // the first deposit stays, as a call may have been sent with it
+        if (deposit == null) { // keep the first deposit, as a submitted call may already use it
             deposit = made;
         }
         draft = Optional.empty();
@@ -95,7 +95,7 @@ public final class Attachment<T extends Record> {
         return deposit().commitment();
     }
 
-    /** Visits the attachments in a call, with the record that each is declared to hold. */
+    /** Visits each attachment in a call, along with its declared record type. */
     static void find(Object value, FieldType type, BiConsumer<Attachment<?>, String> visitor) {
         if (value instanceof Attachment<?> found) {
             visitor.accept(found, ((RecordType) type).name());

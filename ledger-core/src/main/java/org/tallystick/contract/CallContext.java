@@ -38,10 +38,10 @@ public interface CallContext extends StateReader {
     AccountId sender();
 
     /**
-     * The organisation that has admitted the sender. Costs up to three reads.
+     * Returns the organisation that admitted the sender. Costs up to three reads.
      *
-     * @return empty on an open network, which has no organisations, and for the two senders without keys: the governors'
-     *     common account and the keeper of calls that are due. Present for every other sender that an author's contract sees.
+     * @return empty on an open network, which has no organisations, and for the two keyless senders: the governors' shared
+     *     account and the keeper that runs due calls. Present for every other sender that an application contract can see.
      */
     default Optional<String> organisation() {
         return membership(sender()).organisation();
@@ -56,7 +56,7 @@ public interface CallContext extends StateReader {
     /** Returns the block timestamp, with millisecond precision. This is the only clock that a contract may use. */
     Instant timestamp();
 
-    /** The date of the block's time in the ledger's time zone. Costs one read. */
+    /** Returns the date of the block timestamp in the ledger's time zone. Costs one read. */
     default LocalDate today() {
         return dateOf(timestamp());
     }
@@ -69,10 +69,10 @@ public interface CallContext extends StateReader {
      */
     Optional<Hash> blockHash(long height);
 
-    /** The RFC 6962 root over the hashes of all {@link #height()} earlier blocks, as the header of this block states it. */
+    /** Returns the RFC 6962 Merkle root of all {@link #height()} earlier block hashes, as recorded in this block's header. */
     Hash historyRoot();
 
-    /** Whether a signature over a message is valid. Costs many resource units. */
+    /** Verifies a signature over a message. Expensive in resource units. */
     boolean verify(PublicKey key, Bytes message, Bytes signature);
 
     /** Arithmetic on the curve edwards25519, to verify proofs or add up ciphertexts. Each operation costs resource units. */
@@ -84,7 +84,7 @@ public interface CallContext extends StateReader {
     /** The attachment commitments of the transaction. */
     List<Hash> attachments();
 
-    /** Sets a key of the contract's own state; {@link #MAX_KEY} and {@link #MAX_VALUE} bound them. */
+    /** Writes a key-value pair to the contract's state. Sizes are limited by {@link #MAX_KEY} and {@link #MAX_VALUE}. */
     void put(Bytes key, Bytes value);
 
     /** Removes a key from the contract's state, if present. */
@@ -121,7 +121,7 @@ public interface CallContext extends StateReader {
      */
     void requireNotOvertaken(String kind, Bytes subject) throws ContractRevert;
 
-    /** Emits an event, a record of the contract. */
+    /** Emits an event record declared by the contract. */
     void emit(Event event);
 
     /**

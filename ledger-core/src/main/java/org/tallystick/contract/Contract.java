@@ -21,10 +21,10 @@ import org.tallystick.model.ContractRef;
  * @param <C> the type of a decoded call
  */
 public interface Contract<C> {
-    /** The name by which transactions call it, and the namespace of its state. */
+    /** Returns the contract id, which transactions use to address it and which is also its state namespace. */
     ContractId id();
 
-    /** The version of its behaviour. A change of behaviour needs a new one, or nodes diverge. */
+    /** Returns the contract version. Any change in behaviour requires a new version, or nodes will diverge. */
     int version();
 
     /**

@@ -51,7 +51,7 @@ public final class ContractCodec {
     private final Map<String, ValueCodec<Object>> events = new HashMap<>();
     private final Map<String, ValueCodec<Object>> reasons = new HashMap<>();
     private final Map<Class<?>, ValueCodec<Object>> statements = new HashMap<>();
-    /** Only these calls are searched for attachments, which takes reflection. */
+    /** Scanning for attachments uses reflection, so it is limited to these calls. */
     private final Map<Class<?>, RecordType> callsWithAttachments = new HashMap<>();
 
     ContractCodec(
@@ -98,7 +98,7 @@ public final class ContractCodec {
         List<Operation> operations = new ArrayList<>();
         for (Class<?> type : sorted(requests.stream())) {
             types.add(type);
-            // A batch or a step holds calls that have this bound each; the size of a transaction bounds their sum.
+            // In a batch or step, this limit applies per nested call; the transaction size limit caps the total.
             boolean holdsCalls = id.equals(Genesis.BATCH_CONTRACT) || id.equals(Genesis.APPROVALS_CONTRACT);
             RecordType record = holdsCalls ? classes.record(type, true) : recordOfAtMost(type, maxBytes);
             FieldType answer = classes.argument(type, kind);
@@ -124,13 +124,10 @@ public final class ContractCodec {
                         || record.fields().stream().anyMatch(field -> canHoldAttachment(field.type())));
     }
 
-    /**
-     * Puts the codecs of the contract's events or reasons into a map, and returns their types in the order of their
-     * names.
-     */
+    /** Registers the codecs of the contract's events or reasons in a map, and returns their types sorted by name. */
     private List<RecordType> registerNested(
             RecordContract contract, Class<?> kind, int maxBytes, Map<String, ValueCodec<Object>> codecs) {
-        // Any contract can overflow an amount, if only one that it has read from another contract.
+        // Any contract can overflow an amount, even if it only reads amounts from other contracts.
         List<Class<?>> ofLibrary = new ArrayList<>(List.of(AmountBelowZero.class, AmountTooLarge.class));
         if (classes.has(Signed.class)) {
             ofLibrary.add(StatementRejected.class);
@@ -157,7 +154,7 @@ public final class ContractCodec {
         }
     }
 
-    /** The classes nested in that of a contract, and in those that it extends. */
+    /** Returns the nested classes of a contract class and its superclasses. */
     static Stream<Class<?>> declared(Class<?> contract) {
         return Stream.<Class<?>>iterate(contract, type -> type != RecordContract.class, Class::getSuperclass)
                 .flatMap(type -> Stream.of(type.getDeclaredClasses()));
@@ -181,7 +178,7 @@ public final class ContractCodec {
         return (ValueCodec<Object>) ValueCodec.of(type, classes, what);
     }
 
-    /** Encodes the settings of a contract, which a node reads before it has the contract. Immutable. */
+    /** Codec for contract settings, which a node reads before it instantiates the contract. Immutable. */
     public static final class SettingsCodec {
         /** Bounded because voters' nodes decode the settings of unapproved code. */
         private static final int MAX_PARTS = 1_000;
@@ -192,8 +189,8 @@ public final class ContractCodec {
         /**
          * Derives the encoding of a record.
          *
-         * @throws IllegalArgumentException when a field has a type that contracts do not have, or the record has more than
-         *     1,000 records and fields in it
+         * @throws IllegalArgumentException if a field type is not supported in contracts, or the record contains more than
+         *     1,000 records and fields
          */
         @SuppressWarnings("unchecked")
         public SettingsCodec(Class<? extends Record> settings) {
@@ -223,10 +220,10 @@ public final class ContractCodec {
         }
 
         /**
-         * As {@link #read(Bytes)}, and initialises no enum either.
+         * Like {@link #read(Bytes)}, but also avoids initialising enum classes.
          *
-         * @param constantNames gives the names of an enum's constants, in order
-         * @throws IllegalArgumentException as the constructor does
+         * @param constantNames supplies the names of an enum's constants, in order
+         * @throws IllegalArgumentException for the same reasons as the constructor
          */
         public static RecordValue read(
                 Class<? extends Record> settings, Function<Class<?>, List<String>> constantNames, Bytes encoded)
@@ -276,7 +273,7 @@ public final class ContractCodec {
         return calls.encode(call);
     }
 
-    /** Reads the call bytes of a transaction; {@code Bytes} in the call are views of them. */
+    /** Decodes a transaction's call data. {@code Bytes} fields in the result are views of the input. */
     public Call<?> call(Bytes encoded) throws MalformedException {
         CanonicalReader in = CanonicalReader.sharing(encoded);
         Call<?> call = (Call<?>) calls.read(in);
@@ -330,13 +327,13 @@ public final class ContractCodec {
         return (Reason) codecToRead(reasons, reverted.code()).decode(reverted.values());
     }
 
-    /** The outcome of a call that this contract reverts with one of its reasons. */
+    /** Builds the outcome of a call that this contract reverts with the given reason. */
     public Outcome.Reverted reverted(Reason reason) {
         ContractRevert revert = revert(reason);
         return new Outcome.Reverted(id, revert.code(), revert.values());
     }
 
-    /** The revert with one of this contract's reasons, for a check that runs outside its calls and queries. */
+    /** Builds a revert from one of this contract's reasons, for checks that run outside calls and queries. */
     public ContractRevert revert(Reason reason) {
         return encode(new ContractRevert(reason));
     }
@@ -404,7 +401,7 @@ public final class ContractCodec {
                 SigningDomain.STATEMENT.message(ledger, out.hash(account.hash()).toArray()));
     }
 
-    /** The attachments in a call, each with the personal record that its field is declared to hold. */
+    /** Returns the attachments in a call, each with the personal record class its field declares. */
     public List<Map.Entry<Attachment<?>, Class<?>>> attachments(Call<?> call) {
         RecordType callType = callsWithAttachments.get(call.getClass());
         if (callType == null) {

@@ -30,9 +30,9 @@ public final class ContractRevert extends Exception {
     }
 
     /**
-     * Reverts the call with a record of a {@link RecordContract}.
+     * Reverts the call with a reason declared by a {@link RecordContract}.
      *
-     * @throws IllegalArgumentException when the reason is no record
+     * @throws IllegalArgumentException if the reason is not a record
      */
     public ContractRevert(Reason reason) {
         this(nameOf(reason), reason.toString(), reason, Bytes.EMPTY, null, OptionalInt.empty());
@@ -49,7 +49,7 @@ public final class ContractRevert extends Exception {
     }
 
     private static String nameOf(Reason reason) {
-        if (!reason.getClass().isRecord()) { // the name of a lambda's class differs between nodes
+        if (!reason.getClass().isRecord()) { // lambda class names differ between nodes
             throw new IllegalArgumentException("a reason must be a record");
         }
         return reason.getClass().getSimpleName();

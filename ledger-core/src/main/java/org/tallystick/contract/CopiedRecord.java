@@ -41,12 +41,12 @@ final class CopiedRecord {
         this.resultCodec = (ValueCodec<Object>) ValueCodec.of(resultType, classes, type.name() + "'s result");
     }
 
-    /** The type of a record of any contract, also of one on another ledger. */
+    /** Returns the type of a record from any contract, including one on another ledger. */
     static RecordType typeOf(Class<?> copy) {
         return CACHE.get(copy).type;
     }
 
-    /** The fields of such a record. */
+    /** Encodes the fields of a copied record. */
     static Bytes encode(Object copy) {
         return CACHE.get(copy.getClass()).fields.encode(copy);
     }

@@ -32,20 +32,21 @@ public record Deposit(
         custody = List.copyOf(custody);
     }
 
-    /** A retention class: the responsible organisation, and the name that {@link Personal} gives. */
+    /** A retention class: the responsible organisation and the name declared in {@link Personal}. */
     public record DataClass(
             @MaxBytes(MAX_ORGANISATION_BYTES) String organisation,
             @MaxBytes(MAX_CLASS_NAME_BYTES) String name) {}
 
     /**
-     * Part of the commitment, so that no one can register the same bytes for another person or organisation.
+     * The deposit terms. They are part of the commitment, so the same bytes cannot be registered for another person or
+     * organisation.
      *
-     * @param kind the name of the record
-     * @param dataClass under which it is kept
-     * @param subject the person that it is about, who may always read it
-     * @param depositor the only account that may name it in a call
-     * @param replaces the commitment of the version that it rectifies
-     * @param validUntil the last moment at which it can be registered
+     * @param kind the record name
+     * @param dataClass the retention class
+     * @param subject the data subject, who always has read access
+     * @param depositor the only account that may reference the attachment in a call
+     * @param replaces the commitment of the version being rectified
+     * @param validUntil the registration deadline, inclusive
      */
     public record DepositTerms(
             @MaxBytes(MAX_KIND_BYTES) String kind,
@@ -73,10 +74,7 @@ public record Deposit(
         return commitment(terms.hash(), root);
     }
 
-    /**
-     * The id of an attachment, from the {@linkplain DepositTerms#hash() hash of its terms} and the root over its
-     * fields.
-     */
+    /** Computes an attachment id from the {@linkplain DepositTerms#hash() hash of its terms} and the Merkle root of its fields. */
     public static Hash commitment(Hash terms, Hash root) {
         return Sha256.hash(new CanonicalWriter(80)
                 .raw(Bytes.utf8(COMMITMENT_DOMAIN))

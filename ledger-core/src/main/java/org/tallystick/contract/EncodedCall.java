@@ -6,10 +6,10 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.MaxBytes;
 
 /**
- * A call of any contract, as part of a proposal.
+ * An encoded call to any contract, for use in a proposal.
  *
- * @param contract the contract's id
- * @param call as the contract encodes it
+ * @param contract the contract id
+ * @param call the call data in the contract's encoding
  */
 public record EncodedCall(
         @MaxBytes(64) String contract, @MaxBytes(3072) Bytes call) {
@@ -19,7 +19,7 @@ public record EncodedCall(
         contract = new ContractId(contract).name();
     }
 
-    /** A call of a contract that is written with records. */
+    /** Encodes a call to a record-based contract. */
     public static EncodedCall of(ContractCodec contract, Call<?> call) {
         return new EncodedCall(contract.id().name(), contract.encode(call));
     }

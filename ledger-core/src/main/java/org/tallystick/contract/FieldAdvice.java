@@ -11,7 +11,7 @@ final class FieldAdvice {
 
     private FieldAdvice() {}
 
-    /** The nearest replacement, if there is one, and then all possible types. */
+    /** Suggests the closest supported type, if any, then lists all supported types. */
     static String insteadOf(Type type) {
         String name = type.getTypeName();
         String replacement = switch (name.substring(name.lastIndexOf('.') + 1)) {

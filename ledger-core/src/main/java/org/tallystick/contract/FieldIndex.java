@@ -27,7 +27,7 @@ final class FieldIndex {
     /** Number of entries backfilled per table write. */
     private static final int FILL_PER_WRITE = 4;
 
-    /** Covers no state key: each begins with the number of its table, which is at least 1. */
+    /** Covers no state keys, since every key starts with its table number, which is at least 1. */
     private static final Bytes NONE_COVERED = Bytes.fromHex("00");
 
     /** Sentinel stored in place of the cursor once the backfill is complete. */
@@ -43,9 +43,9 @@ final class FieldIndex {
     private final ValueCodec<Object> values;
 
     /**
-     * Prepares an index.
+     * Creates an index.
      *
-     * @param number of the index within its table, from 1
+     * @param number the 1-based index number within the table
      */
     FieldIndex(ContractSchema.Table table, int tableNumber, int number, List<IndexedField> fields) {
         this.tablePrefix = new CanonicalWriter(1).u8(tableNumber).toBytes();
@@ -102,14 +102,14 @@ final class FieldIndex {
         return isComplete;
     }
 
-    /** The state keys of the first entries whose position begins with a prefix, and lies after another if that is given. */
+    /** Returns the state keys of the first entries whose position has the prefix and follows {@code after}, if present. */
     List<Bytes> first(StateReader state, Bytes prefix, Optional<Bytes> after, int max) {
         NavigableSet<Bytes> found = uncovered(state, prefix, after);
         found.addAll(positions.first(state, prefix, after, max));
         return found.stream().limit(max).map(FieldIndex::keyIn).toList();
     }
 
-    /** The state key of the last such entry. */
+    /** Returns the state key of the last matching entry. */
     Optional<Bytes> last(StateReader state, Bytes prefix, Optional<Bytes> after) {
         NavigableSet<Bytes> found = uncovered(state, prefix, after);
         positions.last(state, prefix).filter(last -> isAfter(last, after)).ifPresent(found::add);
@@ -142,7 +142,7 @@ final class FieldIndex {
         return positionOf(key, StateMap.listedValue(state, key));
     }
 
-    /** Empty for an entry that lacks one of the fields. */
+    /** Returns an entry's index position; empty if an indexed field is absent. */
     private Optional<Bytes> positionOf(Bytes key, Bytes value) {
         Object decodedKey = StateMap.decode(keys, key.slice(1, key.size() - 1));
         Object decodedValue = StateMap.decode(values, value);
@@ -158,7 +158,7 @@ final class FieldIndex {
         return Optional.of(position(out, key));
     }
 
-    /** Completes a position of which the fields have been written. */
+    /** Appends the key to the already encoded fields to form an index position. */
     static Bytes position(CanonicalWriter fields, Bytes key) {
         return fields.raw(key).u8(key.size() - 1).toBytes();
     }

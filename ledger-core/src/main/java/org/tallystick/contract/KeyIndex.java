@@ -9,39 +9,39 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 
 /**
- * The keys of a table in ascending order: a B+ tree (Bayer and McCreight, 1972) whose nodes are values in the contract's
- * state. So lists cost what they read, and can be proven. Nodes that become empty are removed; others are not merged.
+ * Sorted index of a table's keys: a B+ tree (Bayer and McCreight, 1972) whose nodes are stored in contract state. Range scans
+ * are therefore provable, and charged only for what they read. Empty nodes are removed; underfull nodes are not merged.
  */
 final class KeyIndex {
     private static final int MAX_KEYS = 32;
     private static final int ROOT = 0;
 
-    /** The number of the table in which the library keeps its own state of a contract. */
+    /** The table number reserved for the library's own per-contract state. */
     static final int LIBRARY_TABLE = 0;
 
-    /** A position of a {@link FieldIndex} has a key, fields of at most the same size, and a length. */
+    /** A {@link FieldIndex} position consists of a key, fields with the same size limit, and a length. */
     private static final int MAX_KEY_BYTES = 2 * CallContext.MAX_KEY;
 
-    /** The state key of the last id; those of the nodes begin with it. */
+    /** State key of the last allocated node id; also the prefix of all node keys. */
     private final Bytes lastIdKey;
 
-    /** The tree of a table's own keys. */
+    /** Creates the tree for a table's primary keys. */
     KeyIndex(int table) {
         this.lastIdKey = new CanonicalWriter(2).u8(LIBRARY_TABLE).u8(table).toBytes();
     }
 
-    /** The tree of a {@link FieldIndex}. Its state keys have other lengths than those of the table's own tree. */
+    /** Creates the tree for a {@link FieldIndex}. Its state keys differ in length from those of the primary tree. */
     KeyIndex(int table, int index) {
         this.lastIdKey =
                 new CanonicalWriter(3).u8(LIBRARY_TABLE).u8(table).u8(index).toBytes();
     }
 
     /**
-     * A node of the tree; its lists are changed in place before it is written.
+     * A tree node. Its lists are mutated in place before it is written.
      *
-     * @param keys in a leaf, keys of the table. In an inner node, for each child the lowest key that it had when it was
-     *     made. The first child also takes all lower keys, so its key is no lower bound.
-     * @param children the ids of the children; empty for a leaf
+     * @param keys in a leaf, the table keys. In an inner node, each child's lowest key at the time the child was created. The
+     *     first child also receives all lower keys, so its key is not a lower bound.
+     * @param children the child ids; empty for a leaf
      */
     private record Node(List<Bytes> keys, List<Integer> children) {
         static Node empty() {
@@ -61,12 +61,12 @@ final class KeyIndex {
             return at;
         }
 
-        /** As {@link #find}, but a key below all others belongs to the first entry. */
+        /** Like {@link #find}, but maps a key lower than all others to the first entry. */
         int slotOf(Bytes key) {
             return Math.max(find(key), 0);
         }
 
-        /** Whether no key in or after an entry is lower than the entry's own. */
+        /** Whether an entry's key is a lower bound for all keys in or after that entry. */
         boolean isLowerBound(int at) {
             return isLeaf() || at > 0;
         }
@@ -91,7 +91,7 @@ final class KeyIndex {
         }
     }
 
-    /** Adds a key below a node. If the node has to split, returns its right half for the parent to store; else null. */
+    /** Inserts a key into a subtree. If the node splits, returns its right half for the parent to store; otherwise null. */
     private Node add(CallContext state, int id, Bytes key) {
         Node node = read(state, id);
         if (node.isLeaf()) {
@@ -138,7 +138,7 @@ final class KeyIndex {
         return false;
     }
 
-    /** The first keys that begin with a prefix, at most {@code max}; only those above {@code after}, if it is given. */
+    /** Returns the first {@code max} or fewer keys with the prefix that are greater than {@code after}, if present. */
     List<Bytes> first(StateReader state, Bytes prefix, Optional<Bytes> after, int max) {
         List<Bytes> found = new ArrayList<>();
         Bytes from = after.filter(key -> key.compareTo(prefix) > 0).orElse(prefix);
@@ -167,12 +167,12 @@ final class KeyIndex {
         return true;
     }
 
-    /** The last key that begins with a prefix. */
+    /** Returns the last key with the given prefix. */
     Optional<Bytes> last(StateReader state, Bytes prefix) {
         return last(state, ROOT, prefix).filter(key -> startsWith(key, prefix));
     }
 
-    /** The last key below a node that is not beyond a prefix; it may lie before the prefix. */
+    /** Returns the last key in a subtree that does not sort past the prefix range; it may sort before the range. */
     private Optional<Bytes> last(StateReader state, int id, Bytes prefix) {
         Node node = read(state, id);
         for (int at = node.keys().size() - 1; at >= 0; at--) {
@@ -207,7 +207,7 @@ final class KeyIndex {
                 .toBytes();
     }
 
-    /** Stores a node under the next id, and returns that. The state keeps the last id, so none is used twice. */
+    /** Stores a node under a new id and returns the id. The counter is persisted, so ids are never reused. */
     private int writeNew(CallContext state, Node node) {
         int lastId = state.get(lastIdKey)
                 .map(value -> parse(value, in -> in.u32("number of nodes", Integer.MAX_VALUE)))

@@ -22,7 +22,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Repeatable(Label.List.class)
 public @interface Label {
-    /** The language: two letters of ISO 639-1. */
+    /** The two-letter ISO 639-1 language code. */
     String in();
 
     /** The text, at most 500 characters. */

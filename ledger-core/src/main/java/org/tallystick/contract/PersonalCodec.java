@@ -84,7 +84,7 @@ public final class PersonalCodec {
         }
     }
 
-    /** The codec of a record; throws {@link IllegalArgumentException} when it cannot be an attachment. */
+    /** Returns the codec for a record; throws {@link IllegalArgumentException} if it is not a valid attachment type. */
     public static PersonalCodec of(Class<?> type) {
         return CACHE.get(type);
     }
@@ -118,7 +118,7 @@ public final class PersonalCodec {
             make.setAccessible(true);
             return make.newInstance(arguments);
         } catch (MalformedException | ReflectiveOperationException | IllegalArgumentException e) {
-            // The cause is left out, as its message could quote personal data.
+            // Omit the cause, as its message could contain personal data.
             throw new LedgerException("the attachment does not fit the record " + type.getSimpleName());
         }
     }

@@ -34,12 +34,12 @@ public record Proven<T extends Event>(
         Objects.requireNonNull(proof, "proof");
     }
 
-    /** The name and the fields of the event's record; throws {@link IllegalArgumentException} if no contract can have it. */
+    /** Returns the event's record type; throws {@link IllegalArgumentException} if contracts do not support it. */
     public RecordType eventType() {
         return CopiedRecord.typeOf(event.getClass());
     }
 
-    /** The event's fields as a receipt has them; throws {@link IllegalArgumentException} when a value does not fit. */
+    /** Encodes the event's fields as in a receipt; throws {@link IllegalArgumentException} if a value does not fit its type. */
     public Bytes eventData() {
         return CopiedRecord.encode(event);
     }

@@ -75,7 +75,7 @@ final class RecordClasses implements Binding {
             Map.entry(PublicKey.class, Basic.KEY),
             Map.entry(TransactionSignature.class, Basic.SIGNATURE));
 
-    /** By type and name in messages; those of a class without type parameters are the same in every contract. */
+    /** Codec cache, keyed by type and display name. Codecs for non-generic classes are identical across contracts. */
     private static final ClassValue<Map<List<?>, ValueCodec<Object>>> CODECS = new ClassValue<>() {
         @Override
         protected Map<List<?>, ValueCodec<Object>> computeValue(Class<?> type) {
@@ -86,7 +86,7 @@ final class RecordClasses implements Binding {
     private final Map<String, Class<?>> classes = new HashMap<>();
     private final Map<String, RecordType> records = new HashMap<>();
     private final Map<Class<?>, String> names = new HashMap<>();
-    private final Map<String, Class<?>> attached = new HashMap<>(); // by the name of Attachment<…>
+    private final Map<String, Class<?>> attached = new HashMap<>(); // keyed by Attachment<…> type name
     private final SortedMap<String, PersonalRecord> personalRecords = new TreeMap<>();
     private boolean allowsPersonal; // the records are part of an attachment, and are never on-chain
     private final SortedMap<String, SortedMap<String, String>> labels = new TreeMap<>();
@@ -121,10 +121,10 @@ final class RecordClasses implements Binding {
         }
     }
 
-    /** A Java type as it is declared, with its annotations, and with the arguments of the type variables in it. */
+    /** A declared Java type with its annotations and type variable bindings. */
     private record DeclaredType(AnnotatedType type, Map<TypeVariable<?>, DeclaredType> variables) {}
 
-    /** Where a type is used: the path for messages, whether it needs limits, and how deep it is nested. */
+    /** A type's use site: the path for error messages, whether size limits are required, and the nesting depth. */
     private record Use(String path, boolean limited, int depth) {
         Use in(String field) {
             return new Use(path + "." + field, limited, depth + 1);
@@ -132,16 +132,16 @@ final class RecordClasses implements Binding {
     }
 
     /**
-     * The type of a class.
+     * Derives the schema type of a class.
      *
-     * @param limited whether every text, data and list in it must state its limit
-     * @throws IllegalArgumentException when contracts have no such type, with the field and what would be right
+     * @param limited whether every string, byte and list field must declare a size limit
+     * @throws IllegalArgumentException if contracts do not support the type; the message names the field and suggests a fix
      */
     FieldType of(Class<?> type, boolean limited) {
         return of(type, Map.of(), new Use(type.getSimpleName(), limited, 0));
     }
 
-    /** The type that a class gives to the one variable of an interface, such as {@code Long} for {@code Call<Long>}. */
+    /** Resolves the single type argument of an implemented interface, such as {@code Long} for {@code Call<Long>}. */
     FieldType argument(Class<?> type, Class<?> of) {
         for (AnnotatedType parent : type.getAnnotatedInterfaces()) {
             if (parent instanceof AnnotatedParameterizedType generic
@@ -200,11 +200,11 @@ final class RecordClasses implements Binding {
             return variant(type, use);
         }
         RecordType record = record(type, variables, use);
-        // A variant writes the record's name before its fields, and the name of a statement must be signed too.
+        // A signature must cover the statement's name, and a variant encodes the name before the fields.
         return Statement.class.isAssignableFrom(type) ? new FieldType.Variant(List.of(record)) : record;
     }
 
-    /** A text or bytes that is given by its class alone, where no annotation can state a limit. */
+    /** Handles a string or bytes type given as a bare class, which cannot carry a limit annotation. */
     private static FieldType withoutLimit(Class<?> type, Use use) {
         if (use.limited()) {
             throw new IllegalArgumentException(
@@ -229,11 +229,11 @@ final class RecordClasses implements Binding {
         for (Class<?> option : sealedInterface.getPermittedSubclasses()) {
             options.add(record(option, Map.of(), use));
         }
-        options.sort(Comparator.comparing(RecordType::name)); // the JVM gives them in no specified order
+        options.sort(Comparator.comparing(RecordType::name)); // the JVM's order is unspecified
         return new FieldType.Variant(options);
     }
 
-    /** The type of a record class; that of a generic one has its arguments in its name. */
+    /** Derives the schema type of a record class. A generic record's name includes its type arguments. */
     RecordType record(Class<?> type, boolean limited) {
         return record(type, Map.of(), new Use(type.getSimpleName(), limited, 0));
     }
@@ -312,12 +312,12 @@ final class RecordClasses implements Binding {
         }
     }
 
-    /** Adds a label unless an annotation gives that path one, now or later. */
+    /** Adds a default label. An annotation for the same path takes precedence, even if processed later. */
     void addLabel(String language, String path, String text) {
         labelsFor(language, path, text).putIfAbsent(path, text);
     }
 
-    /** The labels of a language, to which the given one may be added. */
+    /** Validates a label and returns the label map for its language. */
     private SortedMap<String, String> labelsFor(String language, String path, String text) {
         if (!LANGUAGE.matcher(language).matches() || text.length() > MAX_LABEL_LENGTH) {
             throw new IllegalArgumentException(
@@ -375,7 +375,7 @@ final class RecordClasses implements Binding {
         Map<List<?>, ValueCodec<Object>> known = CODECS.get(record);
         List<?> key = List.of(type, what);
         ValueCodec<Object> codec = known.get(key);
-        if (codec == null) { // not computeIfAbsent, as a record may have others of its class in it
+        if (codec == null) { // not computeIfAbsent, as records of the same class may be nested
             codec = make.get();
             known.put(key, codec);
         }
@@ -424,12 +424,12 @@ final class RecordClasses implements Binding {
         return value -> own.getOrDefault(value.getClass(), value.getClass().getName());
     }
 
-    /** The name of a record's type; that of its class if the contract does not use it. */
+    /** Returns a record's schema name, or its class name if the contract does not use it. */
     String nameOf(Object value) {
         return names.getOrDefault(value.getClass(), value.getClass().getName());
     }
 
-    /** On the ledger an attachment is a record with one field, its {@link Deposit}. */
+    /** On-chain, an attachment is a record whose only field is its {@link Deposit}. */
     private RecordType attachment(Class<?> personal, Use use) {
         if (allowsPersonal) {
             throw new IllegalArgumentException(
@@ -464,17 +464,17 @@ final class RecordClasses implements Binding {
                 blobs);
     }
 
-    /** The records that attachments hold, in the order of their names. */
+    /** Returns the record types used in attachments, sorted by name. */
     List<PersonalRecord> personalRecords() {
         return List.copyOf(personalRecords.values());
     }
 
-    /** The personal records, by the name of the type that holds each. */
+    /** Returns the personal record classes, keyed by attachment type name. */
     Map<String, Class<?>> attached() {
         return attached;
     }
 
-    /** The type of a field of a personal record, in which others may be nested. */
+    /** Derives the type of a personal record's field, which may contain nested personal records. */
     FieldType ofPersonal(RecordComponent component) {
         allowsPersonal = true;
         try {

@@ -24,7 +24,7 @@ import org.tallystick.schema.RecordType;
  * {@link Contract} for the restrictions on handlers.
  */
 public abstract class RecordContract implements Contract<Call<?>> {
-    private static final int MAX_TABLES = 255; // their numbers fit one byte, and begin with 1
+    private static final int MAX_TABLES = 255; // table numbers are one byte, starting at 1
 
     private final ContractId id;
     private final int version;
@@ -46,7 +46,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
     /** Handler for a call without a result. */
     @FunctionalInterface
     public interface Action<C> {
-        /** Executes it; see {@link Contract#execute}. */
+        /** Executes the call; see {@link Contract#execute}. */
         void apply(C call, CallContext context) throws ContractRevert;
     }
 
@@ -155,7 +155,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
         FieldType keys = classes.of(key, true);
         FieldType values = classes.of(value, false);
         if (values instanceof RecordType record) {
-            values = new FieldType.Variant(List.of(record)); // so that a later version can add another
+            values = new FieldType.Variant(List.of(record)); // lets a later version add more variants
         }
         if (keys.maxSize() >= CallContext.MAX_KEY) {
             throw new IllegalArgumentException("the keys of table " + name + " can have " + keys.maxSize()
@@ -195,7 +195,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
     @SuppressWarnings("unchecked")
     protected final <K, V> StateMap.Index<K, V> index(StateMap<K, V> table, String... fields) {
         requireUnderConstruction();
-        if (!ownTables.contains(table)) { // else a call could add an index to a table that is in use
+        if (!ownTables.contains(table)) { // otherwise a call could add an index to a live table
             throw new IllegalArgumentException("only the contract that created a table can add an index to it");
         }
         ContractSchema.Table indexed = tables.get(table.number() - 1).withIndex(List.of(fields));
@@ -317,7 +317,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
         try {
             return step.run();
         } catch (ContractRevert e) {
-            boolean isFromAnotherContract = e.contract().isPresent(); // which has encoded it
+            boolean isFromAnotherContract = e.contract().isPresent(); // and so already encoded
             throw isFromAnotherContract ? e : codec().encode(e);
         } catch (Amount.OutOfRangeException e) {
             Reason reason = e.isBelowZero()

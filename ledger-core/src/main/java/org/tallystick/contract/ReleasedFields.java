@@ -7,26 +7,26 @@ import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * The components of a Java record that are fields in a schema: all of them, except the powers of a {@link ValidatorSet}.
- * That record was released without them, and a released record never changes.
+ * Selects the record components that appear as schema fields: all except the voting powers of a {@link ValidatorSet}. That
+ * record was released without them, and released records must never change.
  */
 final class ReleasedFields {
     private ReleasedFields() {}
 
-    /** The components in order; the record has a constructor for exactly these. */
+    /** Returns the components in order; the record has a matching constructor. */
     static List<RecordComponent> of(Class<?> record) {
         List<RecordComponent> all = List.of(record.getRecordComponents());
         return record == ValidatorSet.class ? all.subList(0, 2) : all;
     }
 
-    /** The method that takes a field from a record. */
+    /** Returns the accessor method for a record field. */
     static Method accessor(Class<?> record, int field) throws NoSuchMethodException {
         return record == ValidatorSet.class && field == 1
                 ? ReleasedFields.class.getDeclaredMethod("validatorsOf", ValidatorSet.class)
                 : record.getRecordComponents()[field].getAccessor();
     }
 
-    /** Throws rather than lose the powers: the set that is read back would have other quorums. */
+    /** Throws instead of dropping voting powers, since the decoded set would have different quorums. */
     static List<Validator> validatorsOf(ValidatorSet set) {
         if (set.hasPowers()) {
             throw new IllegalArgumentException(

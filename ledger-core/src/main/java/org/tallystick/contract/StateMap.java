@@ -26,7 +26,7 @@ public final class StateMap<K, V> {
     private final ValueCodec<V> values;
     private final List<ValueCodec<Object>> keyFields;
     private final Optional<KeyIndex> index;
-    private List<FieldIndex> fieldIndexes = List.of(); // replaced only while the contract is constructed
+    private List<FieldIndex> fieldIndexes = List.of(); // reassigned only during contract construction
 
     StateMap(int number, ValueCodec<K> keys, ValueCodec<V> values, List<ValueCodec<Object>> keyFields, boolean listed) {
         this.number = number;
@@ -36,10 +36,10 @@ public final class StateMap<K, V> {
         this.index = listed ? Optional.of(new KeyIndex(number)) : Optional.empty();
     }
 
-    /** A key with its value. */
+    /** A key-value pair. */
     public record Entry<K, V>(K key, V value) {}
 
-    /** The value of a key, or empty when it has none. */
+    /** Returns the value for a key, or empty if absent. */
     public Optional<V> get(StateReader state, K key) {
         return state.get(stateKey(key)).map(value -> decode(values, value));
     }
@@ -53,7 +53,7 @@ public final class StateMap<K, V> {
         }
         Optional<Bytes> before = context.get(at);
         Bytes after = values.encode(value);
-        context.put(at, after); // first, as it throws when the value does not fit
+        context.put(at, after); // must come first, as it throws if the value is too large
         if (before.isEmpty()) {
             index.get().add(context, at);
         }
@@ -84,12 +84,12 @@ public final class StateMap<K, V> {
         return changed;
     }
 
-    /** The entries, in ascending order of their keys. Not for a table made by {@link RecordContract#lookup}. */
+    /** Returns the entries in ascending key order. Not supported for tables created by {@link RecordContract#lookup}. */
     public Slice entries(StateReader state) {
         return new Slice(state, Bytes.wrap(new byte[] {(byte) number}), Optional.empty());
     }
 
-    /** The key in the contract's state, for proofs. */
+    /** Returns the raw state key, for use in proofs. */
     public Bytes stateKey(K key) {
         CanonicalWriter out = new CanonicalWriter(1 + keys.expectedSize()).u8(number);
         keys.write(key, out);
@@ -101,7 +101,7 @@ public final class StateMap<K, V> {
         return values.encode(value);
     }
 
-    /** The reverse of {@link #encode}, for a value in a proof. */
+    /** Decodes a value from a proof; the inverse of {@link #encode}. */
     public V decode(Bytes encoded) throws MalformedException {
         return values.decode(encoded);
     }
@@ -111,7 +111,7 @@ public final class StateMap<K, V> {
         return number;
     }
 
-    /** Makes every later change of the table update an index. */
+    /** Registers an index to be updated on every subsequent write to the table. */
     Index<K, V> add(FieldIndex fieldIndex, List<ValueCodec<Object>> fields) {
         fieldIndexes =
                 Stream.concat(fieldIndexes.stream(), Stream.of(fieldIndex)).toList();
@@ -122,7 +122,7 @@ public final class StateMap<K, V> {
         return new Entry<>(decode(keys, key.slice(1, key.size() - 1)), decode(values, listedValue(state, key)));
     }
 
-    /** The value of a key that an index names. */
+    /** Reads the value of a key referenced by an index. */
     static Bytes listedValue(StateReader state, Bytes key) {
         return state.get(key).orElseThrow(() -> new IllegalStateException("the index refers to a missing key"));
     }
@@ -172,9 +172,9 @@ public final class StateMap<K, V> {
         }
 
         /**
-         * The first entries.
+         * Returns the first entries.
          *
-         * @param max at most {@link #MAX_LIST}
+         * @param max the maximum number of entries, up to {@link #MAX_LIST}
          */
         public List<Entry<K, V>> first(int max) {
             requireListSize(max);
@@ -215,7 +215,7 @@ public final class StateMap<K, V> {
             this.fieldCodecs = fieldCodecs;
         }
 
-        /** The entries that have all fields of the index, in ascending order. */
+        /** Returns the entries in which all indexed fields are present, in ascending order. */
         public Range entries(StateReader state) {
             return new Range(state, Bytes.EMPTY, Optional.empty());
         }
@@ -283,9 +283,9 @@ public final class StateMap<K, V> {
             }
 
             /**
-             * The first entries.
+             * Returns the first entries.
              *
-             * @param max at most {@link #MAX_LIST}
+             * @param max the maximum number of entries, up to {@link #MAX_LIST}
              */
             public List<Entry<K, V>> first(int max) {
                 requireListSize(max);

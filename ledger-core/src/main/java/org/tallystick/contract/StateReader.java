@@ -10,10 +10,10 @@ import org.tallystick.model.Bytes;
 
 /** A consistent, read-only view of a contract's state. */
 public interface StateReader {
-    /** The value of a key, or empty when it has none. */
+    /** Returns the value for a key, or empty if absent. */
     Optional<Bytes> get(Bytes key);
 
-    /** The keys of an account; empty when it has only its first one. */
+    /** Returns an account's keys; empty if it has only its initial key. */
     default Optional<AccountRecord> account(AccountId account) {
         throw new IllegalStateException("accounts cannot be read here");
     }
@@ -39,22 +39,22 @@ public interface StateReader {
     }
 
     /**
-     * The date of an instant in the ledger's time zone, {@link org.tallystick.model.Parameters#timeZone}. Costs one read.
-     * The governors can change the zone, so store a date that must stay.
+     * Converts an instant to a date in the ledger's time zone, {@link org.tallystick.model.Parameters#timeZone}. Costs one
+     * read. Governance can change the zone, so store the date if it must remain stable.
      */
     default LocalDate dateOf(Instant instant) {
         throw new IllegalStateException("the time zone cannot be read here");
     }
 
     /**
-     * The first instant of a date in the ledger's time zone: its midnight, or the instant at which the clocks skip that. A day
-     * ends where the next starts. Costs one read.
+     * Returns the start of a day in the ledger's time zone: midnight, or the instant of a clock change that skips midnight.
+     * Each day ends at the start of the next. Costs one read.
      */
     default Instant startOf(LocalDate date) {
         throw new IllegalStateException("the time zone cannot be read here");
     }
 
-    /** Whether an account is admitted, for which organisation, and how often it has been removed. Costs up to three reads. */
+    /** Returns an account's admission status, organisation and removal count. Costs up to three reads. */
     default Membership membership(AccountId account) {
         throw new IllegalStateException("members cannot be read here");
     }

@@ -4,9 +4,9 @@ import java.util.Optional;
 import org.tallystick.model.Bytes;
 
 /**
- * A single value of a contract's state, such as a counter or the terms of a scheme. Made by {@link RecordContract#value}.
+ * A single value in contract state, such as a counter or the terms of a scheme. Created by {@link RecordContract#value}.
  *
- * @param <V> its type
+ * @param <V> the value type
  */
 public final class StateValue<V> {
     private final StateMap<Void, V> table;
@@ -15,12 +15,12 @@ public final class StateValue<V> {
         this.table = table;
     }
 
-    /** The value, or empty before it was set. */
+    /** Returns the value, or empty if not yet set. */
     public Optional<V> get(StateReader state) {
         return table.get(state, null);
     }
 
-    /** The key in the contract's state, for proofs. */
+    /** Returns the raw state key, for use in proofs. */
     public Bytes stateKey() {
         return table.stateKey(null);
     }

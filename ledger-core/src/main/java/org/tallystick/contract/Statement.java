@@ -15,6 +15,6 @@ public interface Statement {
     /** Returns the latest block timestamp at which the statement is valid. */
     Instant validUntil();
 
-    /** The only account that may submit it; empty for any. */
+    /** The only account allowed to submit this signed statement; empty if any account may. */
     Optional<AccountId> submitter();
 }

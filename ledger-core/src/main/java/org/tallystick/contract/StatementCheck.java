@@ -14,7 +14,7 @@ import org.tallystick.model.TransactionSignature;
 
 /** Validates a signed statement for a call. */
 record StatementCheck(Signed<?> signed, ContractCodec codec, CallContext context) {
-    /** The second byte of the keys of used numbers. An index has its table's number there, which is never 0. */
+    /** Second key byte for used statement numbers. Index keys have their table number there, which is never 0. */
     private static final int USED_NUMBERS = 0;
 
     /**

@@ -6,35 +6,35 @@ package org.tallystick.contract;
 public record StatementRejected(Cause cause) implements Reason {
     /** The check that a signed statement failed. */
     public enum Cause {
-        /** Its chain id is that of another ledger. */
+        /** The chain id belongs to a different ledger. */
         @Label(in = "en", value = "it was signed for another ledger")
         @Label(in = "nl", value = "hij is voor een ander grootboek ondertekend")
         OTHER_LEDGER,
-        /** It names another contract. */
+        /** The statement was signed for a different contract. */
         @Label(in = "en", value = "it was signed for something else")
         @Label(in = "nl", value = "hij is voor iets anders ondertekend")
         OTHER_CONTRACT,
-        /** The block's time is after {@link Statement#validUntil()}. */
+        /** The block timestamp is after {@link Statement#validUntil()}. */
         @Label(in = "en", value = "its time is over")
         @Label(in = "nl", value = "de tijd ervan is voorbij")
         EXPIRED,
-        /** The sender is not its {@link Statement#submitter()}. */
+        /** The sender is not the designated {@link Statement#submitter()}. */
         @Label(in = "en", value = "only another account may submit it")
         @Label(in = "nl", value = "alleen een ander account mag hem indienen")
         OTHER_SUBMITTER,
-        /** The contract has accepted a statement with this signer and {@link Statement#number()} before. */
+        /** Replay: the contract has already accepted a statement with this signer and {@link Statement#number()}. */
         @Label(in = "en", value = "it was used before")
         @Label(in = "nl", value = "hij is al gebruikt")
         ALREADY_USED,
-        /** A key that signed is not among the account's present keys. */
+        /** A signing key is not one of the account's current keys. */
         @Label(in = "en", value = "it was signed with a key that does not belong to the account")
         @Label(in = "nl", value = "hij is ondertekend met een sleutel die niet bij het account hoort")
         FOREIGN_KEY,
-        /** Fewer different keys signed than the account's threshold. */
+        /** The number of distinct signing keys is below the account's threshold. */
         @Label(in = "en", value = "signatures are missing")
         @Label(in = "nl", value = "er ontbreken handtekeningen")
         TOO_FEW_SIGNATURES,
-        /** A signature does not verify. */
+        /** A signature is invalid. */
         @Label(in = "en", value = "a signature is wrong")
         @Label(in = "nl", value = "een handtekening klopt niet")
         WRONG_SIGNATURE

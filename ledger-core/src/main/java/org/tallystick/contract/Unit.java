@@ -12,6 +12,6 @@ import java.lang.annotation.Target;
 @Target(ElementType.RECORD_COMPONENT)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Unit {
-    /** Part of the schema, so it never changes after a release. */
+    /** The unit. It is part of the schema, so it cannot change after a release. */
     String value();
 }

@@ -25,9 +25,9 @@ public final class Identity {
     }
 
     /**
-     * An identity from given keys; nothing is stored.
+     * Creates an in-memory identity from the given keys.
      *
-     * @throws IllegalArgumentException when both keys are the same
+     * @throws IllegalArgumentException if the two keys are the same
      */
     public static Identity of(PrivateKey nodeKey, Optional<PrivateKey> validatorKey) {
         Objects.requireNonNull(nodeKey, "nodeKey");
@@ -54,11 +54,11 @@ public final class Identity {
     }
 
     /**
-     * Reads an identity from the content of a {@link KeyFile}, as for secrets from a vault or the environment; nothing is
-     * stored. For keys that are kept as seeds of 32 bytes see {@link PrivateKey#fromSeed}.
+     * Reads an in-memory identity from the contents of a {@link KeyFile}, such as a secret from a vault or the environment. For
+     * keys stored as 32-byte seeds, see {@link PrivateKey#fromSeed}.
      *
-     * @param passphrase not empty; neither kept nor changed, so the caller should overwrite it
-     * @throws KeyFileException when the content has no identity or the passphrase does not open it
+     * @param passphrase must not be empty; not retained or modified, so the caller should wipe it
+     * @throws KeyFileException if the content holds no identity or cannot be decrypted with the passphrase
      */
     public static Identity open(byte[] content, char[] passphrase) {
         return of(KeyFile.openAll(content, passphrase), "the content of a key file");
@@ -73,12 +73,12 @@ public final class Identity {
         return new NodeId(nodeKey.publicKey());
     }
 
-    /** The key that TLS uses. */
+    /** Returns the TLS key. */
     public PrivateKey nodeKey() {
         return nodeKey;
     }
 
-    /** The key that votes are signed with; empty for a node that only observes. */
+    /** Returns the voting key; empty for an observer node. */
     public Optional<PrivateKey> validatorKey() {
         return validatorKey;
     }

@@ -54,7 +54,7 @@ public final class KeyFile {
     }
 
     /**
-     * Writes a new file with several keys, which costs hardly more time than one.
+     * Writes a new file with several keys, in about the same time as with one.
      *
      * @throws KeyFileException of kind EXISTS, PERMISSIONS or IO
      */
@@ -77,7 +77,7 @@ public final class KeyFile {
     }
 
     /**
-     * Opens one key.
+     * Decrypts one key.
      *
      * @throws KeyFileException of any kind but EXISTS
      */
@@ -86,7 +86,7 @@ public final class KeyFile {
     }
 
     /**
-     * Opens all keys, by name.
+     * Decrypts all keys and returns them by name.
      *
      * @throws KeyFileException of any kind but EXISTS
      */
@@ -96,7 +96,7 @@ public final class KeyFile {
     }
 
     /**
-     * Opens all keys, by name, in the content of a key file that was kept elsewhere, such as in a vault.
+     * Decrypts all keys from key file contents stored elsewhere, such as in a vault, and returns them by name.
      *
      * @throws KeyFileException of kind WRONG_PASSPHRASE or CORRUPT
      */

@@ -8,15 +8,15 @@ public final class KeyFileException extends LedgerException {
 
     /** The machine-readable kind of failure. */
     public enum Kind {
-        /** There is no such file, or no such key in it. */
+        /** The file does not exist or does not contain the key. */
         NOT_FOUND,
-        /** There is a file already, which is never overwritten. */
+        /** The file already exists; key files are never overwritten. */
         EXISTS,
         /** The passphrase is wrong, or the file was modified. */
         WRONG_PASSPHRASE,
         /** The file is not a key file, is corrupt, or uses unsupported protection. */
         CORRUPT,
-        /** Others than the owner may read or change the file. */
+        /** The file is readable or writable by users other than its owner. */
         PERMISSIONS,
         /** The disk is full, read-only or failing, or the directory is missing. */
         IO

@@ -3,14 +3,14 @@ package org.tallystick.crypto;
 import java.security.Provider;
 import org.tallystick.model.LedgerException;
 
-/** Finds Amazon's Corretto provider on the class path. It is used as an object, and not registered with the JVM. */
+/** Locates the Amazon Corretto provider on the class path. The instance is used directly, without registering it with the JVM. */
 final class NativeProvider {
     static final String ALGORITHM = "Ed25519";
     private static final String CLASS = "com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider";
 
     private NativeProvider() {}
 
-    /** Whether it is on the class path; does not load it. */
+    /** Checks whether the provider is on the class path, without loading it. */
     static boolean isAvailable() {
         try {
             Class.forName(CLASS, false, NativeProvider.class.getClassLoader());

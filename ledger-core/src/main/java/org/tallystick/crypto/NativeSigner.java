@@ -72,14 +72,14 @@ final class NativeSigner implements Signer {
         try {
             return Bytes.wrap(signNatively(message));
         } catch (GeneralSecurityException | RuntimeException | LinkageError e) {
-            return key.sign(message); // such as a message that is too long for it
+            return key.sign(message); // e.g. the message is too long for the provider
         }
     }
 
     private byte[] signNatively(byte[] message) throws GeneralSecurityException {
         Signature own = idle.acquire();
         own.update(message);
-        byte[] signature = own.sign(); // and is ready for the next message
+        byte[] signature = own.sign(); // also resets the engine for the next message
         if (signature.length != Ed25519Rules.SIGNATURE_SIZE) {
             throw new GeneralSecurityException("a signature of " + signature.length + " bytes");
         }

@@ -23,7 +23,7 @@ import org.tallystick.model.SignatureScheme;
  */
 final class NativeVerifier implements SignatureVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(NativeVerifier.class);
-    /** Smaller batches save little over the provider in a warm JVM, and lose in a cold one. */
+    /** Smaller batches barely beat the provider on a warm JVM, and are slower on a cold one. */
     private static final int MIN_BATCH = 16;
 
     private static final int CACHE_SIZE = 1_024;
@@ -91,7 +91,7 @@ final class NativeVerifier implements SignatureVerifier {
             }
             return accepted;
         } catch (GeneralSecurityException | RuntimeException | LinkageError e) {
-            return false; // such as a key that is no point. The engine is in an unknown state, and is not used again
+            return false; // e.g. the key is not a curve point. The engine's state is unknown, so it is not reused
         }
     }
 

@@ -36,7 +36,7 @@ final class PassphraseCipher {
     private int iterations;
     private SecretKey key;
 
-    /** The array must stay as it is while this is in use, and is not kept after that. */
+    /** The array must not be modified while this cipher is in use, and is not retained afterwards. */
     PassphraseCipher(char[] passphrase) {
         this.passphrase = passphrase;
     }
@@ -55,7 +55,7 @@ final class PassphraseCipher {
                 new AlgorithmIdentifier(PKCSObjectIdentifiers.id_PBES2, parameters), encrypted);
     }
 
-    /** Decrypts; throws when it was encrypted in another way, or does not decrypt. */
+    /** Decrypts a key; throws if the encryption scheme is unsupported or decryption fails. */
     byte[] decrypt(EncryptedPrivateKeyInfo info) throws GeneralSecurityException {
         AlgorithmIdentifier algorithm = info.getEncryptionAlgorithm();
         expect(algorithm.getAlgorithm().equals(PKCSObjectIdentifiers.id_PBES2), "PBES2");

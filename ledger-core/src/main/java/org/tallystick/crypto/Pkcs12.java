@@ -38,10 +38,10 @@ import org.tallystick.internal.crypto.JdkSha256Digest;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
 
 /**
- * Named Ed25519 keys as a PKCS #12 file (RFC 7292): each key encrypted with {@link PassphraseCipher} beside its
- * certificate, which is public, and all of it under an HMAC-SHA-256 of the passphrase. The JDK's key stores and OpenSSL
- * read it. Written here rather than by the JDK, whose choice of algorithms depends on settings of the whole process and
- * which takes only ASCII passphrases.
+ * Stores named Ed25519 keys in a PKCS #12 file (RFC 7292). Each key is encrypted with {@link PassphraseCipher} and paired with
+ * its public certificate, and a passphrase-based HMAC-SHA-256 protects the whole file. The files are readable by JDK key stores
+ * and OpenSSL. The JDK's writer is not used, because it selects algorithms from process-wide settings and accepts only ASCII
+ * passphrases.
  */
 final class Pkcs12 {
     /** Iterations of the HMAC key derivation: the number of hashes per passphrase guess. */
@@ -60,7 +60,7 @@ final class Pkcs12 {
 
     private Pkcs12() {}
 
-    /** A file with these keys, each under its name. */
+    /** Encodes a file containing the given named keys. */
     static byte[] write(SortedMap<String, PrivateKey> keys, char[] passphrase, SecureRandom random) {
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
@@ -90,8 +90,8 @@ final class Pkcs12 {
     /**
      * Reads a file.
      *
-     * @throws WrongPassphraseException when the HMAC does not fit
-     * @throws GeneralSecurityException when the file is not one that this class could have written, with the reason
+     * @throws WrongPassphraseException if the HMAC does not match
+     * @throws GeneralSecurityException if the file is not in the format this class writes; the message gives the reason
      */
     static SortedMap<String, PrivateKey> read(byte[] file, char[] passphrase) throws GeneralSecurityException {
         try {

@@ -22,7 +22,7 @@ public final class PrivateKey implements Signer {
     public static final int SEED_SIZE = Ed25519.SECRET_KEY_SIZE;
 
     static {
-        JdkProvider.requireLogging(); // a host makes or reads its keys before it opens a node
+        JdkProvider.requireLogging(); // a host generates or loads its keys before opening a node
         // BouncyCastle stores defaults in a thread-local of the first thread that uses it. On a server thread, that
         // would leak the class loader of a redeployed application.
         CryptoServicesRegistrar.clearThreadProperty(CryptoServicesRegistrar.Property.DSA_DEFAULT_PARAMS);
@@ -40,7 +40,7 @@ public final class PrivateKey implements Signer {
         this.publicKey = new PublicKey(SignatureScheme.ED25519, Bytes.copyOf(encodedPublicKey));
     }
 
-    /** A new key from 32 random bytes. */
+    /** Generates a key from 32 random bytes. */
     public static PrivateKey generate(SecureRandom random) {
         byte[] seed = new byte[SEED_SIZE];
         random.nextBytes(seed);
@@ -48,9 +48,9 @@ public final class PrivateKey implements Signer {
     }
 
     /**
-     * The key with a given seed, which is copied. The same seed gives the same key.
+     * Derives a key deterministically from a seed, which is copied.
      *
-     * @throws IllegalArgumentException when the seed has not 32 bytes
+     * @throws IllegalArgumentException if the seed is not 32 bytes long
      */
     public static PrivateKey fromSeed(byte[] seed) {
         if (seed.length != SEED_SIZE) {
@@ -68,8 +68,8 @@ public final class PrivateKey implements Signer {
     @Override
     public Bytes sign(byte[] message) {
         byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];
-        // The public key is hashed into the signature. It must be the seed's own (another one would reveal the seed),
-        // which is why no caller can pass it.
+        // The public key is hashed into the signature. Signing with a mismatched one would leak the seed, so callers
+        // cannot supply it.
         Ed25519.sign(seed, 0, encodedPublicKey, 0, message, 0, message.length, signature, 0);
         return Bytes.wrap(signature);
     }

@@ -1,20 +1,17 @@
 package org.tallystick.crypto;
 
-/**
- * The permission to read a secret. All code that reads the bytes of a private key must name this class, so that a search
- * finds it.
- */
+/** Access guard for secrets. All code that reads raw private key bytes must reference this class, which makes it easy to audit. */
 public final class SecretAccess {
     private static final Token TOKEN = new Token();
 
     private SecretAccess() {}
 
-    /** The token to hand to a method that gives out a secret; the caller must then protect the secret. */
+    /** Returns the token required by methods that expose a secret. The caller is responsible for protecting the secret. */
     public static Token granted() {
         return TOKEN;
     }
 
-    /** Proof that the caller asked for {@link SecretAccess} by name. */
+    /** Proof that the caller explicitly requested {@link SecretAccess}. */
     public static final class Token {
         private Token() {}
     }

@@ -7,7 +7,7 @@ import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** SHA-256 (FIPS 180-4) from the JDK's provider, which uses the processor's own instructions. */
+/** SHA-256 (FIPS 180-4) using the JDK's hardware-accelerated provider. */
 public final class Sha256 {
     /** Prototype that is only cloned, which is much cheaper than a provider lookup. */
     private static final MessageDigest PROTOTYPE = lookUp();

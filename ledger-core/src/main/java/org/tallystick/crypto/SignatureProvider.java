@@ -5,15 +5,15 @@ import org.tallystick.model.LedgerException;
 
 /** Selects the implementation for signing and verification. Results are identical; only the speed differs. */
 public enum SignatureProvider {
-    /** The library's own, on every platform; BouncyCastle's for signing. */
+    /** The library's own implementation, available on all platforms. Signing uses BouncyCastle. */
     PORTABLE,
     /**
-     * Amazon's Corretto provider for signing and for single signatures, since it needs no warm JVM; the library's own for
-     * batches, at which it is faster. Requires AmazonCorrettoCryptoProvider, in the variant for the platform, on the class
-     * path. Loading it takes some tenths of a second, and starts threads of its own that last as long as the JVM.
+     * Uses the Amazon Corretto provider, which needs no JVM warm-up, for signing and single verifications, and the library's
+     * faster implementation for batch verification. Requires the platform-specific AmazonCorrettoCryptoProvider on the class
+     * path. Loading it takes a few hundred milliseconds and starts threads that run until the JVM exits.
      */
     NATIVE,
-    /** Like {@link #NATIVE} where that is on the class path and works, otherwise {@link #PORTABLE}. */
+    /** Uses {@link #NATIVE} if it is on the class path and works, otherwise {@link #PORTABLE}. */
     AUTO;
 
     /**

@@ -10,8 +10,8 @@ import org.tallystick.model.PublicKey;
  */
 public interface SignatureVerifier {
     /**
-     * Whether {@code signature} over {@code message} was made with the private key of {@code key}. Never throws on bad
-     * input: a malformed key or signature is a false one.
+     * Verifies {@code signature} over {@code message} against {@code key}. Never throws on bad input: returns false for a
+     * malformed key or signature.
      */
     boolean verify(PublicKey key, byte[] message, Bytes signature);
 

@@ -15,9 +15,9 @@ public enum SigningDomain {
     CONSENSUS("tallystick/cons1"),
     /** A node's signed status message to its peers. */
     NODE("tallystick/node1"),
-    /** A new validator's statement that it has caught up. */
+    /** A new validator's signed readiness statement. */
     READINESS("tallystick/ready"),
-    /** The governors' statement that recovers a ledger without a quorum. */
+    /** The governors' signed statement to recover a ledger that has lost its quorum. */
     RECOVERY("tallystick/recov"),
     /** A signed statement for a contract: followed by contract, record and account. */
     STATEMENT("tallystick/state"),
@@ -27,9 +27,9 @@ public enum SigningDomain {
     CUSTODY("tallystick/holds"),
     /** An account's request to read an attachment through a node that is not its custodian. */
     READING("tallystick/fetch"),
-    /** The root of a key's derived secrets. Nothing follows, and the signature is never shown. */
+    /** The root for deriving secrets from a key. The content is empty, and the signature is never disclosed. */
     SECRETS("tallystick/secrt"),
-    /** A node's two keys, which agree to be registered as a candidate for election by stake. */
+    /** Consent by both of a node's keys to its registration as a proof-of-stake candidate. */
     CANDIDACY("tallystick/stake"),
     /** A sponsor's consent to pay for a transaction: followed by its id. */
     SPONSOR("tallystick/spons"),

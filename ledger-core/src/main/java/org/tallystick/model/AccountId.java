@@ -3,9 +3,9 @@ package org.tallystick.model;
 import java.util.Objects;
 
 /**
- * The permanent id of an account. It is derived from the account's first key, and stays when the keys change.
+ * The permanent id of an account. It is derived from the account's initial key and survives key rotation.
  *
- * @param hash the digest that is the id
+ * @param hash the id's digest
  */
 public record AccountId(Hash hash) implements Comparable<AccountId> {
     public AccountId {

@@ -3,12 +3,12 @@ package org.tallystick.model;
 import java.util.List;
 
 /**
- * The keys, threshold and delegates of an account; one that has only its first key needs no record.
+ * An account's keys, threshold and delegates. An account with only its initial key needs no record.
  *
- * @param keys the current keys, ascending, none twice, 1 to {@link #MAX_KEYS}
- * @param threshold how many of them must sign, at least 1, at most the number of keys
- * @param delegates accounts that may together replace the keys when they are lost; ascending, none twice, at most
- *     {@link #MAX_DELEGATES}
+ * @param keys the current keys: 1 to {@link #MAX_KEYS}, sorted ascending, without duplicates
+ * @param threshold the number of signatures required, from 1 to the number of keys
+ * @param delegates accounts that may jointly replace lost keys: at most {@link #MAX_DELEGATES}, sorted ascending, without
+ *     duplicates
  */
 public record AccountRecord(List<PublicKey> keys, int threshold, List<AccountId> delegates) {
     /** Maximum number of keys per account. */

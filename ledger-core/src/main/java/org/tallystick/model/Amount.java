@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 
 /**
- * An amount in whole smallest units, such as cents. Never negative; its arithmetic never wraps.
+ * A non-negative integer amount in minor units, such as cents. Arithmetic is overflow-checked.
  *
  * @param units at least 0
  */
@@ -17,7 +17,7 @@ public record Amount(long units) implements Comparable<Amount> {
 
     private static final BigDecimal MAX_UNITS = BigDecimal.valueOf(Long.MAX_VALUE);
 
-    /** Thrown instead of an amount below 0 or above 2⁶³ − 1. In a contract it reverts the call. */
+    /** Thrown when a result would be below 0 or above 2⁶³ − 1. In a contract, it reverts the call. */
     public static final class OutOfRangeException extends LedgerException {
         private static final long serialVersionUID = 1L;
 
@@ -42,7 +42,7 @@ public record Amount(long units) implements Comparable<Amount> {
             return of(second);
         }
 
-        /** Whether the result would have been negative, not too large. */
+        /** Returns true if the result would have been negative, false if too large. */
         public boolean isBelowZero() {
             return belowZero;
         }
@@ -61,9 +61,9 @@ public record Amount(long units) implements Comparable<Amount> {
     }
 
     /**
-     * The sum.
+     * Adds an amount.
      *
-     * @throws OutOfRangeException above 2⁶³ − 1
+     * @throws OutOfRangeException if the result exceeds 2⁶³ − 1
      */
     public Amount plus(Amount other) {
         if (units > Long.MAX_VALUE - other.units) {
@@ -73,9 +73,9 @@ public record Amount(long units) implements Comparable<Amount> {
     }
 
     /**
-     * The difference.
+     * Subtracts an amount.
      *
-     * @throws OutOfRangeException below 0
+     * @throws OutOfRangeException if the result is negative
      */
     public Amount minus(Amount other) {
         if (units < other.units) {
@@ -85,10 +85,10 @@ public record Amount(long units) implements Comparable<Amount> {
     }
 
     /**
-     * The product.
+     * Multiplies by an integer.
      *
-     * @param times at least 0
-     * @throws OutOfRangeException above 2⁶³ − 1
+     * @param times a non-negative factor
+     * @throws OutOfRangeException if the result exceeds 2⁶³ − 1
      */
     public Amount times(long times) {
         if (times < 0) {
@@ -101,20 +101,20 @@ public record Amount(long units) implements Comparable<Amount> {
     }
 
     /**
-     * The product with a rate, computed exactly and rounded once to whole units.
+     * Multiplies by a rate, rounding the exact product once to whole units.
      *
-     * @throws OutOfRangeException when the result is below 0 or above 2⁶³ − 1
-     * @throws ArithmeticException when it needs rounding, and that is {@link RoundingMode#UNNECESSARY}
+     * @throws OutOfRangeException if the result is below 0 or above 2⁶³ − 1
+     * @throws ArithmeticException if rounding is needed and the mode is {@link RoundingMode#UNNECESSARY}
      */
     public Amount times(Decimal rate, RoundingMode rounding) {
         return scaled(rate.toBigDecimal(), BigDecimal.ONE, rounding);
     }
 
     /**
-     * The product with a fraction, such as 17 of 31 days, computed exactly and rounded once to whole units.
+     * Multiplies by a fraction, such as 17 of 31 days, rounding the exact product once to whole units.
      *
-     * @throws OutOfRangeException when the result is below 0 or above 2⁶³ − 1
-     * @throws ArithmeticException when the denominator is 0; or the result needs rounding, and that is
+     * @throws OutOfRangeException if the result is below 0 or above 2⁶³ − 1
+     * @throws ArithmeticException if the denominator is 0, or rounding is needed and the mode is
      *     {@link RoundingMode#UNNECESSARY}
      */
     public Amount times(long numerator, long denominator, RoundingMode rounding) {

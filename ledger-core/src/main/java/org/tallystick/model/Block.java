@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A block: its header and the transactions it orders.
+ * A block: a header and an ordered list of transactions.
  *
- * @param header its header
- * @param transactions as many as the header counts
+ * @param header the block header
+ * @param transactions the transactions; their number must match the count in the header
  */
 public record Block(BlockHeader header, List<SignedTransaction> transactions) {
     /** Checks the count and copies the list. */

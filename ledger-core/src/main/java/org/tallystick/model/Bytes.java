@@ -11,10 +11,10 @@ import java.util.HexFormat;
 import java.util.Objects;
 
 /**
- * An immutable string of bytes, compared by content and ordered as unsigned bytes.
+ * An immutable byte string, compared by content and ordered as unsigned bytes.
  *
- * <p>Neither {@link #copyOf(byte[])} nor {@link #toArray()} shares its array with the caller, so a value of this type
- * can be a component of a record without opening it to later changes.
+ * <p>{@link #copyOf(byte[])} and {@link #toArray()} make defensive copies, so a record with a component of this type stays
+ * immutable.
  */
 public final class Bytes implements Comparable<Bytes> {
     /** The empty byte string. */
@@ -57,15 +57,15 @@ public final class Bytes implements Comparable<Bytes> {
         return owned.length == 0 ? EMPTY : new Bytes(owned);
     }
 
-    /** The UTF-8 bytes of a text. */
+    /** Encodes a string as UTF-8. */
     public static Bytes utf8(String text) {
         return wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
-     * Reads hexadecimal digits of either case.
+     * Parses a hex string, ignoring case.
      *
-     * @throws IllegalArgumentException when the text has an odd length or another character
+     * @throws IllegalArgumentException if the string has an odd length or a non-hex character
      */
     public static Bytes fromHex(String hex) {
         return wrap(HexFormat.of().parseHex(hex));
@@ -77,9 +77,9 @@ public final class Bytes implements Comparable<Bytes> {
     }
 
     /**
-     * The byte at an index.
+     * Returns the byte at the given index.
      *
-     * @throws IndexOutOfBoundsException when there is none
+     * @throws IndexOutOfBoundsException if the index is out of range
      */
     public byte get(int index) {
         return value[offset + Objects.checkIndex(index, size)];
@@ -121,7 +121,7 @@ public final class Bytes implements Comparable<Bytes> {
         return Arrays.copyOfRange(value, offset, offset + size);
     }
 
-    /** A read-only view, without a copy. */
+    /** Returns a read-only view without copying. */
     public ByteBuffer toBuffer() {
         return ByteBuffer.wrap(value, offset, size).slice().asReadOnlyBuffer();
     }
@@ -131,15 +131,15 @@ public final class Bytes implements Comparable<Bytes> {
         System.arraycopy(value, this.offset, target, offset, size);
     }
 
-    /** Feeds all bytes to a digest, without a copy. */
+    /** Updates a digest with all bytes, without copying. */
     public void updateDigest(MessageDigest digest) {
         digest.update(value, offset, size);
     }
 
     /**
-     * Feeds a part of the bytes to a digest, without a copy.
+     * Updates a digest with a range of bytes, without copying.
      *
-     * @throws IndexOutOfBoundsException when the part is not within these bytes
+     * @throws IndexOutOfBoundsException if the range is out of bounds
      */
     public void updateDigest(MessageDigest digest, int from, int count) {
         Objects.checkFromIndexSize(from, count, size);
@@ -157,9 +157,9 @@ public final class Bytes implements Comparable<Bytes> {
     }
 
     /**
-     * Whether the 32 bytes from an index on are a hash.
+     * Whether the 32 bytes starting at the index equal the given hash.
      *
-     * @throws IndexOutOfBoundsException when there are fewer
+     * @throws IndexOutOfBoundsException if fewer than 32 bytes remain
      */
     public boolean hasAt(int index, Hash hash) {
         Objects.checkFromIndexSize(index, Hash.SIZE, size);
@@ -177,7 +177,7 @@ public final class Bytes implements Comparable<Bytes> {
         return Arrays.equals(value, at, at + other.size, other.value, other.offset, other.offset + other.size);
     }
 
-    /** The 32 bytes from an index on, as a hash. */
+    /** Reads the 32 bytes starting at the index as a hash. */
     Hash hashAt(int index) {
         Objects.checkFromIndexSize(index, Hash.SIZE, size);
         return Hash.of(value, offset + index);

@@ -40,25 +40,25 @@ public record ContractCode(
     /** Maximum length of a class name. */
     public static final int MAX_CLASS_NAME = 255;
 
-    /** The ASCII text with which the encoding begins. */
+    /** The ASCII tag at the start of the encoding. */
     public static final String TAG = "tallystick/code";
 
-    /** The number of the encoding's format, which follows the tag. */
+    /** The format version, which follows the tag. */
     public static final int FORMAT = 1;
 
     private static final Pattern CLASS_NAME = Pattern.compile("[A-Za-z_$][\\w$]*(\\.[A-Za-z_$][\\w$]*)*");
 
-    /** The encoding adds at most this many bytes to the parts that are counted, and as many to each class. */
+    /** The maximum encoding overhead in bytes, counted once overall and once per class. */
     private static final int FRAME_BYTES = 128;
 
     /**
-     * Checks the names and bounds, and copies the map.
+     * Validates names and limits, and copies the map.
      *
-     * @throws IllegalArgumentException with the part that is out of bounds
+     * @throws IllegalArgumentException if a component is out of bounds; the message names it
      */
     public ContractCode {
         Objects.requireNonNull(id, "id");
-        SortedMap<String, Bytes> byName = new TreeMap<>(); // in natural order, whatever the given map's
+        SortedMap<String, Bytes> byName = new TreeMap<>(); // natural order, regardless of the source map's comparator
         byName.putAll(classes);
         classes = Collections.unmodifiableSortedMap(byName);
         if (version < 1) {
@@ -101,7 +101,7 @@ public record ContractCode(
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.writeBytes(TAG);
             out.writeByte(FORMAT);
-            out.writeUTF(id.name()); // names are ASCII, so this is a length of two bytes and the characters
+            out.writeUTF(id.name()); // names are ASCII, so this writes a two-byte length and the characters
             out.writeInt(version);
             writeWithLength(schema, out);
             out.writeUTF(mainClass);
@@ -122,7 +122,7 @@ public record ContractCode(
         out.write(value.toArray());
     }
 
-    /** The hash that names this version: SHA-256 of its encoding. Computed at each call. */
+    /** Returns the hash that identifies this version: SHA-256 of its encoding. Not cached. */
     public Hash hash() {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256", "SUN");
@@ -133,7 +133,7 @@ public record ContractCode(
         }
     }
 
-    /** One line for each part and class in which this code differs from your own build; empty if their hashes are equal. */
+    /** Compares this code with your own build. Returns one line per differing component or class; empty if the hashes match. */
     public List<String> differencesFrom(ContractCode own) {
         List<String> lines = new ArrayList<>();
         if (!id.equals(own.id) || version != own.version || !mainClass.equals(own.mainClass)) {
@@ -156,7 +156,7 @@ public record ContractCode(
         return lines;
     }
 
-    /** Names the version, without its bytes. */
+    /** Identifies the version, omitting the bytecode. */
     @Override
     public String toString() {
         return "version " + version + " of " + id + " (" + mainClass + ")";

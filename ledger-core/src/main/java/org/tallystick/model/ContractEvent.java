@@ -4,11 +4,11 @@ import java.util.Objects;
 import org.tallystick.internal.text.TextBounds;
 
 /**
- * An event that a contract emitted; part of the receipt, so it is attested by the block.
+ * An event emitted by a contract. It is part of the receipt, and so attested by the block.
  *
- * @param contract the contract that emitted it
- * @param name what kind of event, 1 to {@link #MAX_NAME} printable characters of ASCII
- * @param data in the contract's own encoding, at most {@link #MAX_DATA} bytes
+ * @param contract the emitting contract
+ * @param name the event type, 1 to {@link #MAX_NAME} printable ASCII characters
+ * @param data the payload in the contract's encoding, at most {@link #MAX_DATA} bytes
  */
 public record ContractEvent(ContractId contract, String name, Bytes data) {
     /** Maximum length of an event name. */

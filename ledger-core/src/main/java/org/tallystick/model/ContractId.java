@@ -3,9 +3,9 @@ package org.tallystick.model;
 import org.tallystick.internal.text.TextBounds;
 
 /**
- * The id of a contract, and the namespace of its state.
+ * A contract id, which is also the contract's state namespace.
  *
- * @param name lower-case letters, digits, dots and hyphens, a letter first, at most 64 characters
+ * @param name up to 64 lower-case letters, digits, dots and hyphens, starting with a letter
  */
 public record ContractId(String name) implements Comparable<ContractId> {
     private static final int MAX = 64;

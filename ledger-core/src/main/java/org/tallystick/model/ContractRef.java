@@ -24,15 +24,15 @@ public record ContractRef(
         this(id, version, Bytes.EMPTY);
     }
 
-    /** A built-in contract with its schema. */
+    /** Creates a reference to a built-in contract, including its schema. */
     public ContractRef(ContractId id, int version, Bytes schema) {
         this(id, version, schema, Optional.empty(), Optional.empty());
     }
 
     /**
-     * Checks the bounds, and that the code is the one that the other parts describe.
+     * Validates the limits and checks that the code matches the other components.
      *
-     * @throws IllegalArgumentException with the part that does not fit
+     * @throws IllegalArgumentException if a component is invalid; the message names it
      */
     public ContractRef {
         Objects.requireNonNull(id, "id");
@@ -60,7 +60,7 @@ public record ContractRef(
         }
     }
 
-    /** A contract with its code. */
+    /** Creates a reference that includes the contract's code. */
     public static ContractRef of(ContractCode code) {
         return new ContractRef(code.id(), code.version(), code.schema(), Optional.of(code.hash()), Optional.of(code));
     }

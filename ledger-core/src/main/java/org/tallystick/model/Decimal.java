@@ -5,11 +5,11 @@ import java.math.RoundingMode;
 import java.util.regex.Pattern;
 
 /**
- * An exact decimal number, such as a rate or a weight, with at most 20 digits before the point and 18 after it.
+ * An exact decimal number, such as a rate or weight, with at most 20 integer and 18 fractional digits.
  *
- * <p>Unlike a {@link BigDecimal} it has no scale: 1.5 and 1.50 are one value, with one encoding and one text. Every
- * operation has a bounded cost, and none rounds unless it is told how. A result with more than 20 digits before the point
- * throws {@link ArithmeticException}, which makes a contract's call fail. Immutable.
+ * <p>Unlike {@link BigDecimal}, it has no scale: 1.5 and 1.50 are the same value, with the same encoding and string form. Every
+ * operation has a bounded cost, and rounding is always explicit. A result with more than 20 integer digits throws
+ * {@link ArithmeticException}, which fails the contract call. Immutable.
  */
 public final class Decimal implements Comparable<Decimal> {
     /** The maximum number of digits after the decimal point. */
@@ -48,28 +48,28 @@ public final class Decimal implements Comparable<Decimal> {
     }
 
     /**
-     * The same number; for hosts, as contracts cannot use {@code BigDecimal}.
+     * Converts from {@code BigDecimal}. For host applications; contracts cannot use that type.
      *
-     * @throws ArithmeticException when it has more than 20 digits before the point, or more than 18 after it that are not 0
+     * @throws ArithmeticException if the number has more than 20 integer digits or needs more than 18 decimal places
      */
     public static Decimal of(BigDecimal number) {
         if (number.signum() == 0) {
             return ZERO;
         }
-        // Checked before it is scaled, which would take long for 1e999999999 and for 1e-999999999.
+        // Check before rescaling, which would be very slow for 1e999999999 or 1e-999999999.
         long wholeDigits = (long) number.precision() - number.scale();
         if (wholeDigits > MAX_WHOLE_DIGITS) {
             throw new ArithmeticException("a decimal has at most 20 digits before the point, not " + wholeDigits);
         } else if (number.scale() > MAX_PLACES && number.stripTrailingZeros().scale() > MAX_PLACES) {
             throw new ArithmeticException("a decimal has at most 18 digits after the point; round it first");
         }
-        return new Decimal(new BigDecimal(number.unscaledValue(), number.scale())); // it may be of a subclass
+        return new Decimal(new BigDecimal(number.unscaledValue(), number.scale())); // the argument may be a subclass
     }
 
     /**
-     * Reads a text such as {@code 0.21} or {@code -3}, without exponent or separators.
+     * Parses a string such as {@code 0.21} or {@code -3}, with no exponent or grouping separators.
      *
-     * @throws NumberFormatException for any other text
+     * @throws NumberFormatException for any other format
      */
     public static Decimal parse(String text) {
         if (!TEXT.matcher(text).matches()) {
@@ -89,25 +89,25 @@ public final class Decimal implements Comparable<Decimal> {
         return of(value.subtract(other.value));
     }
 
-    /** The exact product with a whole number. */
+    /** Multiplies by an integer, exactly. */
     public Decimal times(long factor) {
         return of(value.multiply(BigDecimal.valueOf(factor)));
     }
 
     /**
-     * The product, rounded once.
+     * Multiplies, rounding once.
      *
-     * @param places digits after the point, from 0 to 18
+     * @param places the number of decimal places, 0 to 18
      */
     public Decimal times(Decimal factor, int places, RoundingMode rounding) {
         return of(value.multiply(factor.value).setScale(requirePlaces(places), rounding));
     }
 
     /**
-     * The quotient, rounded once.
+     * Divides, rounding once.
      *
-     * @param places digits after the point, from 0 to 18
-     * @throws ArithmeticException when the divisor is 0
+     * @param places the number of decimal places, 0 to 18
+     * @throws ArithmeticException if the divisor is 0
      */
     public Decimal dividedBy(Decimal divisor, int places, RoundingMode rounding) {
         if (divisor.signum() == 0) {
@@ -117,9 +117,9 @@ public final class Decimal implements Comparable<Decimal> {
     }
 
     /**
-     * The nearest number with fewer digits.
+     * Rounds to the given precision.
      *
-     * @param places digits after the point, from 0 to 18
+     * @param places the number of decimal places, 0 to 18
      */
     public Decimal rounded(int places, RoundingMode rounding) {
         return of(value.setScale(requirePlaces(places), rounding));
@@ -130,26 +130,26 @@ public final class Decimal implements Comparable<Decimal> {
         return new Decimal(value.negate());
     }
 
-    /** −1, 0 or 1, for a number below, at or above 0. */
+    /** Returns −1, 0 or 1 if this number is negative, zero or positive. */
     public int signum() {
         return value.signum();
     }
 
-    /** How many digits the number needs after the point: 2 for 0.25, and 0 for 100. */
+    /** Returns the number of decimal places needed: 2 for 0.25, 0 for 100. */
     public int places() {
         return toBigDecimal().scale();
     }
 
     /**
-     * The number, rounded to a whole one.
+     * Rounds to an integer.
      *
-     * @throws ArithmeticException when that does not fit a {@code long}
+     * @throws ArithmeticException if the result does not fit in a {@code long}
      */
     public long toLong(RoundingMode rounding) {
         return value.setScale(0, rounding).longValueExact();
     }
 
-    /** The same number, with the scale {@link #places}; for hosts, as contracts cannot use {@code BigDecimal}. */
+    /** Converts to a {@code BigDecimal} with scale {@link #places}. For host applications; contracts cannot use that type. */
     public BigDecimal toBigDecimal() {
         BigDecimal shortest = value.stripTrailingZeros();
         return shortest.scale() < 0 ? shortest.setScale(0, RoundingMode.UNNECESSARY) : shortest;
@@ -178,7 +178,7 @@ public final class Decimal implements Comparable<Decimal> {
         return toString().hashCode();
     }
 
-    /** The shortest text that {@link #parse} reads. */
+    /** Returns the shortest representation accepted by {@link #parse}. */
     @Override
     public String toString() {
         return toBigDecimal().toPlainString();

@@ -67,9 +67,9 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
     }
 
     /**
-     * The operator of a validator of the genesis, and its stake. The stake is bonded from the start, and adds to the supply.
+     * A genesis validator's operator and stake. The stake is bonded at genesis and counts towards the supply.
      *
-     * @param commissionPercent the operator's part of the validator's rewards, 0 to 100
+     * @param commissionPercent the operator's percentage of the validator's rewards, 0 to 100
      */
     public record Founder(AccountId operator, Amount stake, int commissionPercent) {
         public Founder {
@@ -107,7 +107,7 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
                     founders.stream().map(founder -> founder.stake().units()).toList());
         }
 
-        /** Throws {@link IllegalArgumentException} unless a ledger with stake can begin with this configuration. */
+        /** Throws {@link IllegalArgumentException} unless this is a valid initial configuration for a proof-of-stake ledger. */
         void requireFits(LedgerConfig first) {
             if (first.governance().isEmpty()) {
                 throw new IllegalArgumentException("a ledger with stake needs governors, who upgrade and recover it");

@@ -33,7 +33,7 @@ public record Evidence(
         }
     }
 
-    /** Evidence from two messages in any order. */
+    /** Creates evidence from two messages, given in either order. */
     public static Evidence of(
             Hash chainId,
             String engine,

@@ -35,7 +35,7 @@ public record Fee(Amount max, long tip, Optional<AccountId> sponsor) {
             return new Quote(basePrice, limit, sizeUnits, signatureUnits);
         }
 
-        /** The quote for several signatures, with a resource limit of at most {@code maxLimit}. */
+        /** Adjusts the quote for multiple signatures, capping the resource limit at {@code maxLimit}. */
         public Quote forSigners(int ofSender, int ofSponsor, long maxLimit) {
             long limit = units(resourceLimit, (ofSender - 1) * signatureUnits);
             return new Quote(
@@ -81,7 +81,7 @@ public record Fee(Amount max, long tip, Optional<AccountId> sponsor) {
         return units > 0 && price > Long.MAX_VALUE / units ? Amount.UNLIMITED : Amount.of(price * units);
     }
 
-    /** The sum of the units of a call and of its bytes, neither negative; 2⁶³ − 1 where that would overflow. */
+    /** Adds a call's resource units and size units, both non-negative, saturating at 2⁶³ − 1. */
     public static long units(long resources, long ofSize) {
         return resources > Long.MAX_VALUE - ofSize ? Long.MAX_VALUE : resources + ofSize;
     }

@@ -43,13 +43,13 @@ public record Genesis(
     /** The governance contract; listed exactly when the ledger has governors. */
     public static final ContractId GOVERNANCE_CONTRACT = new ContractId("governance");
 
-    /** The contract through which governors release others. */
+    /** The registry contract, through which governors release other contracts. */
     public static final ContractId REGISTRY_CONTRACT = new ContractId("registry");
 
-    /** The contract of a ledger on which only admitted accounts write. */
+    /** The membership contract, present on ledgers where only admitted accounts can write. */
     public static final ContractId MEMBERS_CONTRACT = new ContractId("members");
 
-    /** The contract for several calls in one transaction. Every ledger has it, so no genesis lists it. */
+    /** The contract that batches calls into one transaction. It is always present, so it is never listed in the genesis. */
     public static final ContractId BATCH_CONTRACT = new ContractId("batch");
 
     /** The contract for four-eyes approval. */
@@ -216,7 +216,7 @@ public record Genesis(
         return new LedgerConfig(validators, parameters, governance);
     }
 
-    /** The same ledger with only the hashes of its contracts' code: enough to verify proofs, and not to run a node. */
+    /** Returns this genesis with code hashes in place of contract code: enough to verify proofs, but not to run a node. */
     public Genesis withoutClasses() {
         List<ContractRef> hashes =
                 contracts.stream().map(ContractRef::withoutClasses).toList();
@@ -248,12 +248,12 @@ public record Genesis(
                 .map(staking -> Duration.ofMillis(staking.terms().unbonding().toMillis() * 2 / 3));
     }
 
-    /** Whether the ledger has a contract from the start. */
+    /** Whether the contract is listed in the genesis. */
     public boolean lists(ContractId contract) {
         return contracts.stream().anyMatch(listed -> listed.id().equals(contract));
     }
 
-    /** Whether the ledger lets a node connect from the start. */
+    /** Whether the node is allowed to connect at genesis. */
     public boolean admits(NodeId node) {
         return openNetwork || nodes.contains(node) || validators.indexOf(node).isPresent();
     }
@@ -286,36 +286,39 @@ public record Genesis(
             return this;
         }
 
-        /** Adds a validator of the first epoch, with the voting power 1. */
+        /** Adds an initial validator with a voting power of 1. */
         public Builder validator(Validator value) {
             return validator(value, 1);
         }
 
-        /** Adds a validator of the first epoch with a voting power, from 1 to {@link ValidatorSet#MAX_POWER}. */
+        /** Adds an initial validator with the given voting power, from 1 to {@link ValidatorSet#MAX_POWER}. */
         public Builder validator(Validator value, long power) {
             validators.add(value);
             powers.add(power);
             return this;
         }
 
-        /** Adds a node that may connect without being a validator's. */
+        /** Allows a non-validator node to connect. */
         public Builder node(NodeId value) {
             nodes.add(value);
             return this;
         }
 
-        /** Only admitted nodes connect, and only admitted accounts write; lists {@code access} and {@code members}. */
+        /**
+         * Restricts connections to admitted nodes and writes to admitted accounts. Adds the {@code access} and {@code members}
+         * contracts.
+         */
         public Builder closedNetwork() {
             openNetwork = false;
             return contract(new ContractId("access"), 1).contract(MEMBERS_CONTRACT, 1);
         }
 
-        /** Every node may connect and read; otherwise as {@link #closedNetwork}. */
+        /** Like {@link #closedNetwork}, except that any node may connect and read. */
         public Builder hybridNetwork() {
             return closedNetwork().openNetwork();
         }
 
-        /** Lets every node connect. */
+        /** Allows any node to connect. */
         public Builder openNetwork() {
             openNetwork = true;
             return this;
@@ -336,12 +339,12 @@ public record Genesis(
             return this;
         }
 
-        /** Lists a built-in contract, with its version from 1. */
+        /** Adds a built-in contract at the given version (1 or higher). */
         public Builder contract(ContractId id, int version) {
             return contract(new ContractRef(id, version));
         }
 
-        /** Lists a contract with its code: {@code contract(new Guestbook().ref())}. */
+        /** Adds a contract and its code: {@code contract(new Guestbook().ref())}. */
         public Builder contract(ContractRef value) {
             contracts.add(value);
             return this;

@@ -62,15 +62,15 @@ public record Governance(List<Governor> governors, int threshold, int recoveryTh
         Names.requireDistinct(governors.stream().map(Governor::name).toList(), "governors");
     }
 
-    /** Governors whose decisions run without delay. */
+    /** Creates a governance configuration with no execution delay. */
     public Governance(List<Governor> governors, int threshold, int recoveryThreshold) {
         this(governors, threshold, recoveryThreshold, 0);
     }
 
     /**
-     * Rejects parameters under which governors could not propose anything any more.
+     * Rejects parameters that would prevent governors from submitting proposals.
      *
-     * @throws IllegalArgumentException with what must be allowed
+     * @throws IllegalArgumentException if the limits are too low; the message states what is required
      */
     public static void requireProposalCapacity(Parameters parameters) {
         if (parameters.maxTransactionBytes() < MIN_PROPOSAL_BYTES
@@ -80,7 +80,7 @@ public record Governance(List<Governor> governors, int threshold, int recoveryTh
         }
     }
 
-    /** The governor with an account. */
+    /** Looks up a governor by account. */
     public Optional<Governor> find(AccountId account) {
         return governors.stream()
                 .filter(governor -> governor.account().equals(account))

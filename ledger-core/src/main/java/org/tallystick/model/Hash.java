@@ -29,9 +29,9 @@ public final class Hash implements Comparable<Hash> {
     }
 
     /**
-     * Reads 32 bytes.
+     * Creates a hash from a digest.
      *
-     * @throws IllegalArgumentException when the array has another length
+     * @throws IllegalArgumentException if the array is not 32 bytes long
      */
     public static Hash of(byte[] digest) {
         if (digest.length != SIZE) {
@@ -50,24 +50,24 @@ public final class Hash implements Comparable<Hash> {
     }
 
     /**
-     * Reads 32 bytes from an index on.
+     * Reads 32 bytes starting at the given index.
      *
-     * @throws IndexOutOfBoundsException when there are fewer
+     * @throws IndexOutOfBoundsException if fewer remain
      */
     public static Hash of(Bytes source, int index) {
         return source.hashAt(index);
     }
 
     /**
-     * Reads 64 hexadecimal digits.
+     * Parses 64 hexadecimal digits.
      *
-     * @throws IllegalArgumentException when the text is anything else
+     * @throws IllegalArgumentException for any other input
      */
     public static Hash fromHex(String hex) {
         return of(HexFormat.of().parseHex(hex));
     }
 
-    /** A fresh array of the 32 bytes. */
+    /** Returns a copy of the 32 bytes. */
     public byte[] toArray() {
         byte[] out = new byte[SIZE];
         copyTo(out, 0);
@@ -82,7 +82,7 @@ public final class Hash implements Comparable<Hash> {
         LONGS.set(target, offset + 24, fourth);
     }
 
-    /** Whether these are the 32 bytes at an offset. */
+    /** Whether this hash equals the 32 bytes at the given offset. */
     boolean isAt(byte[] source, int offset) {
         return first == (long) LONGS.get(source, offset)
                 && second == (long) LONGS.get(source, offset + 8)
@@ -115,7 +115,7 @@ public final class Hash implements Comparable<Hash> {
     }
 
     /**
-     * 64 of the bits, the first of them the most significant.
+     * Returns one 64-bit word of the hash, big-endian.
      *
      * @param index from 0 to 3
      */

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A Merkle proof for a state key: that it has a value, or none. For a state and a key there is exactly one. To verify it
- * see {@code KeyProofs}.
+ * A Merkle inclusion or exclusion proof for a state key. The proof is unique for a given state and key. See {@code KeyProofs}
+ * for verification.
  *
- * @param end what the path of the key's bits leads to
- * @param siblings the hashes of the subtrees beside the path, lowest first; {@link Hash#ZERO} for one without keys
+ * @param end the node at the end of the key's bit path
+ * @param siblings the sibling hashes along the path, bottom-up; {@link Hash#ZERO} for an empty subtree
  */
 public record KeyProof(End end, List<Hash> siblings) {
     /** The maximum number of siblings: one per bit of a hashed key. */
@@ -27,10 +27,10 @@ public record KeyProof(End end, List<Hash> siblings) {
     /** Where the path ends. */
     public sealed interface End {}
 
-    /** In a subtree without keys: the key has no value. */
+    /** The path ends in an empty subtree: the key is absent. */
     public record Nothing() implements End {}
 
-    /** At the key's own leaf. */
+    /** The path ends at the key's own leaf. */
     public record Found() implements End {}
 
     /**
@@ -40,7 +40,7 @@ public record KeyProof(End end, List<Hash> siblings) {
      * @param valueHash SHA-256 of its value
      */
     public record Other(Hash key, Hash valueHash) implements End {
-        /** Checks that nothing is missing. */
+        /** Rejects null components. */
         public Other {
             Objects.requireNonNull(key, "key");
             Objects.requireNonNull(valueHash, "valueHash");

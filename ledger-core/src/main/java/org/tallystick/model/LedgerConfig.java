@@ -5,12 +5,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The configuration of an epoch: validators, parameters and governors. It is constant within the epoch, and its hash is in
- * every header. So the keys that it names, voting keys and recovery keys alike, have authority in this epoch only.
+ * The configuration of an epoch: validators, parameters and governors. It is constant within the epoch, and every header
+ * contains its hash. Its voting and recovery keys therefore have authority in this epoch only.
  *
- * @param validators the validators, with the epoch's number
- * @param parameters the settings
- * @param governance the governors and their rules; empty for a ledger that never changes
+ * @param validators the validator set, including the epoch number
+ * @param parameters the ledger parameters
+ * @param governance the governors and their rules; empty if the configuration can never change
  */
 public record LedgerConfig(ValidatorSet validators, Parameters parameters, Optional<Governance> governance) {
     public LedgerConfig {
@@ -24,16 +24,16 @@ public record LedgerConfig(ValidatorSet validators, Parameters parameters, Optio
         this(validators, parameters, Optional.empty());
     }
 
-    /** The number of the epoch, from 0. */
+    /** Returns the epoch number, starting at 0. */
     public long epoch() {
         return validators.epoch();
     }
 
     /**
-     * The configuration of the next epoch, with the same parameters and governors. A validator that keeps its voting key
-     * keeps its power; a new one has the power 1.
+     * Returns the next epoch's configuration, with the same parameters and governors. Validators with an unchanged voting key
+     * keep their power; new ones get a power of 1.
      *
-     * @throws IllegalArgumentException when the validators are no {@link ValidatorSet}
+     * @throws IllegalArgumentException if the validators do not form a valid {@link ValidatorSet}
      */
     public LedgerConfig next(List<Validator> nextValidators) {
         return next(
@@ -41,9 +41,9 @@ public record LedgerConfig(ValidatorSet validators, Parameters parameters, Optio
     }
 
     /**
-     * The configuration of the next epoch with other voting powers, and the same parameters and governors.
+     * Returns the next epoch's configuration, with new voting powers and the same parameters and governors.
      *
-     * @throws IllegalArgumentException when validators and powers are no {@link ValidatorSet}
+     * @throws IllegalArgumentException if the validators and powers do not form a valid {@link ValidatorSet}
      */
     public LedgerConfig next(List<Validator> nextValidators, List<Long> powers) {
         return with(new ValidatorSet(epoch() + 1, nextValidators, powers));

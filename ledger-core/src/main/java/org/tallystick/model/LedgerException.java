@@ -1,8 +1,9 @@
 package org.tallystick.model;
 
 /**
- * The base of all unchecked exceptions that this library throws or completes futures with, other than those for wrong
- * arguments. The message says what is wrong and what would be right. It is one line, {@linkplain SafeText safe} to print.
+ * Base class of all unchecked exceptions that this library throws or completes futures with, except those for invalid
+ * arguments. The message describes the problem and what was expected, in a single line that is {@linkplain SafeText safe} to
+ * print.
  */
 public class LedgerException extends RuntimeException {
     private static final long serialVersionUID = 1L;

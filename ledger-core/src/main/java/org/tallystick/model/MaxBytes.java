@@ -9,6 +9,6 @@ import java.lang.annotation.Target;
 @Target(ElementType.TYPE_USE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface MaxBytes {
-    /** From 1 to 65,535. */
+    /** The maximum size in bytes, from 1 to 65,535. */
     int value();
 }

@@ -9,6 +9,6 @@ import java.lang.annotation.Target;
 @Target(ElementType.TYPE_USE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface MaxItems {
-    /** From 1 to 65,535. */
+    /** The maximum number of items, from 1 to 65,535. */
     int value();
 }

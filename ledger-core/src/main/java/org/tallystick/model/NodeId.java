@@ -3,8 +3,7 @@ package org.tallystick.model;
 import java.util.Objects;
 
 /**
- * The id of a node on the network: its transport key, which TLS authenticates. It is distinct from the key that a validator
- * votes with and from the keys of accounts.
+ * A node's network identity: its transport key, authenticated by TLS. Distinct from validator voting keys and account keys.
  *
  * @param key the node's transport key
  */
@@ -28,7 +27,7 @@ public record NodeId(PublicKey key) implements Comparable<NodeId> {
         return key.toString();
     }
 
-    // Written out: the compiler's version runs through method handles, which are slow until the JVM is warm.
+    // Hand-written, because the generated version uses method handles, which are slow before JVM warm-up.
     @Override
     public boolean equals(Object other) {
         return other instanceof NodeId that && key.equals(that.key);

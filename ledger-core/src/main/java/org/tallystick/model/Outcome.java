@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import org.tallystick.internal.text.TextBounds;
 
-/** The outcome of an executed transaction. Its sequence number is used up in every case. */
+/** The outcome of an executed transaction. The sequence number is consumed regardless of the outcome. */
 public sealed interface Outcome {
     /**
      * The call succeeded; its changes are in the state.
@@ -46,9 +46,9 @@ public sealed interface Outcome {
     }
 
     /**
-     * The execution failed; the state is unchanged.
+     * Execution failed; the state is unchanged.
      *
-     * @param cause why
+     * @param cause the cause of the failure
      */
     record Failed(Cause cause) implements Outcome {
         /** Rejects null. */
@@ -59,11 +59,11 @@ public sealed interface Outcome {
 
     /** Why an execution failed. */
     enum Cause {
-        /** The contract threw an exception. Its text stays in the node's log, as it may differ between nodes. */
+        /** The contract threw an exception. The message is only logged locally, as it may differ between nodes. */
         EXCEPTION,
-        /** The transaction's resource limit was used up. */
+        /** The transaction exhausted its resource limit. */
         OUT_OF_RESOURCES,
-        /** The ledger lists no contract of this name. */
+        /** The contract does not exist on this ledger. */
         UNKNOWN_CONTRACT
     }
 

@@ -38,8 +38,8 @@ public record Parameters(
         @MaxBytes(1024) Bytes engineSettings,
         @MaxBytes(PosixTimeZone.MAX_LENGTH) String timeZone) {
     /**
-     * The highest {@link #protocol} that this version of the library knows. In protocol 2 each signature of a transaction after
-     * the first costs resource units.
+     * The highest {@link #protocol} version this library supports. Protocol 2 charges resource units for each transaction
+     * signature after the first.
      */
     public static final int MAX_PROTOCOL = 2;
 
@@ -49,7 +49,7 @@ public record Parameters(
     /** The maximum size of the engine settings, in bytes. */
     public static final int MAX_ENGINE_SETTINGS = 1024;
 
-    /** Settings that suit a cluster of a few organisations. */
+    /** Defaults suitable for a cluster of a few organisations. */
     public static final Parameters DEFAULT = new Parameters(
             1,
             1 << 20,
@@ -79,7 +79,7 @@ public record Parameters(
         PosixTimeZone.parse(timeZone);
     }
 
-    /** A builder that starts with these values. */
+    /** Returns a builder initialised with these values. */
     public Builder toBuilder() {
         return new Builder(this);
     }
@@ -120,7 +120,7 @@ public record Parameters(
             timeZone = from.timeZone;
         }
 
-        /** Version of the ledger's own rules. */
+        /** The ledger protocol version. */
         public Builder protocol(int value) {
             protocol = value;
             return this;
@@ -144,32 +144,32 @@ public record Parameters(
             return this;
         }
 
-        /** Maximum time from a block to the end of validity of a transaction in it. */
+        /** Maximum time from a block's timestamp to the expiry of a transaction in it. */
         public Builder maxTransactionLifetime(Duration value) {
             maxTransactionLifetimeMs = value.toMillis();
             return this;
         }
 
-        /** Maximum resource units of a transaction. */
+        /** Maximum resource units per transaction. */
         public Builder maxResourceLimit(long value) {
             maxResourceLimit = value;
             return this;
         }
 
-        /** Number of lanes of an account. */
+        /** Number of lanes per account. */
         public Builder maxLanes(int value) {
             maxLanes = value;
             return this;
         }
 
-        /** Time that the first view of an idle chain waits for its leader, and the maximum to which that time grows. */
+        /** The leader timeout for the first view of an idle chain, and the maximum it can back off to. */
         public Builder viewTimeout(Duration first, Duration max) {
             viewTimeoutMs = Math.toIntExact(first.toMillis());
             maxViewTimeoutMs = Math.toIntExact(max.toMillis());
             return this;
         }
 
-        /** Time without a block after which an empty one follows; zero for never. */
+        /** Idle time after which an empty block is produced; zero disables heartbeats. */
         public Builder heartbeat(Duration value) {
             heartbeatMs = Math.toIntExact(value.toMillis());
             return this;
@@ -182,10 +182,10 @@ public record Parameters(
         }
 
         /**
-         * The ledger's time zone, as the yearly rule that this JDK's tables give a zone for the future. The ledger keeps only
-         * that rule, and applies it to all years.
+         * Sets the ledger's time zone from the zone's future annual rule in this JDK's time zone database. The ledger stores
+         * only that rule and applies it to all years.
          *
-         * @throws IllegalArgumentException when the zone's clocks follow no yearly rule
+         * @throws IllegalArgumentException if the zone does not follow an annual rule
          */
         public Builder timeZone(ZoneId zone) {
             return timeZone(PosixTimeZonePrinter.print(zone));

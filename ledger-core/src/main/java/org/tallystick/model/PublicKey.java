@@ -3,8 +3,7 @@ package org.tallystick.model;
 import java.util.Objects;
 
 /**
- * A public key of a stated scheme. Holding one says nothing about the key's validity as a curve point; verification
- * decides that.
+ * A public key and its signature scheme. The key is not validated as a curve point until a signature is verified.
  *
  * @param scheme the signature algorithm
  * @param encoded the key in the scheme's own encoding, exactly {@link SignatureScheme#keySize()} bytes
@@ -42,7 +41,7 @@ public record PublicKey(SignatureScheme scheme, Bytes encoded) implements Compar
         return "ed25519:" + encoded.toHex();
     }
 
-    // Written out: the compiler's version runs through method handles, which are slow until the JVM is warm.
+    // Hand-written, because the generated version uses method handles, which are slow before JVM warm-up.
     @Override
     public boolean equals(Object other) {
         return other instanceof PublicKey that && scheme == that.scheme && encoded.equals(that.encoded);

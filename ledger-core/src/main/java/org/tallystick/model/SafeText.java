@@ -57,7 +57,7 @@ public final class SafeText {
     /** The maximum number of causes and suppressed exceptions inspected per exception. */
     private static final int MAX_RELATED = 64;
 
-    /** The space, and the two no-break spaces that formatted amounts and times have. */
+    /** The regular space and the two no-break spaces used in formatted amounts and times. */
     private static final String SPACES = " \u00a0\u202f";
 
     private SafeText() {}
@@ -71,7 +71,7 @@ public final class SafeText {
         return escape(String.valueOf(text), false);
     }
 
-    /** As {@link #line(String)}, of the first {@code maxLength} code points; {@code ...} marks a text that was cut. */
+    /** Like {@link #line(String)}, but truncates to {@code maxLength} code points and appends {@code ...} if truncated. */
     public static String line(String text, int maxLength) {
         String whole = String.valueOf(text);
         if (whole.codePointCount(0, whole.length()) <= maxLength) {
@@ -81,16 +81,16 @@ public final class SafeText {
     }
 
     /**
-     * As {@link #line(String)}, but keeps line feeds. This is the last guard for a program's whole output. Untrusted parts
-     * must have passed {@link #line(String)} or {@link #quote} before, or they could add lines of their own.
+     * Like {@link #line(String)}, but preserves line feeds. Use it as a final safeguard on a program's entire output. Untrusted
+     * parts must first go through {@link #line(String)} or {@link #quote}, or they could inject lines.
      */
     public static String lines(String text) {
         return escape(String.valueOf(text), true);
     }
 
     /**
-     * Returns a text as a JSON string, for use inside a sentence: a reader sees where the text ends, so it cannot pass for
-     * the program's own words. A space after a space is escaped too, as padding could push words to the start of a line.
+     * Quotes text as a JSON string for embedding in a message, so that it cannot be mistaken for the program's own output.
+     * Repeated spaces are escaped too, as padding could push text to the start of a line.
      */
     public static String quote(String text) {
         StringBuilder out = new StringBuilder("\"");
@@ -108,7 +108,7 @@ public final class SafeText {
     }
 
     /**
-     * Returns an exception for a log. A contract, a listener or a database may repeat untrusted text in a message.
+     * Sanitises an exception for logging. Messages from contracts, listeners or databases may echo untrusted text.
      *
      * @return the exception itself if it and its causes print safely; otherwise a copy with escaped messages and the same
      *     stack traces
@@ -116,7 +116,7 @@ public final class SafeText {
     public static Throwable thrown(Throwable thrown) {
         try {
             return thrown(thrown, Collections.newSetFromMap(new IdentityHashMap<>()));
-        } catch (RuntimeException | Error e) { // the methods of a contract's exception are the contract's code
+        } catch (RuntimeException | Error e) { // a contract-defined exception's methods run contract code
             return new LedgerException(thrown.getClass().getName() + ", which cannot be printed");
         }
     }

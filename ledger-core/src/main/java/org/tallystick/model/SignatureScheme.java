@@ -1,6 +1,6 @@
 package org.tallystick.model;
 
-/** A signature algorithm, encoded as one byte with each key or signature, so that formats need no change for others. */
+/** A signature algorithm. Each key or signature carries a one-byte scheme tag, so new schemes need no format changes. */
 public enum SignatureScheme {
     /** Ed25519 (RFC 8032), cofactored verification; 32-byte keys, 64-byte signatures. */
     ED25519(1, 32, 64);
@@ -15,25 +15,25 @@ public enum SignatureScheme {
         this.signatureSize = signatureSize;
     }
 
-    /** The byte that stands for this scheme in every encoding. */
+    /** Returns the byte that identifies this scheme in all encodings. */
     public int tag() {
         return tag;
     }
 
-    /** Bytes in a public key. */
+    /** Returns the public key size in bytes. */
     public int keySize() {
         return keySize;
     }
 
-    /** Bytes in a signature. */
+    /** Returns the signature size in bytes. */
     public int signatureSize() {
         return signatureSize;
     }
 
     /**
-     * The scheme with a tag.
+     * Looks up a scheme by tag.
      *
-     * @throws IllegalArgumentException when there is none
+     * @throws IllegalArgumentException if the tag is unknown
      */
     public static SignatureScheme ofTag(int tag) {
         if (tag == ED25519.tag) {

@@ -30,7 +30,7 @@ public record SignedTransaction(
         }
     }
 
-    /** With the sender's signatures alone. */
+    /** Creates a transaction signed only by the sender. */
     public SignedTransaction(Transaction body, List<TransactionSignature> signatures) {
         this(body, signatures, List.of());
     }

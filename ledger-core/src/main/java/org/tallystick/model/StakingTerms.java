@@ -27,7 +27,7 @@ public record StakingTerms(
     /** The maximum number of elected validators. */
     public static final int MAX_VALIDATORS = 100;
 
-    /** The lowest {@code minStake}, so that a quarter of a stake can be told from a third. */
+    /** The lower bound for {@code minStake}, so that a quarter of a stake is distinguishable from a third. */
     public static final long MIN_STAKE = 1_000;
 
     /** The maximum number of elections per unbonding delay, which bounds the cost of slashing. */
@@ -80,8 +80,8 @@ public record StakingTerms(
     }
 
     /**
-     * Whether a ledger with stake can have these parameters: a heartbeat of at most {@link #maxHeartbeat}, and a resource
-     * limit of at least 1,000,000, within which every round can be closed.
+     * Whether the parameters are valid for a proof-of-stake ledger: a heartbeat of at most {@link #maxHeartbeat}, and a
+     * resource limit of at least 1,000,000, which is enough to close any round.
      */
     public boolean allows(Parameters parameters) {
         return parameters.heartbeatMs() > 0
@@ -90,9 +90,9 @@ public record StakingTerms(
     }
 
     /**
-     * Rejects a configuration that a genesis or a recovery cannot give a ledger with stake.
+     * Validates a genesis or recovery configuration for a proof-of-stake ledger.
      *
-     * @throws IllegalArgumentException with what would be right
+     * @throws IllegalArgumentException if it is invalid; the message states what is required
      */
     public void requireFits(LedgerConfig config) {
         if (config.validators().size() > maxValidators) {

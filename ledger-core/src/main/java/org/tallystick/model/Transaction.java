@@ -72,7 +72,7 @@ public record Transaction(
         return fee.isEmpty() ? Optional.empty() : fee.get().sponsor();
     }
 
-    /** The account that pays the fee, if there is one: the sponsor, or else the sender. */
+    /** Returns the account that pays any fee: the sponsor if present, otherwise the sender. */
     public AccountId feePayer() {
         return sponsor().orElse(sender);
     }
@@ -84,8 +84,8 @@ public record Transaction(
     }
 
     /**
-     * Starts a transaction in lane 0 that may use a million resource units; {@code sequence}, {@code validUntil} and
-     * {@code call} must be given.
+     * Returns a builder that defaults to lane 0 and a limit of one million resource units. {@code sequence}, {@code validUntil}
+     * and {@code call} are required.
      */
     public static Builder builder(Hash chainId, AccountId sender) {
         return new Builder(chainId, sender);
@@ -116,20 +116,20 @@ public record Transaction(
             return this;
         }
 
-        /** The latest time of a block that may include it. */
+        /** Sets the latest block timestamp at which the transaction may be included. */
         public Builder validUntil(Instant value) {
             validUntil = value.toEpochMilli();
             return this;
         }
 
-        /** The contract, and the call in its encoding. */
+        /** Sets the target contract and the encoded call data. */
         public Builder call(ContractId id, Bytes encoded) {
             contract = id;
             call = encoded;
             return this;
         }
 
-        /** The maximum of resource units that the execution may use. */
+        /** Sets the maximum number of resource units that execution may use. */
         public Builder resourceLimit(long value) {
             resourceLimit = value;
             return this;

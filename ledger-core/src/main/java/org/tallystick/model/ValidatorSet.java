@@ -11,14 +11,15 @@ import java.util.function.IntPredicate;
 import org.tallystick.internal.text.Names;
 
 /**
- * The validators of one epoch, with their voting power. Quorums are counted in power; where every power is 1, that is the
- * number of validators.
+ * The validators of an epoch and their voting powers. Quorums are measured in voting power, which equals the validator count if
+ * every power is 1.
  *
- * <p>As a field of a contract's record, a set has only its epoch and validators. Encoding one {@linkplain #hasPowers with
- * powers} there throws {@link IllegalArgumentException}.
+ * <p>As a field of a contract record, a set consists of only its epoch and validators. Encoding a set
+ * {@linkplain #hasPowers with powers} in such a field throws {@link IllegalArgumentException}.
  *
- * @param epoch counted from 0
- * @param validators 1 to {@link #MAX_SIZE}; no names that look alike; no key twice, neither as voting key nor as node key
+ * @param epoch the epoch number, starting at 0
+ * @param validators 1 to {@link #MAX_SIZE} validators; names must not be confusable, and all voting and node keys must be
+ *     distinct
  * @param powers the voting power of each validator, in the same order; from 1 to {@link #MAX_POWER}
  */
 public record ValidatorSet(long epoch, List<Validator> validators, List<Long> powers) {
@@ -54,14 +55,14 @@ public record ValidatorSet(long epoch, List<Validator> validators, List<Long> po
         }
     }
 
-    /** A set in which every validator has the power 1. */
+    /** Creates a set in which every validator has a voting power of 1. */
     public ValidatorSet(long epoch, List<Validator> validators) {
         this(epoch, validators, Collections.nCopies(validators.size(), 1L));
     }
 
     /**
-     * The powers for positive weights, such as stakes: scaled down to {@link #MAX_POWER} if need be, and in lowest terms.
-     * So equal weights give each validator the power 1.
+     * Converts positive weights, such as stakes, to voting powers: scaled down to {@link #MAX_POWER} if necessary, and reduced
+     * to lowest terms. Equal weights give every validator a power of 1.
      */
     public static List<Long> powersFor(List<Long> weights) {
         long largest = weights.stream().mapToLong(Long::longValue).max().orElse(1);
@@ -81,7 +82,7 @@ public record ValidatorSet(long epoch, List<Validator> validators, List<Long> po
         return validators.size();
     }
 
-    /** Whether any validator has another power than 1. */
+    /** Whether any validator has a voting power other than 1. */
     public boolean hasPowers() {
         return totalPower() != size();
     }
@@ -91,7 +92,7 @@ public record ValidatorSet(long epoch, List<Validator> validators, List<Long> po
         return powers.get(index);
     }
 
-    /** The power of the validators whose indexes a predicate accepts. */
+    /** Returns the combined voting power of the validators whose indexes match the predicate. */
     public long powerOf(IntPredicate indexes) {
         long sum = 0;
         for (int i = 0; i < powers.size(); i++) {
@@ -100,12 +101,12 @@ public record ValidatorSet(long epoch, List<Validator> validators, List<Long> po
         return sum;
     }
 
-    /** The power of all validators, P. */
+    /** Returns the total voting power, P. */
     public long totalPower() {
         return powerOf(index -> true);
     }
 
-    /** The power that may be faulty: the largest f with P ≥ 3f + 1. */
+    /** Returns the maximum faulty voting power tolerated: the largest f with P ≥ 3f + 1. */
     public long maxFaulty() {
         return (totalPower() - 1) / 3;
     }
@@ -132,7 +133,7 @@ public record ValidatorSet(long epoch, List<Validator> validators, List<Long> po
         return size() - toleratedCount();
     }
 
-    /** The same validators, each with the power 1. */
+    /** Returns this set with every voting power reset to 1. */
     public ValidatorSet withoutPowers() {
         return hasPowers() ? new ValidatorSet(epoch, validators) : this;
     }
@@ -142,7 +143,7 @@ public record ValidatorSet(long epoch, List<Validator> validators, List<Long> po
         return validators.get(index);
     }
 
-    /** The index of the validator with a voting key. */
+    /** Looks up a validator's index by voting key. */
     public OptionalInt indexOf(PublicKey key) {
         for (int i = 0; i < validators.size(); i++) {
             if (validators.get(i).key().equals(key)) {

@@ -1,5 +1,5 @@
 /**
- * The values of the ledger: accounts, transactions, blocks, receipts and parameters. Immutable, validated on construction,
- * and free of I/O.
+ * The ledger's value types: accounts, transactions, blocks, receipts and parameters. Immutable, validated on construction, and
+ * free of I/O.
  */
 package org.tallystick.model;

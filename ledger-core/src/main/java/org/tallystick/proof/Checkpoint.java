@@ -35,11 +35,11 @@ public record Checkpoint(Hash chainId, long height, Hash block, LedgerConfig con
     private static final int EXPIRING = 2;
 
     /**
-     * The trusting period of a checkpoint. Where validators are bound by stake, it must be shorter than the unbonding delay:
-     * afterwards they can sign another history and lose nothing.
+     * The trusting period of a checkpoint. Under proof of stake, it must be shorter than the unbonding period, after which
+     * validators can sign a conflicting history without penalty.
      *
-     * @param since the time of the block, from 1970 to the year 9999; cut to whole milliseconds
-     * @param period from 1 ms to {@link #MAX_PERIOD}; cut to whole milliseconds
+     * @param since the block timestamp, in the years 1970 to 9999; truncated to milliseconds
+     * @param period from 1 ms to {@link #MAX_PERIOD}; truncated to milliseconds
      */
     public record Trust(Instant since, Duration period) {
         /** The maximum trusting period, a hundred years. */
@@ -93,25 +93,25 @@ public record Checkpoint(Hash chainId, long height, Hash block, LedgerConfig con
         return new Checkpoint(chainId, height, block, config, Optional.of(new Trust(since, period)));
     }
 
-    /** The first moment at which a light client no longer relies on this checkpoint; empty if there is none. */
+    /** Returns the instant from which a light client no longer trusts this checkpoint; empty if it never expires. */
     public Optional<Instant> expiry() {
         return trust.map(known -> known.since().plus(known.period()));
     }
 
-    /** Whether the trusting period is over at a time. */
+    /** Whether the trusting period has expired at the given time. */
     public boolean isExpiredAt(Instant now) {
         return expiry().filter(end -> !now.isBefore(end)).isPresent();
     }
 
     /**
-     * SHA-256 of {@link #toBytes()}. Compare this with its source, not the block's hash: a forged checkpoint can name a real
-     * block beside other validators.
+     * Returns the SHA-256 of {@link #toBytes()}. Check this id against the source rather than the block hash: a forged
+     * checkpoint can pair a real block with a different validator set.
      */
     public Hash id() {
         return Sha256.hash(toBytes());
     }
 
-    /** The canonical encoding, to keep it in a file. */
+    /** Returns the canonical encoding, suitable for storing in a file. */
     public Bytes toBytes() {
         CanonicalWriter out = new CanonicalWriter(1024);
         out.raw(MAGIC)
@@ -126,7 +126,7 @@ public record Checkpoint(Hash chainId, long height, Hash block, LedgerConfig con
     }
 
     /**
-     * Reads {@link #toBytes()}.
+     * Decodes the output of {@link #toBytes()}.
      *
      * @throws MalformedException when it is not a canonical encoding
      */

@@ -46,12 +46,12 @@ public sealed interface Claim {
     }
 
     /**
-     * After the block a state key had a value, or none.
+     * Claims the value or absence of a state key as of the block.
      *
-     * @param space a contract's name, or empty for the ledger's own keys
-     * @param key the key in that name space, at most {@link #MAX_KEY} bytes
-     * @param value the value, or empty when there was none
-     * @param proof the path to the state root
+     * @param space a contract name, or empty for system keys
+     * @param key the key within that namespace, at most {@link #MAX_KEY} bytes
+     * @param value the value, or empty if the key was absent
+     * @param proof the Merkle path to the state root
      */
     record Held(String space, Bytes key, Optional<Bytes> value, KeyProof proof) implements Claim {
         /** The maximum size of a state key, in bytes. */
@@ -74,11 +74,11 @@ public sealed interface Claim {
     }
 
     /**
-     * The history below the block extends an older one, of which nothing was changed.
+     * Claims that the block's history is an append-only extension of an older history.
      *
-     * @param size how many blocks the older history has, at least 1
-     * @param root its RFC 6962 root: the history root of the block at that height
-     * @param path RFC 6962 consistency with the block's own history root
+     * @param size the number of blocks in the older history, at least 1
+     * @param root its RFC 6962 root, which is the history root of the block at that height
+     * @param path the RFC 6962 consistency proof against this block's history root
      */
     record Continues(long size, Hash root, List<Hash> path) implements Claim {
         public Continues {
@@ -90,7 +90,7 @@ public sealed interface Claim {
         }
     }
 
-    /** Copies a path within its bound. */
+    /** Checks the path length and returns a copy. */
     static List<Hash> checked(List<Hash> path) {
         if (path.size() > MAX_PATH) {
             throw new IllegalArgumentException("a path has at most " + MAX_PATH + " hashes, not " + path.size());

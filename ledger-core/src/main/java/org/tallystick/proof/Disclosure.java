@@ -29,7 +29,7 @@ public record Disclosure(
         path = List.copyOf(path);
     }
 
-    /** The leaf of a field in its attachment's tree. */
+    /** Computes a field's leaf hash in the attachment's Merkle tree. */
     public static Hash leaf(Hash salt, String name, boolean isBlob, int size, Hash content) {
         return MerkleTree.leafHash(new CanonicalWriter(128)
                 .hash(salt)
@@ -40,7 +40,7 @@ public record Disclosure(
                 .toBytes());
     }
 
-    /** Whether the attachment with a commitment has this field. Needs no node. */
+    /** Verifies offline that this field belongs to the attachment with the given commitment. */
     public boolean isOf(Hash commitment) {
         Bytes value = Bytes.utf8(json);
         return Deposit.commitment(terms, root).equals(commitment)
@@ -48,7 +48,7 @@ public record Disclosure(
                         leaf(salt, name, false, value.size(), Sha256.hash(value)), index, count, path, root);
     }
 
-    /** Without the value and the salt. */
+    /** Omits the value and the salt. */
     @Override
     public String toString() {
         return "field " + name + " of " + Deposit.commitment(terms, root);

@@ -6,11 +6,11 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerConfig;
 
 /**
- * The transition to the next epoch: the certified last block has the hash of the next configuration.
+ * An epoch transition: the certified last block of an epoch commits to the next configuration.
  *
  * @param last the header of the epoch's last block
- * @param certificate proof that this very block is final
- * @param next the configuration that the header's hash of the next one stands for
+ * @param certificate the finality certificate for exactly this block
+ * @param next the next configuration, matching the hash in the header
  */
 public record EpochTransition(BlockHeader last, Bytes certificate, LedgerConfig next) {
     public EpochTransition {

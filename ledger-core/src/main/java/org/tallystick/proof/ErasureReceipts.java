@@ -10,7 +10,7 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.LedgerException;
 import org.tallystick.schema.SchemaDecoder;
 
-/** Reads the receipt of an erasure: the file of {@code ledger.prove(new ReceiptOf(order))}. */
+/** Reads erasure receipts: the proof files produced by {@code ledger.prove(new ReceiptOf(order))}. */
 public final class ErasureReceipts {
     private static final AttachmentsContract REGISTER = new AttachmentsContract();
 
@@ -32,7 +32,7 @@ public final class ErasureReceipts {
         }
     }
 
-    /** The numbers of the erasure orders that a verified proof shows, or shows to be absent; each once. */
+    /** Returns the distinct numbers of the erasure orders whose presence or absence a verified proof shows. */
     public static List<Long> ordersIn(VerificationResult.Verified verified) {
         SchemaDecoder decoder = new SchemaDecoder(REGISTER.codec().schema());
         return verified.proof().claims().stream()

@@ -121,7 +121,7 @@ public final class LightClient {
         return trusted;
     }
 
-    /** Verifies a proof file. Never throws on bad input. Takes about a signature check for each validator and step. */
+    /** Verifies a proof file. Never throws on bad input. Costs about one signature verification per validator per step. */
     public VerificationResult verify(Bytes file) {
         try {
             return verify(Proof.read(file));
@@ -212,7 +212,7 @@ public final class LightClient {
                         + ", but it is " + now + " here; check this clock");
     }
 
-    /** A new trusting period begins at the block's time, and never later than now. */
+    /** The new trusting period starts at the block timestamp, capped at the current time. */
     private Checkpoint newer(BlockHeader attested, Hash hash, LedgerConfig config, Optional<Instant> now) {
         if (attested.height() <= trusted.height()) {
             return trusted;
@@ -318,7 +318,7 @@ public final class LightClient {
                         + trusted.block() + ", which is trusted; keep both as evidence of equivocation");
     }
 
-    /** The configuration that follows an attested last block of an epoch. */
+    /** Returns the configuration that takes effect after an epoch's attested last block. */
     private LedgerConfig follow(EpochTransition step, LedgerConfig before, long above) throws InvalidProofException {
         BlockHeader last = step.last();
         LedgerConfig next = step.next();

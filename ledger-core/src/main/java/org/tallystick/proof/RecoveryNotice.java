@@ -40,7 +40,7 @@ public record RecoveryNotice(Hash id, RecoveryStatement statement, List<Governor
         return new RecoveryNotice(certificate.statement().id(chainId), certificate.statement(), signers);
     }
 
-    /** This recovery in English, as a phrase without a full stop: its id, block, time, signers and new validators. */
+    /** Describes this recovery in English, without a trailing full stop: id, block, time, signers and new validators. */
     public String describe() {
         List<Validator> validators = statement.config().validators().validators();
         return "recovery " + id + " after block " + statement.height() + ", dated "

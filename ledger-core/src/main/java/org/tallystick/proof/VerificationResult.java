@@ -21,14 +21,16 @@ import org.tallystick.model.Validator;
 /** The result of verifying a proof. */
 public sealed interface VerificationResult {
     /**
-     * The proof is valid, provided that enough of the named validators are honest.
+     * The proof is valid, assuming enough of the listed validators are honest.
      *
-     * @param proof what was checked, without the steps before the trusted epoch; its claims hold for its {@link Proof#subject() block}
-     * @param attested hash of the attested block
-     * @param subject hash of the block that the claims are about; the same, unless that is an ancestor
-     * @param attestors the validators that signed the certificate; none when the engine's certificates name none
-     * @param checkpoint what may be trusted from now on: the attested block, or what was trusted if that is newer
-     * @param recoveries the accepted recoveries between what was trusted and the block, oldest first; show them with the claims
+     * @param proof the verified proof, without steps before the trusted epoch; its claims hold for its
+     *     {@link Proof#subject() block}
+     * @param attested the hash of the attested block
+     * @param subject the hash of the block the claims refer to: the attested block or an ancestor
+     * @param attestors the validators that signed the certificate; empty if the engine's certificates do not identify signers
+     * @param checkpoint the new trusted checkpoint: the attested block, or the previous checkpoint if that is newer
+     * @param recoveries the accepted recoveries between the previous checkpoint and the block, oldest first; display them with
+     *     the claims
      */
     record Verified(
             Proof proof,
@@ -44,17 +46,17 @@ public sealed interface VerificationResult {
         }
 
         /**
-         * The first of {@link #calls} that is proven to have succeeded. Empty when the proof is about something else, when the
-         * call reverted or failed, and when the proof leaves its receipt out; {@link Proof#claims} has such calls.
+         * Returns the first of the successful {@link #calls}. Empty if the proof has a different subject, the call reverted or
+         * failed, or the proof omits its receipt; such calls are available from {@link Proof#claims}.
          */
         public Optional<Call<?>> call(RecordContract contract) throws MalformedException {
             return calls(contract).stream().findFirst();
         }
 
         /**
-         * All calls of a contract that are proven to have succeeded, in order; a batch can have several. A call that was due
-         * had {@link BatchContract#KEEPER} as its sender, and not the sender of its transaction. The step of an order
-         * had its office as the sender, and counts only if it has taken effect.
+         * Returns all calls to a contract that are proven to have succeeded, in order; a batch can contain several. The sender
+         * of a due call is {@link BatchContract#KEEPER}, not the transaction's sender. An order step is sent by its office, and
+         * is included only if it took effect.
          */
         public List<Call<?>> calls(RecordContract contract) throws MalformedException {
             List<Call<?>> calls = new ArrayList<>();
@@ -118,7 +120,7 @@ public sealed interface VerificationResult {
      * @param message a description of the problem, with the remedy if there is one
      */
     record Rejected(Reason reason, String message) implements VerificationResult {
-        /** Makes the message one line that is safe to print, as it may repeat parts of the file. */
+        /** Sanitises the message to a single line, as it may echo parts of the file. */
         public Rejected {
             message = SafeText.line(message);
         }
@@ -132,7 +134,7 @@ public sealed interface VerificationResult {
         OTHER_LEDGER,
         /** The proof does not start at the trusted epoch or configuration. */
         NOT_FROM_HERE,
-        /** An epoch does not follow from the one before. */
+        /** An epoch transition is invalid. */
         BAD_STEP,
         /** The certificate does not show that the block is final. */
         BAD_CERTIFICATE,
@@ -146,7 +148,7 @@ public sealed interface VerificationResult {
         CONTRADICTION,
         /** The checkpoint's trusting period has expired; a recent checkpoint is required. */
         EXPIRED,
-        /** The attested block is dated too far ahead of the client's clock. Only with a trusting period. */
+        /** The attested block's timestamp is too far ahead of the client's clock. Checked only if there is a trusting period. */
         FROM_THE_FUTURE
     }
 }

@@ -111,11 +111,12 @@ public record ContractSchema(
     }
 
     /**
-     * The record that an attachment holds. A field of the type {@code Attachment<Name>} refers to it by its name.
+     * The record type stored in an attachment. Fields of type {@code Attachment<Name>} refer to it by name.
      *
-     * @param type its fields; a blob has the type {@link FieldType.Basic#NOTHING}, as its bytes are no part of a value
-     * @param retentionClass the name of its retention class
-     * @param blobs the names of the fields that are blobs, in the order of the fields
+     * @param type the record's fields; blobs have type {@link FieldType.Basic#NOTHING}, as their bytes are not part of the
+     *     value
+     * @param retentionClass the retention class name
+     * @param blobs the names of the blob fields, in field order
      */
     public record PersonalRecord(RecordType type, String retentionClass, List<String> blobs) {
         /** Checks that each blob is a field. */
@@ -133,7 +134,7 @@ public record ContractSchema(
             }
         }
 
-        /** Whether a field is a blob: bytes of any length. Every other field is kept as JSON. */
+        /** Whether a field is a blob (bytes of any length). All other fields are stored as JSON. */
         public boolean isBlob(String field) {
             return blobs.contains(field);
         }
@@ -167,7 +168,7 @@ public record ContractSchema(
         return earlier.isEmpty() ? this : SchemaUnion.of(earlier, this);
     }
 
-    /** The personal record of a name, or the one that a type such as {@code Attachment<Name>} holds. */
+    /** Looks up a personal record by its name, or by a type name such as {@code Attachment<Name>}. */
     public Optional<PersonalRecord> personalRecord(String name) {
         return personal.stream()
                 .filter(record -> name.equals(record.type().name())
@@ -195,7 +196,7 @@ public record ContractSchema(
         return SchemaJson.parse(json, work);
     }
 
-    /** The label of a path in a language, or else in English. */
+    /** Returns the label for a path in the given language, falling back to English. */
     public Optional<String> label(String path, String language) {
         return labelIn(language, path).or(() -> labelIn("en", path));
     }

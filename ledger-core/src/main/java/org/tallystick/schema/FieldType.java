@@ -21,7 +21,7 @@ public sealed interface FieldType
     /** Returns the maximum encoded size in bytes, capped at 2⁴⁰. */
     long maxSize();
 
-    /** Types that need no further settings. */
+    /** Types without parameters. */
     enum Basic implements FieldType {
         /** No value: the result type of a void call. */
         NOTHING(0),
@@ -33,7 +33,7 @@ public sealed interface FieldType
         BOOLEAN(1),
         /** An {@link org.tallystick.model.Amount}. */
         AMOUNT(8),
-        /** A time in whole milliseconds. */
+        /** An instant with millisecond precision. */
         INSTANT(8),
         /** 32 bytes. */
         HASH(32),
@@ -47,7 +47,7 @@ public sealed interface FieldType
         DATE(4),
         /** A {@link java.time.YearMonth} in the years 1 to 9999. */
         MONTH(4),
-        /** A {@link java.time.Duration} in whole milliseconds; it may be negative. */
+        /** A {@link java.time.Duration} with millisecond precision; may be negative. */
         DURATION(8),
         /** A {@link org.tallystick.model.Decimal}. */
         DECIMAL(16);
@@ -63,7 +63,7 @@ public sealed interface FieldType
             return size;
         }
 
-        /** The name in a schema. */
+        /** Returns the type's name as used in schemas. */
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
@@ -96,7 +96,7 @@ public sealed interface FieldType
         }
     }
 
-    /** A value that can be absent. */
+    /** An optional value. */
     record Maybe(FieldType of) implements FieldType {
         /** Rejects null. */
         public Maybe {
@@ -133,7 +133,7 @@ public sealed interface FieldType
         /** Checks the names and the number of values. */
         public Choice {
             values = List.copyOf(values);
-            if (!NAME.matcher(name).matches()) { // or it could pass for a basic type
+            if (!NAME.matcher(name).matches()) { // otherwise it could be mistaken for a basic type
                 throw new IllegalArgumentException(
                         "an enum's name is A-Z, then at most 63 ASCII letters, digits and _, not " + name);
             }
@@ -152,7 +152,10 @@ public sealed interface FieldType
         }
     }
 
-    /** A choice between records, as of a sealed interface. The record's name is encoded before its fields, so a later version of the contract may add records. */
+    /**
+     * A tagged union of records, such as a sealed interface. The record name is encoded before the fields, so later contract
+     * versions may add records.
+     */
     record Variant(List<RecordType> options) implements FieldType {
         /** Copies the list. */
         public Variant {

@@ -8,9 +8,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A record: named fields in a fixed order.
+ * A record type: named fields in a fixed order.
  *
- * @param name unique in its contract, such as {@code Write}; of a generic record with its arguments, {@code Signed<Pay>}
+ * @param name unique within the contract, such as {@code Write}; generic records include their type arguments, as in
+ *     {@code Signed<Pay>}
  * @param fields at most {@link #MAX_FIELDS}
  */
 public record RecordType(String name, List<Field> fields) implements FieldType {

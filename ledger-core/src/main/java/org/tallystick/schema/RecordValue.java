@@ -11,16 +11,16 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.SafeText;
 
 /**
- * A record whose Java class is not known. A nested record is a {@code RecordValue} too, and the value of an enum is its
- * name. Every other field holds what it would hold in the Java class.
+ * A generic representation of a record whose Java class is unavailable. Nested records are {@code RecordValue}s, and enum
+ * constants are represented by name. All other fields have the same values as in the Java class.
  *
- * @param type the type
- * @param values of its fields, in order
+ * @param type the record type
+ * @param values the field values, in order
  */
 public record RecordValue(RecordType type, List<Object> values) {
     private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9_./-]*");
 
-    /** The parentheses keep it apart from every text: a text with them is quoted. */
+    /** Cannot be confused with a string value, because strings containing parentheses are quoted. */
     private static final String ABSENT = "(none)";
 
     /** Checks the number of values. */
@@ -41,7 +41,7 @@ public record RecordValue(RecordType type, List<Object> values) {
         return show(value, "en");
     }
 
-    /** As {@link #show(Object)}, for a reader of a language such as {@code nl}. */
+    /** Like {@link #show(Object)}, but localised for a language such as {@code nl}. */
     public static String show(Object value, String language) {
         if (Amount.UNLIMITED.equals(value) || (value instanceof Long number && number == Long.MAX_VALUE)) {
             return language.equals("nl") ? "geen limiet" : "no limit";
@@ -59,7 +59,7 @@ public record RecordValue(RecordType type, List<Object> values) {
         return SafeText.line(String.valueOf(value));
     }
 
-    /** Name and fields, as a Java record is written; each value as by {@link #show}. */
+    /** Formats the name and fields like a Java record, using {@link #show} for each value. */
     @Override
     public String toString() {
         return toString("en");

@@ -104,7 +104,7 @@ public final class SchemaDecoder {
         return CanonicalReader.whole(encoded, what, codec(type, what)::read);
     }
 
-    /** The name {@code what} is also the key of the cache, so each type must have a name of its own. */
+    /** {@code what} doubles as the cache key, so it must be unique per type. */
     private ValueCodec<?> codec(FieldType type, String what) {
         return codecs.computeIfAbsent(what, unused -> ValueCodec.of(type, Binding.GENERIC, what));
     }

@@ -25,7 +25,7 @@ final class SchemaJson {
     private static final int MAX_ITEMS = 10_000;
     private static final int MAX_DEPTH = 16;
 
-    /** A unit has no bound of its own, so this many of its characters are reported as one part. */
+    /** Unit strings have no length limit of their own, so this many characters count as one part. */
     private static final int UNIT_CHARACTERS_PER_PART = 64;
 
     private final SortedMap<String, Object> types = new TreeMap<>();
@@ -146,7 +146,7 @@ final class SchemaJson {
         return found;
     }
 
-    /** Finds types by their names. */
+    /** Resolves types by name. */
     private static final class Reader {
         private final Map<String, JsonNode> types;
         private final IntConsumer work;
@@ -251,7 +251,10 @@ final class SchemaJson {
             };
         }
 
-        /** A basic type, or a record or enum of the schema. An enum is a list of texts, a record one of objects. */
+        /**
+         * Resolves a basic type, or a record or enum defined in the schema. Enums are arrays of strings, records arrays of
+         * objects.
+         */
         private FieldType named(JsonNode name, int depth) throws MalformedException {
             if (!types.containsKey(name.text())) {
                 return name.create(() -> FieldType.Basic.valueOf(name.text().toUpperCase(Locale.ROOT)));

@@ -19,7 +19,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
-/** The JSON form of values as a {@link RecordValue} holds them; {@code ledger-core/docs/start/http.md} specifies it. */
+/** JSON mapping for the values in a {@link RecordValue}, as specified in {@code ledger-core/docs/start/http.md}. */
 public final class ValueJson {
     /** The type discriminator of a variant. */
     public static final String TYPE = "_type";
@@ -27,10 +27,10 @@ public final class ValueJson {
     /** An input alias for the maximum {@code long} or {@code Amount}, which means no limit. Never written. */
     public static final String UNLIMITED = "unlimited";
 
-    /** The first time that is written as a date; earlier ones are written as milliseconds. */
+    /** The earliest instant written as a date; earlier ones are written as milliseconds. */
     public static final Instant MIN_DATE = Instant.parse("0001-01-01T00:00:00Z");
 
-    /** The last time that is written as a date. */
+    /** The latest instant written as a date. */
     public static final Instant MAX_DATE = Instant.parse("9999-12-31T23:59:59.999Z");
 
     private static final DateTimeFormatter MILLIS =
@@ -38,7 +38,7 @@ public final class ValueJson {
 
     private ValueJson() {}
 
-    /** A value as maps, lists, texts, integers, booleans and null, which any JSON library can write. */
+    /** Converts a value to maps, lists, strings, integers, booleans and null, which any JSON library can serialise. */
     public static Object write(FieldType type, Object value) {
         if (value instanceof RecordValue record) {
             Map<String, Object> members = new LinkedHashMap<>();
@@ -133,12 +133,12 @@ public final class ValueJson {
         return text.equals(UNLIMITED) ? Long.MAX_VALUE : Long.parseLong(text);
     }
 
-    /** A date with its time, which has colons, or else milliseconds since 1970. */
+    /** Parses a date-time (recognised by its colons) or epoch milliseconds. */
     private static Instant parseInstant(String text) {
         return text.lastIndexOf(':') > 0 ? Instant.parse(text) : Instant.ofEpochMilli(Long.parseLong(text));
     }
 
-    /** {@code KEY:HEX}. Without a colon the key is empty, and is rejected. */
+    /** Parses {@code KEY:HEX}. A missing colon yields an empty key, which is rejected. */
     private static TransactionSignature parseSignature(String text) {
         int colon = Math.max(0, text.lastIndexOf(':'));
         PublicKey key = PublicKey.parse(text.substring(0, colon));

@@ -180,7 +180,7 @@ final class AddressBook {
 
     /** An address, or a name with a port, and its dialling state. All of that state is eventually re-checked. */
     static final class Entry {
-        /** Unresolved if it is a name, which only leads to other entries. */
+        /** Unresolved for a host name, which only resolves to other entries. */
         final InetSocketAddress address;
         /** The configured entry from which it derives, possibly itself; null for a discovered one. */
         volatile Entry source;
@@ -198,13 +198,13 @@ final class AddressBook {
         NodeId claimant;
         /** Whether an essential node was reached there, or claimed the address. */
         boolean needed;
-        /** Failures in a row. */
+        /** The number of consecutive failures. */
         int failures;
         /** Consecutive short-lived channels on one link. */
         int rejections;
-        /** The addresses that a name had last. */
+        /** The addresses that the host name last resolved to. */
         List<InetAddress> resolved = List.of();
-        /** The next offer of a channel, or null. */
+        /** The next scheduled channel offer, or null. */
         Future<?> retry;
 
         Entry(InetSocketAddress address) {
@@ -227,7 +227,7 @@ final class AddressBook {
             }
         }
 
-        /** As it was given; with the IP address if that was a name. */
+        /** The address as given, plus the IP address if it was a host name. */
         @Override
         public String toString() {
             Entry name = source;

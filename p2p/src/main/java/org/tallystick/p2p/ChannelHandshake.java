@@ -42,7 +42,7 @@ final class ChannelHandshake {
         this.rejections = rejections;
     }
 
-    /** Sets the address at which peers dial this port; without a host, the one that they see. */
+    /** Sets the address at which peers dial this port; if it has no host, peers use the host that they observe. */
     void setAdvertisedAddress(String host, int port) {
         listenAddress = Wire.Address.newBuilder().setHost(host).setPort(port).build();
     }
@@ -158,7 +158,8 @@ final class ChannelHandshake {
     void review(PeerLink link) {
         link.channels().endPostponements();
         link.channels().all().stream()
-                .filter(PeerChannel::awaitsFormerMember) // which would otherwise see when the ledger closes
+                // a former member could otherwise detect when the ledger closes
+                .filter(PeerChannel::awaitsFormerMember)
                 .forEach(channel -> channel.end(DisconnectReason.NOT_ADMITTED, "the ledger no longer admits it"));
         examineAll(link);
         inviteAll(link);
@@ -192,7 +193,7 @@ final class ChannelHandshake {
         return link.proofs().unmask(offer.maskedProof(), chainId, offer.number());
     }
 
-    /** On another thread, where the sender cannot time it with a ping. */
+    /** Verifies on another thread, so that the sender cannot time the check with a ping. */
     private void check(PeerLink link, Bytes proof) {
         LinkProofs proofs = link.proofs();
         io.inParallel(() -> {
@@ -304,7 +305,7 @@ final class ChannelHandshake {
         }
     }
 
-    /** The channel for a frame of the handshake; null if it has ended in the meantime. */
+    /** Returns the channel for a handshake frame; null if it has since closed. */
     private static PeerChannel awaiting(PeerLink link, int number, PeerChannel.Stage stage) throws ProtocolViolation {
         PeerChannel channel = link.channels().get(number);
         if (channel != null && channel.stage() != stage) {

@@ -8,7 +8,7 @@ import org.tallystick.model.PublicKey;
 
 /** An address or DNS name that a port's ledgers want to reach, with its {@link Dialer} state. I/O thread only. */
 final class DialTarget {
-    /** Unresolved if it is a name. */
+    /** Unresolved for a host name. */
     final InetSocketAddress address;
     /** The ledgers that have it in their address books. */
     final Set<PeerSearch> searches = new LinkedHashSet<>();
@@ -16,7 +16,7 @@ final class DialTarget {
     PublicKey port;
     /** Until when that mapping is trusted while the port is linked by another route. */
     long trustedUntil;
-    /** Failures in a row. */
+    /** The number of consecutive failures. */
     int failures;
     /** An attempt is in progress. */
     boolean dialling;

@@ -20,7 +20,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
  * while a ledger wants it and its port has no link. All cached knowledge about an address expires. I/O thread only.
  */
 final class Dialer {
-    /** Looks up names; may block. */
+    /** Resolves host names; may block. */
     interface Resolver {
         InetAddress[] lookUp(String host) throws UnknownHostException;
     }
@@ -32,7 +32,7 @@ final class Dialer {
     private final Resolver resolver;
     private final Executor lookUps;
     private final Map<PublicKey, PeerLink> links;
-    private final Consumer<DialTarget> connector; // the end is reported to onEnded
+    private final Consumer<DialTarget> connector; // termination is reported to onEnded
     private final Map<InetSocketAddress, DialTarget> targets = new HashMap<>();
     private final DialLimiter limiter = new DialLimiter();
     private boolean stopped;
@@ -48,7 +48,7 @@ final class Dialer {
         this.io = io;
         this.backoff = new DialBackoff(timings, runtime.random());
         this.resolver = resolver;
-        this.lookUps = runtime.callbacks("p2p-resolver"); // which may block, and must not hold up closing
+        this.lookUps = runtime.callbacks("p2p-resolver"); // lookups may block, and must not delay closing
         this.links = links;
         this.connector = connector;
     }
@@ -57,7 +57,7 @@ final class Dialer {
         return backoff;
     }
 
-    /** The link that is up to the port at an address, or null. */
+    /** Returns the established link to the port at an address, or null. */
     PeerLink linkTo(InetSocketAddress address) {
         DialTarget target = targets.get(address);
         return target == null ? null : linkTo(target);
@@ -172,12 +172,12 @@ final class Dialer {
         }
     }
 
-    /** A link has got a channel. */
+    /** Called when a link gains a channel. */
     void onUsed(PeerLink link) {
         limiter.release(link.dialled());
     }
 
-    /** A link has ended that may have been dialled, and may have been up. */
+    /** Called when a link closes, whether or not it was outbound or ever established. */
     void onEnded(PeerLink link, boolean wasUp, DisconnectCause disconnectCause) {
         DialTarget dialled = link.dialled();
         limiter.release(dialled);
@@ -188,7 +188,7 @@ final class Dialer {
             }
         } else if (dialled != null) {
             dialled.dialling = false;
-            dialled.port = link.port(); // without TLS none: the port may have moved
+            dialled.port = link.port(); // null if TLS did not complete: the port may have moved
             if (linkTo(dialled) != null) {
                 onLinked(dialled);
             } else {

@@ -29,12 +29,12 @@ record DisconnectCause(boolean byUs, DisconnectReason code, String text) {
         };
     }
 
-    /** The reason as the result of an attempt at an address. */
+    /** Formats the cause as the outcome of a connection attempt. */
     String asOutcome() {
         return (byUs || code == null ? "" : "peer reports: ") + text;
     }
 
-    /** The reason for the listener. */
+    /** Formats the cause for the listener. */
     String describe() {
         if (code == null) {
             return text;

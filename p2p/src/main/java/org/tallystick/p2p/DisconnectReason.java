@@ -1,14 +1,14 @@
 package org.tallystick.p2p;
 
-/** The reason why a node ends or rejects a link or a channel, as sent to the peer and shown in {@link ConnectionRejection}. */
+/** The reason why a node closes or rejects a link or a channel, as sent to the peer and shown in {@link ConnectionRejection}. */
 enum DisconnectReason {
-    /** A code that this version does not know; the text says more. */
+    /** A code unknown to this version; see the accompanying text. */
     OTHER(0, false),
-    /** The node is closing. */
+    /** The node is shutting down. */
     SHUTTING_DOWN(1, false),
     /** The wire or protocol version differs. */
     WRONG_VERSION(2, true),
-    /** The ledger is not here. Never sent. */
+    /** This port does not host the ledger. Never sent. */
     WRONG_CHAIN(3, true),
     /** The ledger does not let this node connect. */
     NOT_ADMITTED(4, true),
@@ -16,17 +16,17 @@ enum DisconnectReason {
     BANNED(5, true),
     /** The connection limit is reached. */
     FULL(6, true),
-    /** There is a connection between the two already. */
+    /** The two nodes are already connected. */
     DUPLICATE(7, false),
     /** A newer connection between the two replaces this one. */
     REPLACED(8, false),
-    /** The node has reached itself. */
+    /** The node has connected to itself. */
     SELF(9, true),
     /** A frame that no correct node sends. */
     VIOLATION(10, true),
     /** The peer does not read fast enough. */
     TOO_SLOW(11, false),
-    /** It was silent for too long. */
+    /** The peer was silent for too long. */
     SILENT(12, false),
     /** The peer's incomplete messages exceed this node's memory limit. */
     OVERLOAD(13, false),

@@ -46,7 +46,7 @@ final class FetchTracker {
             return false;
         }
         if (fetch.from != peer && !fetch.others.contains(peer)) {
-            fetch.others.removeIf(other -> !other.isUp()); // so they are never more than the peers
+            fetch.others.removeIf(other -> !other.isUp()); // bounds the list by the number of peers
             fetch.others.add(peer);
         }
         return true;
@@ -80,7 +80,7 @@ final class FetchTracker {
         Fetch fetch = byId.get(id);
         if (fetch == null) {
             if (!tryEvict()) {
-                return true; // not remembered, at worst it is fetched once more
+                return true; // not tracked; at worst it is fetched again
             }
             fetch = new Fetch();
             byId.put(id, fetch);
@@ -113,7 +113,7 @@ final class FetchTracker {
         return fetch != null && !fetch.arrived && fetch.from == peer;
     }
 
-    /** The next peer that has the item and is still there; null, and the item is dropped, when there is none. */
+    /** Returns the next connected peer that has the item; if there is none, drops the item and returns null. */
     PeerChannel next(Hash id) {
         Fetch fetch = byId.get(id);
         if (fetch == null) {
@@ -197,7 +197,7 @@ final class FetchTracker {
         private boolean scheduled;
 
         void add(Hash id, Fetch fetch, Duration length) {
-            // A peer can end any number of fetches behind one that it leaves open.
+            // A peer can complete any number of fetches queued behind one that it leaves pending.
             if (queue.size() > 2 * Math.max(max, byId.size())) {
                 queue.removeIf(Timer::isStale);
             }

@@ -18,7 +18,7 @@ final class FrameAssembler {
         /** A complete frame; the body is valid only during the call. */
         void onFrame(FrameType type, ByteBuf body) throws ProtocolViolation;
 
-        /** The size of the unfinished frames has changed; may end the channel. */
+        /** Called when the size of the partial frames changes; may close the channel. */
         void onUnfinished(int change);
     }
 
@@ -48,7 +48,7 @@ final class FrameAssembler {
         }
     }
 
-    /** Drops unfinished frames; for when the channel has ended. */
+    /** Discards partial frames after the channel has closed. */
     void drop() {
         unfinished.values().forEach(frame -> sink.onUnfinished(-frame.bytes));
         unfinished.clear();

@@ -6,28 +6,28 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
 
 /**
- * Cuts the byte stream of a link into its own frames and the segments of its channels. It holds at most one segment, and
- * checks the header before it waits for the body.
+ * Splits a link's byte stream into link frames and channel segments. Buffers at most one segment, and validates the header
+ * before waiting for the body.
  */
 final class FrameDecoder extends ByteToMessageDecoder {
     /** The link. */
     interface Sink {
-        /** Whether a frame of the link with this type may come now. */
+        /** Whether a link frame of this type is currently allowed. */
         boolean accepts(FrameType type);
 
-        /** Whether segments of channels may come now. */
+        /** Whether channel segments are currently allowed. */
         boolean isUp();
 
-        /** A frame of the link; the body is valid during the call only. */
+        /** Handles a link frame; the body is valid only during the call. */
         void onFrame(FrameType type, ByteBuf body) throws ProtocolViolation;
 
-        /** A segment of a channel, with its byte of type; the body is valid during the call only. */
+        /** Handles a channel segment with its type byte; the body is valid only during the call. */
         void onSegment(int channel, int typeByte, ByteBuf body) throws ProtocolViolation;
 
         /** The peer violated the link protocol, so the link must be closed. */
         void onViolation(String text);
 
-        /** Whether the link has ended, so that what still comes is dropped. */
+        /** Whether the link has closed, in which case further input is dropped. */
         boolean ended();
     }
 

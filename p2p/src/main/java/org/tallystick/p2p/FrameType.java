@@ -3,7 +3,7 @@ package org.tallystick.p2p;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Topic;
 
-/** The types of frames, each with its code on the wire, its maximum size in all segments, and its priority. */
+/** The frame types, each with its wire code, its maximum size across all segments, and its priority. */
 enum FrameType {
     HELLO(1, 1 << 10, SendPriority.URGENT),
     READY(2, 16, SendPriority.URGENT),
@@ -72,7 +72,7 @@ enum FrameType {
         return lane;
     }
 
-    /** The type with a code from 0 to 127, or null when there is none. */
+    /** Returns the type for a code from 0 to 127, or null if it is unassigned. */
     static FrameType ofCode(int code) {
         return BY_CODE[code];
     }

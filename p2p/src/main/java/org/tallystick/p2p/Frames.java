@@ -26,7 +26,7 @@ final class Frames {
     static final int MAX_IDS = 1024;
 
     private static final int PAYLOAD_OVERHEAD = 64;
-    private static final int MAX_LENGTH_BITS = 28; // four bytes; no frame has 256 MiB
+    private static final int MAX_LENGTH_BITS = 28; // four bytes; no frame reaches 256 MiB
     private static final int KEY_BYTES = 1 + SignatureScheme.ED25519.keySize();
     private static final int FIELD_1 = 1 << 3 | 2; // field 1, length-delimited
     private static final int FIELD_2 = 2 << 3 | 2;
@@ -112,7 +112,7 @@ final class Frames {
         return control(type, message);
     }
 
-    /** Reads a control message, which must be encoded as protobuf itself would. Fields of later versions may follow. */
+    /** Reads a control message, which must match protobuf's own encoding. Fields from later versions may follow. */
     static <T extends MessageLite> T read(Parser<T> parser, ByteBuf body) throws ProtocolViolation {
         try {
             T message = parser.parseFrom(body.nioBuffer());
@@ -126,7 +126,7 @@ final class Frames {
         }
     }
 
-    /** Reads a field of a control message that has one size. */
+    /** Reads a fixed-size field of a control message. */
     static Bytes readFixed(ByteString field, int size, String name) throws ProtocolViolation {
         if (field.size() != size) {
             throw new ProtocolViolation("a " + name + " of " + field.size() + " bytes instead of " + size);
@@ -208,7 +208,7 @@ final class Frames {
         return at + 2 + value.length;
     }
 
-    /** Ends a head with the tag and length of a payload, and cuts it to size. */
+    /** Appends a payload's tag and length to a frame head, and trims the array. */
     private static byte[] field(byte[] head, int at, int tag, int payloadBytes) {
         int end = at;
         head[end++] = (byte) tag;

@@ -33,7 +33,7 @@ final class GossipTopic {
                 io, port.timings().request(), bounds.fetches, bounds.fetchesPerPeer, this::requestFromNext);
     }
 
-    /** Offers an item; true when there are announcements to be sent for it. */
+    /** Publishes an item; returns true if announcements need to be sent for it. */
     boolean publish(Hash id, byte[] payload) {
         long item = cache.findOrAdd(id);
         if (!cache.publish(item)) {
@@ -131,11 +131,11 @@ final class GossipTopic {
         cache.close();
     }
 
-    /** Sends the announcements that wait. */
+    /** Sends the pending announcements. */
     void flush() {
         announcements.forEach((peer, ids) -> {
             if (!ids.isEmpty()) {
-                // What a peer has sent in the meantime need not be announced to it.
+                // Do not announce items that the peer has since sent to us.
                 ids.removeIf(id -> {
                     long item = cache.find(id);
                     return item == ItemCache.ABSENT || cache.isKnown(item, peer.slot());

@@ -21,7 +21,7 @@ final class Inbox {
         this.bytes = bytes;
     }
 
-    /** Queues a task with the bytes that it holds; false when there are too many, or the transport has closed. */
+    /** Queues a task that retains the given number of bytes; returns false if the queue is full or the transport has closed. */
     boolean offer(long size, Runnable action) {
         if (count.incrementAndGet() > MAX_TASKS || !bytes.tryAcquire(size)) {
             count.decrementAndGet();
@@ -45,7 +45,7 @@ final class Inbox {
             }
             count.decrementAndGet();
             bytes.release(task.size);
-            io.run(task.action); // whatever it throws, the queue continues
+            io.run(task.action); // the queue keeps running even if the task throws
         }
         scheduled.set(false);
         if (!tasks.isEmpty() && scheduled.compareAndSet(false, true)) {

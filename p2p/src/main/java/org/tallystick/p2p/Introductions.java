@@ -23,17 +23,17 @@ final class Introductions {
     private int received;
     private int reported;
 
-    /** Whether a key of this side has been shown, or still can be. */
+    /** Whether a local key has been introduced, or still can be. */
     boolean canIntroduce(NodeId self) {
         return own.size() < MAX_KEYS || own.contains(self);
     }
 
-    /** Whether a key of this side is shown for the first time. */
+    /** Returns whether a local key is being introduced for the first time. */
     boolean addOwn(NodeId self) {
         return own.add(self);
     }
 
-    /** Counts an introduction of the peer, before it is checked. */
+    /** Counts an introduction from the peer before it is verified. */
     void onReceived() throws ProtocolViolation {
         if (++received > MAX_KEYS) {
             throw new ProtocolViolation("more than " + MAX_KEYS + " introductions");
@@ -44,7 +44,7 @@ final class Introductions {
         theirs.add(node);
     }
 
-    /** The peer's keys that are proven. */
+    /** The peer's authenticated keys. */
     List<NodeId> theirs() {
         return List.copyOf(theirs);
     }

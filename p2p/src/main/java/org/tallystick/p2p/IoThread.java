@@ -50,7 +50,7 @@ final class IoThread {
         this.owner = runtime;
     }
 
-    /** On a given loop, whose caller runs its tasks and ends it. */
+    /** Wraps an existing event loop, which the caller runs and shuts down. */
     IoThread(EventLoop loop, NodeRuntime runtime) {
         this.runtime = runtime;
         this.epoll = false;
@@ -72,12 +72,12 @@ final class IoThread {
         return new IoThread(this, ledger);
     }
 
-    /** Drops the tasks given through this object, also those that wait; for use on the thread. */
+    /** Drops the tasks submitted through this object, including queued ones. I/O thread only. */
     void mute() {
         muted = true;
     }
 
-    @SuppressWarnings("deprecation") // Netty 4.1 has nothing else
+    @SuppressWarnings("deprecation") // Netty 4.1 has no alternative
     private EventLoop newLoop(ThreadFactory threads) {
         try {
             IoHandlerFactory handler = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
@@ -85,7 +85,7 @@ final class IoThread {
         } catch (NoClassDefFoundError e) {
             LOG.debug("this is Netty 4.1", e);
         }
-        EventLoopGroup group; // the type that both versions know
+        EventLoopGroup group; // the type common to both Netty versions
         if (epoll) {
             group = new EpollEventLoopGroup(1, threads);
         } else {
@@ -126,7 +126,7 @@ final class IoThread {
         }
     }
 
-    /** Runs a task and waits for it, or for the end of the thread if that takes no more tasks. */
+    /** Runs a task and waits for it; if the thread no longer accepts tasks, waits for it to terminate instead. */
     void await(Runnable task) {
         requireOtherThread();
         try {
@@ -140,7 +140,7 @@ final class IoThread {
         }
     }
 
-    /** Runs a task soon; false when the thread has ended. */
+    /** Submits a task; returns false if the thread has terminated. */
     boolean execute(Runnable task) {
         try {
             loop.execute(() -> run(task));
@@ -151,7 +151,7 @@ final class IoThread {
         }
     }
 
-    /** Runs a task; logs what it throws, which Netty would do at most in a warning. */
+    /** Runs a task and logs any exception, which Netty would at most log as a warning. */
     void run(Runnable task) {
         if (muted) {
             return;
@@ -192,7 +192,7 @@ final class IoThread {
         loop.shutdownGracefully(0, REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Waits until the thread is gone. */
+    /** Waits for the thread to terminate. */
     void join() {
         Thread running = thread.get();
         if (running == null) {
@@ -205,7 +205,7 @@ final class IoThread {
             try {
                 TimeUnit.NANOSECONDS.timedJoin(running, left);
             } catch (InterruptedException e) {
-                interrupted = true; // closing must finish; the interrupt is passed on below
+                interrupted = true; // closing must finish; the interrupt is restored below
             }
             left = deadline - runtime.nanoTime();
         }

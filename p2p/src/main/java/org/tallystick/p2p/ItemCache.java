@@ -15,7 +15,7 @@ import org.tallystick.model.Hash;
  * unlinked. Buckets are derived from a secret salt and 64 bits of the id, to prevent hash flooding.
  */
 final class ItemCache {
-    /** The number of an item that this node has not sent or offered lately. */
+    /** The item number returned for an item that this node has not sent or offered recently. */
     static final long ABSENT = -1;
 
     /** The initial capacity, which is enough for a quiet ledger. */
@@ -27,7 +27,7 @@ final class ItemCache {
     private final long multiplier;
     private final int wordsOfPeers;
     private byte[] ids; // by index, like the next three
-    private long[] known; // the slots of the peers that have it, a bit for each
+    private long[] known; // one bit per slot for the peers that have the item
     private boolean[] published;
     private long[] before; // the previous item in its bucket
     private long[] newest; // by bucket
@@ -121,7 +121,7 @@ final class ItemCache {
         newest[bucket] = item;
     }
 
-    /** Notes that an item is offered to all; false when it was before. */
+    /** Marks an item as published to all peers; returns false if it already was. */
     boolean publish(long item) {
         boolean first = !published[indexOf(item)];
         published[indexOf(item)] = true;
@@ -149,7 +149,7 @@ final class ItemCache {
         }
     }
 
-    /** The frame that delivers an item, or null when it is not kept. */
+    /** The frame that delivers an item, or null if it is not cached. */
     OutFrame frame(Hash id) {
         return frames.get(id);
     }

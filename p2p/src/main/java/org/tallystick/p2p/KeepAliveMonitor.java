@@ -6,9 +6,9 @@ import java.util.List;
 import org.tallystick.p2p.wire.Wire;
 
 /**
- * Monitors the links that are up, with one timer for the port and a few times in each keep-alive interval. It pings silent
- * links and ends those that are dead or not read. It ends channels that get no credit, or whose node is no longer admitted.
- * I/O thread only.
+ * Monitors established links several times per keep-alive interval, using one timer per port. Pings idle links, and closes
+ * those that are dead or whose peer has stopped reading. Closes channels that receive no credit, or whose node is no longer
+ * admitted. I/O thread only.
  */
 final class KeepAliveMonitor {
     private static final int CHECKS_PER_INTERVAL = 4;
@@ -48,7 +48,7 @@ final class KeepAliveMonitor {
             start();
         }
         for (PeerLink link : List.copyOf(links)) {
-            if (wasHalted) { // this process knows nothing of what its peers did in the meantime
+            if (wasHalted) { // this process could not observe its peers while it was suspended
                 link.resetTimers(now);
             }
             check(link, now);

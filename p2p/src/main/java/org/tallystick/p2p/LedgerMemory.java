@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * {@link #onOverflow}.
  */
 final class LedgerMemory {
-    /** Frames may be dropped in great numbers, and each search looks at all channels of the port. */
+    /** Frames may be dropped in large numbers, and each search scans all of the port's channels. */
     private static final Duration SEARCH_INTERVAL = Duration.ofMillis(100);
 
     private final IoThread io;
@@ -55,7 +55,7 @@ final class LedgerMemory {
     }
 
     private void shedForUrgent(int bytes) {
-        if (!queues.hasCapacity(bytes)) { // else a peer has been shed for it already
+        if (!queues.hasCapacity(bytes)) { // otherwise a peer has already been shed to free the space
             ofLargerNode(PeerChannel::queuedBytes, bytes)
                     .or(() -> largest(channels, PeerChannel::queuedBytes))
                     .ifPresent(LedgerMemory::shedSlow);
@@ -114,7 +114,7 @@ final class LedgerMemory {
         channel.end(DisconnectReason.TOO_SLOW, "slow peer dropped under memory pressure");
     }
 
-    /** The unfinished frames of a channel have grown or shrunk. Above the ledger's share, ends a channel. */
+    /** Called when a channel's partial frames grow or shrink. Closes a channel if the ledger exceeds its quota. */
     void onUnfinished(int change) {
         boolean fits = change < 0 || unfinished.hasCapacity(change);
         unfinished.forceAcquire(change);
@@ -126,7 +126,7 @@ final class LedgerMemory {
         }
     }
 
-    /** The largest channel of the node that holds most on the port, if that is more than this ledger holds and wants. */
+    /** The largest channel of the node using the most memory on the port, if that exceeds this ledger's usage plus its request. */
     private Optional<PeerChannel> ofLargerNode(ToLongFunction<PeerChannel> held, int wanted) {
         Collection<List<PeerChannel>> ofEachNode = links.stream()
                 .flatMap(link -> link.channels().all().stream())
@@ -143,7 +143,10 @@ final class LedgerMemory {
         return some.stream().mapToLong(held).sum();
     }
 
-    /** The largest of the validators or of the other peers, whichever hold more; else many small peers would outweigh a validator. */
+    /**
+     * The largest channel among validators or non-validators, whichever group uses more; otherwise many small peers would crowd
+     * out a validator.
+     */
     private static Optional<PeerChannel> largest(Collection<PeerChannel> some, ToLongFunction<PeerChannel> held) {
         Map<Boolean, List<PeerChannel>> byRank = some.stream()
                 .filter(channel -> held.applyAsLong(channel) > 0)

@@ -154,7 +154,7 @@ final class LedgerPeers {
         return admits(new NodeId(link.port()));
     }
 
-    /** Why a node that has proven its key cannot have a channel now. */
+    /** Returns the reason, if any, why an authenticated node cannot open a channel now. */
     Optional<DisconnectCause> rejectionOf(NodeId node) {
         long bannedMillis = penalties.bannedFor(node, io.now()).toMillis();
         if (node.equals(context.self())) {
@@ -281,7 +281,7 @@ final class LedgerPeers {
                     channel.peer().shortHex(),
                     disconnectCause.describe());
         }
-        if (disconnectCause.isRejection() && channel.link().isUp()) { // the port notes the end of a link
+        if (disconnectCause.isRejection() && channel.link().isUp()) { // closed links are recorded by the port
             rejections.record(channel.link(), channel.peer(), disconnectCause);
         }
         if (wasUp) {

@@ -29,13 +29,13 @@ final class LinkChannels {
         lastTheirs = inbound ? -1 : 0;
     }
 
-    /** The number for an offer of this side. */
+    /** Allocates the channel number for a local offer. */
     int nextNumber() {
         lastOwn += 2;
         return lastOwn;
     }
 
-    /** The channel with a number, or null. */
+    /** Returns the channel with the given number, or null. */
     PeerChannel get(int number) {
         return byNumber.get(number);
     }
@@ -45,7 +45,7 @@ final class LinkChannels {
         return byLedger.get(ledger);
     }
 
-    /** A copy of all, up or not. */
+    /** Returns a copy of all channels, established or not. */
     List<PeerChannel> all() {
         return List.copyOf(byLedger.values());
     }
@@ -84,7 +84,7 @@ final class LinkChannels {
         lastTheirs = offer.number();
     }
 
-    /** The offer with a tag, or null. */
+    /** Returns the offer with the given tag, or null. */
     PendingOffer offer(Hash tag) {
         return offers.get(tag);
     }

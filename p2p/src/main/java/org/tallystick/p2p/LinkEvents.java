@@ -2,23 +2,23 @@ package org.tallystick.p2p;
 
 import io.netty.buffer.ByteBuf;
 
-/** The events of a link, for {@link LinkManager}. All on the I/O thread. */
+/** Link callbacks for {@link LinkManager}. All run on the I/O thread. */
 interface LinkEvents {
-    /** TLS is done and the peer has proven its port key. */
+    /** The TLS handshake has completed and authenticated the peer's port key. */
     void onSecured(PeerLink link);
 
-    /** A frame of the link's handshake or of a channel's; the body is valid during the call only. */
+    /** Handles a link or channel handshake frame; the body is valid only during the call. */
     void onFrame(PeerLink link, FrameType type, ByteBuf body) throws ProtocolViolation;
 
     /** The first channel of a link has come up. */
     void onUsed(PeerLink link);
 
-    /** The last channel of a link that is still up has ended. */
+    /** A link's last channel has closed, while the link is still up. */
     void onUnused(PeerLink link);
 
     /** The link is closed and delivers nothing more; its channels are about to close. Called once. */
     void onEnded(PeerLink link, PeerLink.Stage reached, DisconnectCause disconnectCause);
 
-    /** A class of this node could not be used, which is no fault of the peer. */
+    /** A local class failed to link, which is not the peer's fault. */
     void onLinkageError(LinkageError error);
 }

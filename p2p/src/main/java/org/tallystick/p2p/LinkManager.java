@@ -23,7 +23,7 @@ import org.tallystick.p2p.wire.Wire;
  * precedence.
  */
 final class LinkManager implements LinkEvents {
-    /** The version of the frames. */
+    /** The wire protocol version. */
     static final int WIRE_VERSION = 2;
 
     private final PortContext parts;
@@ -164,7 +164,7 @@ final class LinkManager implements LinkEvents {
         }
     }
 
-    /** Whether an address is the one that this port announces, or the one at which a link has reached it. */
+    /** Whether an address is this port's advertised address, or the address at which the link reached it. */
     private boolean isOwn(Wire.Address dialled, PeerLink link) {
         if (!AddressBook.dialable(dialled.getHost(), dialled.getPort())) {
             return false;
@@ -192,7 +192,7 @@ final class LinkManager implements LinkEvents {
         return otherLiveLink(link).filter(PeerLink::isDirect).isPresent();
     }
 
-    /** Another link to the same port, if it has received data as recently as a live one must have. */
+    /** Another link to the same port, if it has received data recently enough to count as live. */
     private Optional<PeerLink> otherLiveLink(PeerLink link) {
         return Optional.ofNullable(links.get(link.port()))
                 .filter(other ->

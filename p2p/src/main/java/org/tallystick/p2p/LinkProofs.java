@@ -28,7 +28,7 @@ import org.tallystick.model.SignatureScheme;
  * <p>I/O thread only, except for {@link #verifies}.
  */
 final class LinkProofs {
-    /** The bytes of a proof: a key and a signature of Ed25519. */
+    /** The size of a proof: an Ed25519 key and signature. */
     static final int SIZE = 96;
 
     private static final int KEY_SIZE = SignatureScheme.ED25519.keySize();
@@ -37,7 +37,7 @@ final class LinkProofs {
     private final Hash incoming;
     private final Map<PublicKey, Bytes> own = new HashMap<>();
     private final Set<NodeId> proven = new HashSet<>();
-    private final Map<Bytes, Set<Hash>> beingChecked = new HashMap<>(); // with the tags that wait for each
+    private final Map<Bytes, Set<Hash>> beingChecked = new HashMap<>(); // maps each proof to the tags waiting for it
     private final Set<Hash> barredTags = new HashSet<>();
 
     LinkProofs(PublicKey ownPort, Hash ownNonce, PublicKey otherPort, Hash otherNonce) {
@@ -52,7 +52,7 @@ final class LinkProofs {
         return hash("tallystick/offer", chainId.toBytes(), receivingPort.encoded());
     }
 
-    /** The node that a proof claims to be of. */
+    /** The node identity that a proof claims. */
     static NodeId nodeOf(Bytes proof) {
         return new NodeId(new PublicKey(SignatureScheme.ED25519, proof.slice(0, KEY_SIZE)));
     }
@@ -75,7 +75,7 @@ final class LinkProofs {
                         .array()));
     }
 
-    /** The peer's proof for a channel; noise if the peer has masked it with another chain id. */
+    /** Unmasks the peer's proof for a channel; yields garbage if the peer masked it with a different chain id. */
     Bytes unmask(Bytes masked, Hash chainId, int channel) {
         return mask(masked, incoming, chainId, channel);
     }
@@ -89,7 +89,7 @@ final class LinkProofs {
         return proven.contains(node);
     }
 
-    /** A key that the peer has proven, and for which a rule holds. */
+    /** Returns an authenticated key of the peer that matches the predicate. */
     Optional<NodeId> findProven(Predicate<NodeId> rule) {
         return proven.stream().filter(rule).findAny();
     }
@@ -129,7 +129,7 @@ final class LinkProofs {
         return SigningDomain.LINK.message(binding, new byte[0]);
     }
 
-    /** No mask is used twice, as no number of a channel is. TLS protects the result against changes. */
+    /** Masks are never reused, because channel numbers are not. TLS protects the result against tampering. */
     private static Bytes mask(Bytes proof, Hash binding, Hash chainId, int channel) {
         byte[] result = proof.toArray();
         for (int block = 0; block < SIZE / Hash.SIZE; block++) {

@@ -32,7 +32,7 @@ final class LinkWriter {
         this.clock = clock;
     }
 
-    /** Writes a frame of the link ahead of all queues; false if the peer has left too many of them unread. */
+    /** Writes a link frame ahead of all queues; returns false if the peer has left too many unread. */
     boolean write(OutFrame frame) {
         if (socket.isActive() && socket.bytesBeforeWritable() > MAX_UNREAD) {
             return false;
@@ -56,7 +56,7 @@ final class LinkWriter {
         scheduleRemaining();
     }
 
-    /** How long the peer has not read although its socket is full, in nanoseconds. */
+    /** How long the socket has been full without the peer reading, in nanoseconds. */
     long stalledFor(long now) {
         return stalled ? now - stalledSince : 0;
     }
@@ -71,12 +71,12 @@ final class LinkWriter {
             try {
                 socket.eventLoop().execute(this::drain);
             } catch (RejectedExecutionException e) {
-                LOG.trace("the port has closed", e); // nothing is sent any more, which is what send() promises
+                LOG.trace("the port has closed", e); // nothing more is sent, as the contract of send() specifies
             }
         }
     }
 
-    /** Writes while the socket takes it, then flushes once. */
+    /** Writes while the socket is writable, then flushes once. */
     private void drain() {
         scheduled.set(false);
         int written = 0;

@@ -27,7 +27,7 @@ final class NettyNetwork implements Network {
     private final Inbox inbox;
     private final PeerTable peers;
 
-    /** Starts to connect, on the port of the settings or else on one of its own. */
+    /** Starts connecting, on the shared port from the settings or else on a dedicated port. */
     NettyNetwork(
             NettyTransport.Settings settings,
             Dialer.Resolver resolver,
@@ -99,7 +99,7 @@ final class NettyNetwork implements Network {
         return ledger.book().attempts();
     }
 
-    /** The last rejections of the ledger's channels and of the port's links, by either side, the oldest first. */
+    /** The recent rejections, by either side, of the ledger's channels and the port's links, oldest first. */
     List<ConnectionRejection> rejections() {
         return Stream.concat(ledger.rejections().list().stream(), port.rejections().list().stream())
                 .sorted(Comparator.comparingLong(ConnectionRejection::atMillis))
@@ -112,10 +112,11 @@ final class NettyNetwork implements Network {
     }
 
     /**
-     * Notifies all peers and ends their channels. With a port of its own, returns when the thread is gone and the port is free.
+     * Notifies all peers and closes their channels. With a dedicated port, returns once the thread has terminated and the port
+     * is released.
      *
-     * @throws IllegalStateException when called by the listener on the transport's own thread, which cannot wait for
-     *     its own end
+     * @throws IllegalStateException if called by the listener on the transport's thread, which cannot wait for its own
+     *     termination
      */
     @Override
     public void close() {

@@ -68,13 +68,14 @@ public final class NettyTransport implements Transport {
     }
 
     /**
-     * Opens a port with these settings, for many ledgers, with threads of its own. The caller closes it after the ledgers.
+     * Opens a port that many ledgers can share, with these settings and its own threads. Close it after closing the ledgers.
      *
-     * @throws TransportException when the address is in use or does not belong to this machine
-     * @throws IllegalStateException when {@link #bootstrap} was set, which belongs to each ledger
+     * @throws TransportException if the address is in use or does not belong to this machine
+     * @throws IllegalStateException if {@link #bootstrap} was set, which is a per-ledger setting
      */
     public PeerPort openPort() {
-        return openPort(new SystemRuntime("tallystick-p2p-port", (thread, e) -> {})); // which logs what is thrown
+        // the runtime already logs exceptions
+        return openPort(new SystemRuntime("tallystick-p2p-port", (thread, e) -> {}));
     }
 
     /**
@@ -180,17 +181,17 @@ public final class NettyTransport implements Transport {
     }
 
     /**
-     * Listens, and starts to connect.
+     * Starts listening and connecting.
      *
-     * @throws TransportException when the address is in use or does not belong to this machine; on a shared port, when that
-     *     is closed, is full, or has a node of the same ledger
+     * @throws TransportException if the address is in use or does not belong to this machine, or if the shared port is closed,
+     *     is full, or already hosts a node of the same ledger
      */
     @Override
     public Network open(NetworkContext context, NetworkListener listener) {
         return new NettyNetwork(settings, InetAddress::getAllByName, context, listener);
     }
 
-    /** The settings of a transport; without a shared port it opens one of its own. */
+    /** Transport settings; without a shared port, the transport opens a dedicated one. */
     record Settings(
             InetSocketAddress listen,
             Optional<InetSocketAddress> announced,

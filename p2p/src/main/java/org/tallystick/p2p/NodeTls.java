@@ -48,7 +48,7 @@ final class NodeTls {
         this.key = new KeyManager[] {new SingleKeyManager(portKey)};
         try {
             newContext(new PortKeyTrustManager()).createSSLEngine(); // fail fast, rather than at the first peer
-        } catch (LinkageError e) { // the JDK looks for elliptic curves at the first provider that claims to have them
+        } catch (LinkageError e) { // the JDK takes elliptic curves from the first provider that claims to support them
             throw new TransportException(
                     "the JDK's TLS cannot start with the security provider "
                             + Security.getProviders()[0].getName()
@@ -67,7 +67,7 @@ final class NodeTls {
             engine.setNeedClientAuth(true);
         }
         Handler handler = new Handler(engine, executor, check);
-        handler.setHandshakeTimeoutMillis(0); // the connection has a deadline of its own, which covers more
+        handler.setHandshakeTimeoutMillis(0); // the connection has its own deadline, which covers more than TLS
         handler.setCloseNotifyFlushTimeoutMillis(500);
         return handler;
     }
@@ -90,7 +90,7 @@ final class NodeTls {
         }
     }
 
-    /** The TLS of one connection. */
+    /** The TLS handler for one connection. */
     static final class Handler extends SslHandler {
         private final PortKeyTrustManager check;
 
@@ -99,7 +99,7 @@ final class NodeTls {
             this.check = check;
         }
 
-        /** The key of the port at the other end, once the handshake is done. */
+        /** The remote port's key, available after the handshake. */
         PublicKey peer() throws SSLPeerUnverifiedException {
             if (check.presented == null) {
                 throw new SSLPeerUnverifiedException("no certificate was checked in this handshake");

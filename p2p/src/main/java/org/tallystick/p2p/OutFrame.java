@@ -1,8 +1,8 @@
 package org.tallystick.p2p;
 
 /**
- * A frame to be written: its body is {@code head} followed by {@code payload}. Neither array is written to after it is
- * made, so one frame can wait in the queues of many channels without a copy.
+ * An outbound frame: its body is {@code head} followed by {@code payload}. Neither array is modified after construction, so one
+ * frame can be queued on many channels without copying.
  */
 final class OutFrame {
     /** The approximate overhead of a queued frame: references and its queue entry. */
@@ -30,7 +30,7 @@ final class OutFrame {
         return payload;
     }
 
-    /** The bytes of the body. */
+    /** The body size in bytes. */
     int size() {
         return head.length + payload.length;
     }

@@ -109,12 +109,12 @@ final class PeerChannel implements FrameAssembler.Sink {
         return outbox.bytes();
     }
 
-    /** The bytes of the waiting frames that are not urgent. */
+    /** The total size of the queued non-urgent frames. */
     long queuedOtherBytes() {
         return outbox.otherBytes();
     }
 
-    /** The bytes of the waiting frames that this node relays for others. */
+    /** The total size of the queued frames that this node relays for others. */
     long queuedForeignBytes() {
         return outbox.foreignBytes();
     }
@@ -124,7 +124,7 @@ final class PeerChannel implements FrameAssembler.Sink {
         return ledger.peers().isEssential(peer);
     }
 
-    /** The number given to it by the table of peers while it is up. */
+    /** The slot that the peer table assigns to this channel while it is up. */
     int slot() {
         return slot;
     }
@@ -140,7 +140,7 @@ final class PeerChannel implements FrameAssembler.Sink {
 
     // --- the stages ---
 
-    /** This side's offer is made for a key that the peer has proven. */
+    /** Records the authenticated peer key that the local offer is addressed to. */
     void offeredTo(NodeId node) {
         addressee = node;
     }
@@ -235,7 +235,7 @@ final class PeerChannel implements FrameAssembler.Sink {
         });
     }
 
-    /** How long frames have been seen to wait for the peer's credit, in nanoseconds. */
+    /** How long frames have been observed waiting for credit from the peer, in nanoseconds. */
     long starvedFor(long now) {
         boolean before = starved;
         starved = creditHeldBack == 0 && outbox.lacksCredit();
@@ -277,7 +277,7 @@ final class PeerChannel implements FrameAssembler.Sink {
         }
     }
 
-    /** Whether the peer has used half of its credit or more, and is waiting to get it back. */
+    /** Whether the peer has used at least half of its credit and is waiting for a new grant. */
     boolean isThrottled() {
         return window.left() <= ReceiveWindow.SIZE / 2;
     }

@@ -50,7 +50,7 @@ final class PeerExchange {
         send(newcomer, others);
     }
 
-    /** Else the nodes of one member could fill the list that a new validator gets. */
+    /** Validators come first; otherwise one member's nodes could fill the list sent to a new validator. */
     private List<PeerChannel> validatorsFirst() {
         Map<Boolean, List<PeerChannel>> byRank =
                 peers.all().stream().collect(Collectors.partitioningBy(PeerChannel::isEssential));

@@ -42,12 +42,12 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     private static final long GOODBYE_MILLIS = 500;
     private static final int MAX_CAUSES = 16;
 
-    /** The burst of the link's own frames lets all ledgers of a port close and open again. */
+    /** The burst allowance for link frames; enough for all of a port's ledgers to close and reopen. */
     private static final int FRAME_BURST = 4 * PeerPort.MAX_LEDGERS;
 
     private static final int FRAMES_PER_SECOND = 1_000;
 
-    /** While no channel is up, a frame counts this many times. */
+    /** The weight of each frame while no channel is up. */
     private static final int UNAUTHENTICATED_FRAME_WEIGHT = 3;
 
     private final LinkEvents events;
@@ -76,7 +76,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     private boolean wasUsed;
     private boolean paused;
 
-    /** A link that has not begun; {@code dialled} is null for an inbound one. */
+    /** Creates an unstarted link; {@code dialled} is null for an inbound link. */
     PeerLink(LinkEvents events, LongSupplier clock, DialTarget dialled) {
         this.events = events;
         this.clock = clock;
@@ -106,7 +106,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         meter.secure(tls.get());
     }
 
-    /** Sets the receiver of the peer's first bytes, which calls {@link #secure} when TLS may begin. */
+    /** Sets the callback for the peer's first bytes, which calls {@link #secure} when TLS may start. */
     void deferTls(Consumer<PeerLink> scheduler) {
         tlsScheduler = scheduler;
     }
@@ -153,7 +153,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         return remote;
     }
 
-    /** This side's end of the socket. */
+    /** The local socket address. */
     InetSocketAddress local() {
         return (InetSocketAddress) socket.localAddress();
     }
@@ -188,7 +188,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         return bytesReceived;
     }
 
-    /** Whether a channel has been up on it. */
+    /** Whether this link has ever had an established channel. */
     boolean wasUsed() {
         return wasUsed;
     }
@@ -235,7 +235,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         super.userEventTriggered(ctx, event);
     }
 
-    /** TLS has proven the key of the peer's port. */
+    /** Called when TLS has authenticated the peer's port key. */
     void secured(PublicKey peersPort) {
         port = peersPort;
         stage = Stage.GREETING;
@@ -270,7 +270,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
 
     // --- reading ---
 
-    /** Counts bytes from the socket; returns the sum. */
+    /** Counts bytes read from the socket; returns the running total. */
     long received(int bytes) {
         lastReceived = clock.getAsLong();
         bytesReceived += bytes;
@@ -290,7 +290,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     @Override
     public void onFrame(FrameType type, ByteBuf body) throws ProtocolViolation {
         if (type == FrameType.CREDIT && takeCredit(Frames.read(Wire.Credit.parser(), body))) {
-            return; // what this side has sent bounds their number
+            return; // their number is bounded by what this side has sent
         }
         pauseFor(frameRate.take(channelsUp > 0 ? 1 : UNAUTHENTICATED_FRAME_WEIGHT, lastReceived));
         switch (type) {
@@ -329,7 +329,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         }
     }
 
-    /** It is the peer's process that is at fault, so this counts against its node in each ledger. */
+    /** The peer's process is at fault, so its node is penalized in every ledger. */
     @Override
     public void onViolation(String text) {
         channels.all().stream()
@@ -360,7 +360,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
 
     // --- writing ---
 
-    /** Sends a frame of the link itself, ahead of what waits in its channels. Never ends the link during the call. */
+    /** Sends a link frame ahead of all queued channel frames. Never closes the link during the call. */
     void send(OutFrame frame) {
         if (!ended() && !writer.write(frame)) {
             socket.eventLoop().execute(() -> abort(DisconnectReason.TOO_SLOW, "the peer is not reading"));
@@ -385,7 +385,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
             return;
         }
         finish(new DisconnectCause(true, code, text));
-        // The peer closes when it has read this. Closing first could make its TCP drop the goodbye.
+        // The peer closes after reading this. Closing first could make its TCP stack drop the goodbye frame.
         socket.writeAndFlush(Segments.ofLink(socket.alloc(), Frames.goodbye(code, text)));
         socket.eventLoop().schedule(meter::closeAbruptly, GOODBYE_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -419,7 +419,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         finish(new DisconnectCause(false, null, PeerText.printable(reason)));
     }
 
-    /** Whether a class of this node could not be used; then the node is notified, as that is no fault of the peer. */
+    /** Returns whether a local class failed to link. If so, notifies the node, as the peer is not at fault. */
     private boolean reportsLinkageError(Throwable thrown) {
         Throwable cause = thrown;
         for (int i = 0; i < MAX_CAUSES && cause != null; i++) {

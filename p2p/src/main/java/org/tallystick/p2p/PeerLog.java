@@ -8,7 +8,7 @@ import org.slf4j.Logger;
  * logged at DEBUG. Known peers have a separate limit, so that unknown peers cannot suppress their messages. I/O thread only.
  */
 final class PeerLog {
-    /** Enough for all peers to come and go. */
+    /** Enough for all peers to connect and disconnect. */
     static final int BURST = 256;
 
     static final int SECONDS_PER_MESSAGE = 10;

@@ -41,14 +41,15 @@ public final class PeerPort implements AutoCloseable {
     private final PublicKey key;
     private final IoThread io;
     private final Runnable afterClose;
-    private final Map<Hash, LedgerPeers> ledgers = new ConcurrentHashMap<>(); // by tag; added to under its own lock
-    private final Map<PublicKey, PeerLink> links = new HashMap<>(); // those that are up; I/O thread only
+    // by tag; insertions synchronize on the map
+    private final Map<Hash, LedgerPeers> ledgers = new ConcurrentHashMap<>();
+    private final Map<PublicKey, PeerLink> links = new HashMap<>(); // established links; I/O thread only
     private final RecentRejections rejections;
     private final PortContext parts;
     private final PortSockets sockets;
     private boolean closed; // guarded by the lock of ledgers
 
-    /** Listens. {@code afterClose} runs when the port has closed. */
+    /** Starts listening. {@code afterClose} runs after the port has closed. */
     PeerPort(
             NettyTransport.Settings settings,
             Dialer.Resolver resolver,
@@ -79,7 +80,7 @@ public final class PeerPort implements AutoCloseable {
         LOG.info("listening for peers on {} ({})", listenAddress(), io.isEpoll() ? "epoll" : "nio");
     }
 
-    /** The address on which it listens, such as {@code 127.0.0.1:30303}. */
+    /** Returns the listen address, such as {@code 127.0.0.1:30303}. */
     public String listenAddress() {
         return sockets.listenAddress();
     }
@@ -88,12 +89,12 @@ public final class PeerPort implements AutoCloseable {
         return settings;
     }
 
-    /** The last links that were rejected, which belong to no ledger. */
+    /** Recent link rejections, which are not specific to a ledger. */
     RecentRejections rejections() {
         return rejections;
     }
 
-    /** Adds a ledger, which starts to connect. */
+    /** Attaches a ledger, which starts connecting. */
     LedgerPeers attach(List<InetSocketAddress> bootstrap, NetworkContext context, NetworkListener listener) {
         Objects.requireNonNull(listener, "listener");
         Hash tag = LinkProofs.tag(context.chainId(), key);
@@ -139,9 +140,10 @@ public final class PeerPort implements AutoCloseable {
     }
 
     /**
-     * Disconnects the ledgers that are still on it, and returns when its threads are gone and the address is free. Idempotent.
+     * Disconnects any remaining ledgers, and returns once the port's threads have terminated and its address is released.
+     * Idempotent.
      *
-     * @throws IllegalStateException when called by a listener on the port's own thread, which cannot wait for its own end
+     * @throws IllegalStateException if called by a listener on the port's thread, which cannot wait for its own termination
      */
     @Override
     public void close() {

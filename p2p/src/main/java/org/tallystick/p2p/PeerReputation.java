@@ -12,11 +12,11 @@ import org.tallystick.model.NodeId;
 final class PeerReputation {
     /** The penalty for misbehaviour reported by the node. */
     static final int COMPLAINT = 10;
-    /** For breaking the rules of framing, which no correct node does. */
+    /** The penalty for a framing violation, which no correct node commits. */
     static final int VIOLATION = 40;
 
     private static final int BAN_THRESHOLD =
-            95; // a hundred, less what halving takes from ten complaints within seconds
+            95; // 100, minus the decay of ten penalties within a few seconds
     private static final int MAX_NODES = 1024;
     private static final double HALF_LIFE_NANOS = 60e9;
 
@@ -34,7 +34,7 @@ final class PeerReputation {
         this.ban = ban;
     }
 
-    /** Adds points, unless the node is banned already; true when that gets it banned now. */
+    /** Adds points unless the node is already banned; returns true if this triggers a ban. */
     boolean add(NodeId node, int points, long now) {
         if (!bannedFor(node, now).isZero()) {
             return false;
@@ -51,7 +51,7 @@ final class PeerReputation {
         return true;
     }
 
-    /** How long the node is still banned; zero when it is not. */
+    /** The remaining ban duration; zero if the node is not banned. */
     Duration bannedFor(NodeId node, long now) {
         Score score = scores.get(node);
         if (score == null || !score.banned || score.bannedUntil - now <= 0) {

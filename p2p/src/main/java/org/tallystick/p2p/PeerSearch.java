@@ -80,7 +80,7 @@ final class PeerSearch {
 
     // --- dialer callbacks ---
 
-    /** Whether an address without a link is to be dialled. It may be the direct way to a node that is connected through a third party. */
+    /** Whether to dial an address that has no link. It may be a direct route to a node that is connected through a third party. */
     boolean wants(InetSocketAddress address) {
         AddressBook.Entry entry = book.get(address);
         boolean isServed =
@@ -94,7 +94,7 @@ final class PeerSearch {
         return entry.isConfigured() ? Optional.empty() : entry.owner();
     }
 
-    /** Whether it is worth trying again within moments. A node that claims the address may not be reachable there. */
+    /** Whether a quick retry is worthwhile. A node that claims the address may not be reachable there. */
     boolean isUrgent(InetSocketAddress address) {
         AddressBook.Entry entry = book.get(address);
         return !shouldGiveUp(entry) && !isConnected(entry.claimant) && !isNameServed(entry);
@@ -120,7 +120,7 @@ final class PeerSearch {
         entry.cancelRetry();
         entry.rejections = 0;
         entry.failures++;
-        if (disconnectCause.code() != DisconnectReason.UNUSED) { // which says less than the offer's result
+        if (disconnectCause.code() != DisconnectReason.UNUSED) { // UNUSED is less informative than the offer's result
             entry.outcome = disconnectCause.asOutcome();
         }
         if (shouldGiveUp(entry) && !entry.reached && peers.size() > 0) {
@@ -170,7 +170,7 @@ final class PeerSearch {
         }
     }
 
-    /** Being dialled could tell a former member that the ledger is still here. */
+    /** Dialling a former member could reveal that this port still hosts the ledger. */
     private void removeFormerMembers() {
         book.all().stream()
                 .filter(entry -> !entry.isConfigured() && entry.node != null && !ledger.admits(entry.node))
@@ -178,7 +178,7 @@ final class PeerSearch {
                 .forEach(book::remove);
     }
 
-    /** Two processes with one key would replace each other without pause. */
+    /** Two processes with the same key would otherwise replace each other in a tight loop. */
     private static boolean needsLongBackoff(DisconnectCause disconnectCause) {
         return disconnectCause.isPersistent() || disconnectCause.code() == DisconnectReason.REPLACED;
     }
@@ -204,7 +204,7 @@ final class PeerSearch {
         return !entry.isConfigured() && entry.failures > MAX_FAILURES;
     }
 
-    /** Whether an address of the same name leads to a node that is connected. */
+    /** Whether an address of the same host name belongs to a connected node. */
     private boolean isNameServed(AddressBook.Entry entry) {
         return entry.isConfigured()
                 && book.all().stream().anyMatch(other -> other.source == entry.source && isConnected(other.node));

@@ -75,7 +75,7 @@ final class PeerTable {
         return member.test(id) ? Rank.MEMBER : Rank.UNKNOWN;
     }
 
-    /** A peer of the lowest rank, if that is below a given one. */
+    /** Returns a lowest-ranked peer, if it ranks below the given rank. */
     private Optional<PeerChannel> evictionCandidate(Rank rank) {
         return byId.values().stream()
                 .min(Comparator.comparing(channel -> rankOf(channel.peer())))

@@ -36,7 +36,7 @@ final class PendingConnections {
     /** A provider (/32), a site (/48) and a link (/64). */
     private static final List<Integer> IPV6_PREFIX_BYTES = List.of(4, 6, 8);
 
-    /** Three loads and a link's progress fit into one number with this many bits each. */
+    /** The bits per field when three loads and a link's progress are packed into one number. */
     private static final int BITS = 15;
 
     private final IoThread io;
@@ -50,20 +50,23 @@ final class PendingConnections {
 
     private record Prefix(boolean isIpv6, ByteBuffer bytes) {}
 
-    /** A network and its load, which includes that of the narrower ones in it. */
+    /** A subnet and its load, including the load of its nested subnets. */
     private static final class Subnet {
         final Prefix prefix;
         final Subnet wider; // null for the widest
         int load;
-        int connections; // the part of the load that is here
-        int handshakes; // the part of the load that has begun TLS
+        int connections; // the part of the load from currently pending connections
+        int handshakes; // the part of the load that has started TLS
 
         Subnet(Prefix prefix, Subnet wider) {
             this.prefix = prefix;
             this.wider = wider;
         }
 
-        /** Orders the narrowest networks by some use of the widest one that they are in, then of the next, then by their load. */
+        /**
+         * Ranks a narrowest subnet by the given usage metric of its widest enclosing subnet, then of the next, then by its own
+         * load.
+         */
         long rank(ToIntFunction<Subnet> use) {
             long ofWider = (capped(use.applyAsInt(wider.wider)) << BITS) + capped(use.applyAsInt(wider));
             return (ofWider << BITS) + capped(load);
@@ -99,7 +102,7 @@ final class PendingConnections {
         });
     }
 
-    /** Adds one to the load of each network of an address, and returns the narrowest. */
+    /** Increments the load of each subnet that contains the address, and returns the narrowest. */
     private Subnet addLoad(InetAddress address) {
         boolean isIpv6 = address instanceof Inet6Address;
         byte[] bytes = address.getAddress();
@@ -124,7 +127,7 @@ final class PendingConnections {
         }
     }
 
-    /** The link has a channel or has ended, or was never here. */
+    /** Removes a link that has gained a channel or closed; unknown links are allowed. */
     void remove(PeerLink connection) {
         waiting.remove(connection);
         Subnet network = networks.remove(connection);
@@ -167,14 +170,14 @@ final class PendingConnections {
         });
     }
 
-    /** Runs for each connection of a flood, while a validator waits behind them to be accepted; so it looks nothing up. */
+    /** Avoids lookups: during a flood this runs for every connection, while a validator waits behind them to be accepted. */
     private PeerLink evictionCandidate() {
         PeerLink found = null;
         long lowest = Long.MAX_VALUE;
         long now = io.now();
         for (Map.Entry<PeerLink, Subnet> entry : networks.entrySet()) {
             PeerLink candidate = entry.getKey();
-            @SuppressWarnings("EnumOrdinal") // stages are in their order
+            @SuppressWarnings("EnumOrdinal") // stages are declared in order
             int progress = 2 * candidate.stage().ordinal() + Long.signum(candidate.bytesReceived());
             boolean graceExpired = candidate.unusedFor(now) > GRACE_NANOS;
             long rank = entry.getValue().rank(network -> network.connections);

@@ -1,12 +1,12 @@
 package org.tallystick.p2p;
 
 /**
- * The memory of a port, which does not grow with the number of its ledgers.
+ * The memory budgets of a port, which do not grow with the number of ledgers.
  *
- * @param queues frames that wait to be written
- * @param unfinished frames of which a part has been read
- * @param calls payloads on their way to the I/O thread
- * @param caches the ids and items that gossip keeps
+ * @param queues frames queued for writing
+ * @param unfinished partially read frames
+ * @param calls payloads being handed to the I/O thread
+ * @param caches the ids and items cached for gossip
  */
 record PortBudgets(ByteBudget queues, ByteBudget unfinished, ByteBudget calls, ByteBudget caches) {
     private static final long CALL_BYTES = 72L << 20;

@@ -24,19 +24,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.spi.transport.TransportException;
 
-/** The sockets: listens, accepts, dials, and closes all of them. I/O thread only, except for open and close. */
+/** Manages a port's sockets: listens, accepts, dials and closes. I/O thread only, except for open and close. */
 final class PortSockets {
     private static final Logger LOG = LoggerFactory.getLogger(PortSockets.class);
     // Limits the bytes between the send queues and the wire, and so the delay of an urgent frame.
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(64 << 10, 128 << 10);
     private static final int UNSENT = 128 << 10;
-    private static final int BACKLOG = 4_096; // a full one costs an honest peer a second; the system may allow less
+    private static final int BACKLOG = 4_096; // a full backlog delays an honest peer by a second; the OS may cap it
     private static final Duration GOODBYE_TIMEOUT = Duration.ofMillis(300);
 
     private final IoThread io;
     private final NettyTransport.Settings settings;
     private final NodeTls tls;
-    private final Set<PeerLink> sockets = new HashSet<>(); // those not closed yet, even of connections that have ended
+    private final Set<PeerLink> sockets = new HashSet<>(); // all open sockets, even those of terminated connections
     private final AtomicBoolean closing = new AtomicBoolean();
     private LinkEvents events;
     private Channel server;
@@ -52,7 +52,7 @@ final class PortSockets {
         return listenAddress;
     }
 
-    /** Listens; leaves nothing behind when it fails. */
+    /** Starts listening; releases all resources on failure. */
     void open(LinkEvents linkEvents, ChannelHandshake handshake) {
         events = linkEvents;
         String wanted =
@@ -72,7 +72,8 @@ final class PortSockets {
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.AUTO_READ, false)
                 .childHandler(new SocketInitializer(this::accept));
-        // Netty keeps values for each thread that uses it. On the host's threads they would outlive a redeployment.
+        // Netty stores thread-locals on every thread that uses it. On the host's threads they would outlive a
+        // redeployment.
         Future<ChannelFuture> binding = io.loop().submit(() -> bootstrap.bind(address));
         ChannelFuture bound = binding.syncUninterruptibly().getNow().awaitUninterruptibly();
         if (!bound.isSuccess()) {
@@ -87,7 +88,7 @@ final class PortSockets {
                 settings.announced().orElse(InetSocketAddress.createUnresolved(seen, local.getPort()));
         io.execute(() -> {
             handshake.setAdvertisedAddress(advertised.getHostString(), advertised.getPort());
-            server.config().setAutoRead(true); // only now, so that no peer is greeted without the address
+            server.config().setAutoRead(true); // only now, so that no hello is sent without the address
         });
     }
 
@@ -116,7 +117,7 @@ final class PortSockets {
                 .handler(new SocketInitializer(channel -> initialize(channel, target.address, connection)));
         bootstrap.connect(target.address).addListener((ChannelFuture done) -> {
             if (!done.isSuccess()) {
-                io.execute(() -> connection.unreachable(done.cause())); // without a socket this is another thread
+                io.execute(() -> connection.unreachable(done.cause())); // without a socket, this runs on another thread
             }
         });
     }
@@ -135,10 +136,10 @@ final class PortSockets {
     }
 
     /**
-     * Closes everything and waits until the thread is gone. Idempotent; a second caller waits as well.
+     * Closes everything and waits for the thread to terminate. Idempotent; a second caller also waits.
      *
-     * @param before runs on the thread before the links end
-     * @param after runs there when they have
+     * @param before runs on the I/O thread before the links close
+     * @param after runs on the I/O thread after they have closed
      */
     void close(Runnable before, Runnable after) {
         if (closing.compareAndSet(false, true) && !io.execute(() -> closeAll(before, after))) {
@@ -154,7 +155,7 @@ final class PortSockets {
         io.run(before);
         List.copyOf(sockets).forEach(link -> link.end(DisconnectReason.SHUTTING_DOWN, "the node is closing"));
         io.run(after);
-        // Peers close when they have read the goodbye; those that do not are not waited for.
+        // Peers close after reading the goodbye frame; do not wait for those that fail to.
         Countdown countdown = new Countdown(sockets.size(), io::stop);
         List.copyOf(sockets).forEach(connection -> connection.whenClosed(countdown::countDown));
         io.schedule(GOODBYE_TIMEOUT, () -> {
@@ -165,7 +166,7 @@ final class PortSockets {
         });
     }
 
-    /** Prepares new channels; a class that is missing here is not left to Netty, which would only warn. */
+    /** Initializes new channels. Handles missing classes itself, since Netty would only log a warning. */
     private final class SocketInitializer extends ChannelInitializer<Channel> {
         private final Consumer<Channel> action;
 

@@ -83,7 +83,7 @@ final class RawMeter extends ChannelDuplexHandler {
         }
     }
 
-    /** The connection is up: resumes reading, if it was paused for this. */
+    /** Resumes reading once the connection is up, if it was paused until then. */
     void release() {
         if (held) {
             held = false;

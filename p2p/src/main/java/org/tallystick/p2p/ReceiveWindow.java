@@ -11,20 +11,20 @@ final class ReceiveWindow {
     /** The minimum credit per grant. */
     static final int MIN_GRANT = SIZE / 4;
 
-    /** What a segment costs besides its body: handling one takes about as long as reading this many bytes. */
+    /** The per-segment overhead: handling a segment takes about as long as reading this many bytes. */
     private static final int SEGMENT_COST = 512;
 
     private final TokenBucket byteRate;
     private final TokenBucket segmentRate;
     private int left = SIZE;
-    private int bytes; // since the last grant, as the segments
+    private int bytes; // since the last grant, like the segment count
     private int segments;
 
     /**
-     * Credit to be given.
+     * A pending credit grant.
      *
-     * @param units how much
-     * @param waitNanos after how long, so that the peer keeps to the rates
+     * @param units the amount of credit
+     * @param waitNanos the delay before granting it, which enforces the peer's rate limits
      */
     record Grant(int units, long waitNanos) {}
 
@@ -33,7 +33,7 @@ final class ReceiveWindow {
         segmentRate = new TokenBucket(limits.inboundFramesPerSecond(), limits.inboundFramesPerSecond(), now);
     }
 
-    /** The units that a segment takes. */
+    /** The cost of a segment in credit units. */
     static int cost(int bodyBytes) {
         return bodyBytes + SEGMENT_COST;
     }
@@ -47,7 +47,7 @@ final class ReceiveWindow {
         segments++;
     }
 
-    /** The units that have come since the last grant. */
+    /** The units received since the last grant. */
     int ungranted() {
         return bytes + segments * SEGMENT_COST;
     }

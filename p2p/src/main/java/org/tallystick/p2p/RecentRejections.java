@@ -38,7 +38,7 @@ final class RecentRejections {
                 }
             };
 
-    /** {@code owner} begins each line in the log. */
+    /** {@code owner} is the prefix of each log line. */
     RecentRejections(String owner, KnownHosts members, LongSupplier wallClock, LongSupplier nanoTime) {
         this.log = new PeerLog(LOG, nanoTime);
         this.owner = owner;
@@ -46,7 +46,7 @@ final class RecentRejections {
         this.wallClock = wallClock;
     }
 
-    /** {@code node} is null if none has proven its key. I/O thread only. */
+    /** {@code node} is null if no node has authenticated. I/O thread only. */
     void record(PeerLink link, NodeId node, DisconnectCause disconnectCause) {
         ConnectionRejection rejection = new ConnectionRejection(
                 wallClock.getAsLong(),

@@ -29,7 +29,7 @@ final class Relays {
     private final Map<PeerChannel, Rate> requested = new HashMap<>();
     private final Map<PeerChannel, Rate> received = new HashMap<>();
 
-    /** The nodes that each peer has called unreachable, and when; the oldest first. */
+    /** The nodes that each peer has reported as unreachable, with timestamps, oldest first. */
     private final Map<PeerChannel, Map<NodeId, Long>> deadEnds = new HashMap<>();
 
     Relays(IoThread io, NodeRuntime runtime, PeerTable peers, SafeListener listener) {
@@ -72,7 +72,7 @@ final class Relays {
         }
     }
 
-    /** Waiting frames count against their receiver when memory is short, so those for validators must stay few. */
+    /** Queued frames count against their recipient under memory pressure, so few may be queued for validators. */
     private boolean hasCapacityForValidators(PeerChannel to, int size) {
         long waiting = peers.all().stream()
                 .filter(peer -> peer.queuedForeignBytes() > 0 && peer.isEssential())
@@ -89,12 +89,12 @@ final class Relays {
         }
     }
 
-    /** A peer has no connection to a node. */
+    /** Handles a peer's report that it has no connection to a node. */
     void onUnreachable(PeerChannel from, ByteBuf body) throws ProtocolViolation {
         Wire.Unreachable message = Frames.read(Wire.Unreachable.parser(), body);
         NodeId target = Frames.readId(message.getTarget().toByteArray());
         Map<NodeId, Long> ofPeer = deadEnds.computeIfAbsent(from, peer -> new LinkedHashMap<>());
-        ofPeer.remove(target); // so that it becomes the youngest
+        ofPeer.remove(target); // so that it becomes the newest entry
         ofPeer.put(target, io.now());
         if (ofPeer.size() > MAX_UNREACHABLE_PER_PEER) {
             ofPeer.remove(ofPeer.keySet().iterator().next());

@@ -4,9 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 
 /**
- * The segments of frames: a length of four bytes, one byte of type, for a frame of a channel its number in four bytes, and
- * part of the frame's body of that length. When the top bit of the type is set, more of the frame follows; then the segment
- * is exactly {@link #MAX_BODY} long.
+ * The segment format: a four-byte length, a type byte, a four-byte channel number (channel frames only), and that many bytes of
+ * the frame's body. If the top bit of the type is set, more segments of the frame follow, and the segment is exactly
+ * {@link #MAX_BODY} long.
  */
 final class Segments {
     /** The maximum body size of a segment. An urgent frame waits for at most one segment of another frame. */
@@ -18,12 +18,12 @@ final class Segments {
 
     private Segments() {}
 
-    /** The bytes of body in a frame's next segment. */
+    /** The body length of a frame's next segment. */
     static int length(OutFrame frame, int from) {
         return Math.min(frame.size() - from, MAX_BODY);
     }
 
-    /** Copies a frame of the link itself, which has one segment, into a new buffer. */
+    /** Copies a link frame, which is always a single segment, into a new buffer. */
     static ByteBuf ofLink(ByteBufAllocator allocator, OutFrame frame) {
         return allocator
                 .buffer(LINK_HEADER + frame.size())

@@ -9,7 +9,7 @@ enum SendPriority {
     URGENT,
     /** Small messages: status, requests, announcements. */
     PROMPT,
-    /** Large ones: blocks, and items of gossip. */
+    /** Large messages: blocks and gossip items. */
     BULK,
     /** Messages relayed for other nodes. This node cannot validate them, so they never delay its own. */
     FOREIGN

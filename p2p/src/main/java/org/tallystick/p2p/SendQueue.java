@@ -25,7 +25,7 @@ final class SendQueue {
         DEFERRED,
         /** Dropped: its lane is full, or the channel is closed. */
         DROPPED,
-        /** It is one that a peer must not miss, and its lane is full: the peer has to be shed. */
+        /** The frame must not be lost, but its lane is full: the peer has to be shed. */
         OVERFLOW,
         /** Dropped: the budget shared by all peers is full. */
         SHARED_OVERFLOW
@@ -36,7 +36,7 @@ final class SendQueue {
 
     private static final int INITIAL_BUFFER_BYTES = 1 << 10;
 
-    /** The last credit is for urgent frames only. */
+    /** The credit reserved for urgent frames. */
     private static final int URGENT_CREDIT = ReceiveWindow.SIZE / 8;
 
     private final int channel;
@@ -126,32 +126,32 @@ final class SendQueue {
         }
     }
 
-    /** Whether more than the guaranteed bytes wait outside the urgent lane. */
+    /** Whether the bytes queued outside the urgent lane exceed the guaranteed amount. */
     boolean hasBacklog() {
         return otherBytes() > guaranteedBytes;
     }
 
-    /** The bytes of a backlog times its age in milliseconds, from 1; 0 without one. */
+    /** The backlog's size times its age in milliseconds, counted from 1; 0 if there is no backlog. */
     long backlogWeight(long now) {
         synchronized (lock) {
             return hasBacklog() ? otherBytes() * Math.max(1, TimeUnit.NANOSECONDS.toMillis(now - backlogSince)) : 0;
         }
     }
 
-    /** A few peers that read slowly can fill all but the reserve. Half of that is therefore divided among the peers. */
+    /** A few slow readers can fill everything but the reserve, so half of the reserve is divided among the peers. */
     private boolean tryAcquireNonUrgent(int cost) {
         return shared.tryAcquireLeavingReserve(cost)
                 || (bytes() + cost <= guaranteedBytes && shared.tryAcquireLeavingHalfReserve(cost));
     }
 
-    /** The bytes that wait outside the urgent lane. */
+    /** The bytes queued outside the urgent lane. */
     long otherBytes() {
         synchronized (lock) {
             return bytes() - queues.get(SendPriority.URGENT).bytes;
         }
     }
 
-    /** The bytes that wait to be relayed. */
+    /** The bytes queued for relaying. */
     long foreignBytes() {
         synchronized (lock) {
             return queues.get(SendPriority.FOREIGN).bytes;
@@ -232,7 +232,7 @@ final class SendQueue {
         }
     }
 
-    /** Whether a frame waits for credit. */
+    /** Whether a frame is waiting for credit. */
     boolean lacksCredit() {
         synchronized (lock) {
             Queue queue = firstWaiting();
@@ -272,7 +272,7 @@ final class SendQueue {
     }
 
     private Queue firstWaiting() {
-        for (Queue queue : queues.values()) { // in the order of the lanes
+        for (Queue queue : queues.values()) { // in lane order
             if (!queue.frames.isEmpty()) {
                 return queue;
             }
@@ -284,7 +284,7 @@ final class SendQueue {
         final long limit;
         final Deque<OutFrame> frames = new ArrayDeque<>(4);
         long bytes;
-        int written; // of the first frame
+        int written; // bytes of the first frame already written
 
         Queue(long limit) {
             this.limit = limit;

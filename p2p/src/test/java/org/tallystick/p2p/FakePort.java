@@ -51,7 +51,7 @@ final class FakePort {
 
     private static final Duration STEP = Duration.ofMillis(50);
 
-    /** Hears the first ledger. */
+    /** The first ledger's listener. */
     final RecordingListener listener = new RecordingListener();
 
     /** The hosts of {@link #connectFrom} with which TLS has begun, in that order. */
@@ -157,7 +157,7 @@ final class FakePort {
         return link;
     }
 
-    /** Lets a new port answer at an address that is being dialled. */
+    /** Simulates a new port responding at an address that is being dialled. */
     FakeLink answer(InetSocketAddress address) {
         return answer(address, newPortKey(), /* isDirect= */ true);
     }
@@ -166,7 +166,7 @@ final class FakePort {
         return new FakeLink(this, linkTo(address), address, there, isDirect);
     }
 
-    /** Lets a port that has a direct link already answer at a further address that is being dialled. */
+    /** Simulates a port that already has a direct link responding at another address that is being dialled. */
     void answerAgain(InetSocketAddress address, PublicKey there) {
         PeerLink link = linkTo(address);
         link.install(new EmbeddedChannel(), address, ChannelInboundHandlerAdapter::new);
@@ -184,7 +184,7 @@ final class FakePort {
         return new PeerLink(manager, runtime::nanoTime, target);
     }
 
-    /** The addresses at which an attempt is under way. */
+    /** The addresses with a connection attempt in progress. */
     List<InetSocketAddress> dialling() {
         return new ArrayList<>(dialled.keySet());
     }
@@ -216,7 +216,7 @@ final class FakePort {
         }
     }
 
-    /** Runs each task at once. */
+    /** Runs each task immediately. */
     private static final class InlineRuntime implements NodeRuntime {
         private final Random random = new Random(1);
         long nanos;

@@ -114,7 +114,7 @@ class PeerSearchTest {
         peer.sendSegment(channel, FrameType.PEERS.code(), addresses);
     }
 
-    /** A peer that answers at any number of addresses, so that none of them ever fails. */
+    /** A peer that responds at any number of addresses, so that none of them ever fails. */
     private final class MultiAddressPeer {
         private final PublicKey key = port.newPortKey();
         private final FakeLink link = port.accept(key, /* isDirect= */ true);

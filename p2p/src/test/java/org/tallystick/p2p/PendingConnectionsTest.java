@@ -15,7 +15,7 @@ class PendingConnectionsTest {
     private static final String MANY_NETWORKS = "127.%d.0.1";
     private static final int HELLO_BYTES = 500;
 
-    /** Time enough for one more handshake to begin. */
+    /** Long enough for one more handshake to start. */
     private static final Duration TURN = Duration.ofMillis(200);
 
     private final FakePort port = new FakePort(TransportLimits.DEFAULT.withMaxHandshakes(8));

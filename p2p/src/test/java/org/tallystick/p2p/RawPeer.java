@@ -120,7 +120,7 @@ final class RawPeer implements AutoCloseable {
                 (X509Certificate) socket.getSession().getPeerCertificates()[0]);
     }
 
-    /** Greets, and waits until the link is up, whichever side has the say. */
+    /** Sends the hello and waits until the link is up, whichever side decides. */
     RawPeer link() throws Exception {
         return link(hello());
     }

@@ -56,7 +56,7 @@ class ResumptionTest extends TransportTestBase {
                     transport()
                             .bootstrap(List.of(new InetSocketAddress(server.getInetAddress(), server.getLocalPort()))));
             try (SSLSocket first = (SSLSocket) server.accept()) {
-                assertThat(first.getInputStream().read()).isZero(); // the length of its hello begins with it
+                assertThat(first.getInputStream().read()).isZero(); // the first byte of the hello's length prefix
             }
             forgetKey();
             for (int i = 0; i < 3; i++) {

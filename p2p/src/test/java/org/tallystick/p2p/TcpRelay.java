@@ -57,7 +57,7 @@ final class TcpRelay implements AutoCloseable {
                 to.getOutputStream().write(buffer, 0, swallows ? 0 : size);
             }
         } catch (IOException closed) {
-            // the other end is not told
+            // the other end is not notified
         }
     }
 

@@ -65,7 +65,7 @@ public class ExecutionBenchmark {
         changes = ledger.execute(block).changes();
     }
 
-    /** Three hashes for each change. */
+    /** Three hashes per state change. */
     @Benchmark
     @OperationsPerInvocation(BLOCK)
     public byte[] rawHashes() {

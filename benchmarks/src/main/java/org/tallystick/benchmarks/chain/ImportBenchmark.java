@@ -144,7 +144,7 @@ public class ImportBenchmark {
         return importer.head();
     }
 
-    /** Bare verification by the library, in batches. */
+    /** Raw batch verification with this library. */
     @Benchmark
     @OperationsPerInvocation(SIZE)
     public void rawBatch() throws ExecutionException, InterruptedException {
@@ -152,7 +152,7 @@ public class ImportBenchmark {
         skipBlocks();
     }
 
-    /** Bare verification by the native provider. */
+    /** Raw verification with the native provider. */
     @Benchmark
     @OperationsPerInvocation(SIZE)
     public void rawCorretto() throws ExecutionException, InterruptedException {
@@ -160,7 +160,7 @@ public class ImportBenchmark {
         skipBlocks();
     }
 
-    /** Bare verification by BouncyCastle. */
+    /** Raw verification with BouncyCastle. */
     @Benchmark
     @OperationsPerInvocation(SIZE)
     public void rawBouncyCastle() throws ExecutionException, InterruptedException {
@@ -169,7 +169,7 @@ public class ImportBenchmark {
     }
 
     private void skipBlocks() {
-        blocks.clear(); // in this fork nothing is imported
+        blocks.clear(); // this fork imports nothing
     }
 
     private boolean verifyNatively(int from, int to) throws GeneralSecurityException {

@@ -136,7 +136,7 @@ public class VoucherBenchmark {
         return ledger.call(plain, block);
     }
 
-    /** Runs the loaded contract, with the account rules around each call. */
+    /** Runs the loaded contract, applying the account rules to each call. */
     @Benchmark
     @OperationsPerInvocation(BLOCK)
     public Execution call() {

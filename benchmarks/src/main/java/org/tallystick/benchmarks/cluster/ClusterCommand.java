@@ -26,7 +26,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The command behind {@code examples/cluster.sh}; {@code --help} explains it. */
+/** Implements {@code examples/cluster.sh}; see {@code --help} for usage. */
 @Command(
         name = "cluster",
         version = "Tallystick cluster 0.1.0-SNAPSHOT",
@@ -169,7 +169,7 @@ public final class ClusterCommand implements Callable<Integer> {
             names = {"-V", "--version"},
             versionHelp = true,
             description = "Print the version and exit.")
-    @SuppressWarnings("UnusedVariable") // picocli acts on the option
+    @SuppressWarnings("UnusedVariable") // picocli handles the option
     private boolean version;
 
     private ClusterCommand() {}

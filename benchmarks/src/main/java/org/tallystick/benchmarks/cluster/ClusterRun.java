@@ -141,7 +141,7 @@ final class ClusterRun implements AutoCloseable {
                 dispatcher, factory, List.of(slot), List.<Call<?>>of(call).iterator(), START_TIMEOUT);
     }
 
-    /** Slots with the sequence numbers that the ledger expects: lane 0 of every account, then lane 1, and so on. */
+    /** Creates slots at the next expected sequence numbers: lane 0 of every account, then lane 1, and so on. */
     private List<Slot> slots(List<LoadAccount> of, int lanes) throws ClusterException, InterruptedException {
         List<Slot> slots = new ArrayList<>();
         for (int lane = 0; lane < lanes; lane++) {

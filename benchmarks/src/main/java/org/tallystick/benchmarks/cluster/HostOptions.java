@@ -10,7 +10,7 @@ import org.tallystick.benchmarks.cluster.host.Host;
 import org.tallystick.benchmarks.cluster.node.Placement;
 import picocli.CommandLine.Option;
 
-/** The options that put nodes and load on other machines. */
+/** Options for running the nodes and the load generator on remote machines. */
 public final class HostOptions {
     @Option(
             names = "--hosts",

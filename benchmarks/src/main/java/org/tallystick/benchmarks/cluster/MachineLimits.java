@@ -40,7 +40,7 @@ record MachineLimits(
     private static final long MAX_PROBE_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long CHECKS_WINDOW = Duration.ofMillis(200).toNanos();
 
-    /** To the client's node and back, proposal, notarize, finalize. */
+    /** The round trip between client and node, plus proposal, notarize and finalize. */
     private static final int HOPS = 5;
 
     /** Proposal, notarize and finalize. */

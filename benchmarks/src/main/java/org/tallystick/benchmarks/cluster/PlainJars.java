@@ -43,7 +43,7 @@ final class PlainJars {
             try (InputStream in = Files.newInputStream(path)) {
                 manifest = new Manifest(in);
             }
-            manifest.getEntries().clear(); // the digests of the classes
+            manifest.getEntries().clear(); // drops the per-class digests
             try (OutputStream out = Files.newOutputStream(path)) {
                 manifest.write(out);
             }

@@ -12,7 +12,7 @@ import org.tallystick.benchmarks.cluster.node.NodeHandle;
 final class Progress implements AutoCloseable {
     private static final long REFRESH_MILLIS = 250;
 
-    /** One less than a terminal has columns, since a line that wraps could not be redrawn. */
+    /** The terminal width minus one, because a wrapped line cannot be redrawn. */
     private static final int WIDTH = 79;
 
     private final Cluster cluster;

@@ -22,8 +22,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Runs the whole cluster command on another machine, for {@code --load-on}. Its progress comes back on standard error. Standard
- * output has the summary, a line {@value #RESULT_FOLLOWS}, and the JSON.
+ * Runs the entire cluster command on a remote machine, for {@code --load-on}. Progress is reported on standard error. Standard
+ * output carries the summary, a {@value #RESULT_FOLLOWS} line, and the JSON result.
  */
 final class RemoteLoadRunner {
     private static final String RESULT_FOLLOWS = "-- result --";
@@ -33,7 +33,7 @@ final class RemoteLoadRunner {
 
     private RemoteLoadRunner() {}
 
-    /** Runs the command as it was parsed here, and returns its exit status. */
+    /** Runs the command with the locally parsed options and returns its exit status. */
     static int run(String command, ParseResult parsed, ClusterOptions options, PrintWriter out)
             throws IOException, InterruptedException {
         try (HostSession session = HostSession.open(command, ProgramJars.ofThisJvm(), Redirect.INHERIT)) {

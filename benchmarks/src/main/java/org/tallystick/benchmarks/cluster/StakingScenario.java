@@ -33,7 +33,7 @@ record StakingScenario(OpenNetwork network, LocalCluster local, Cluster cluster)
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final long POLL_MS = 250;
 
-    /** Registers the last node and delegates to the first, unless an earlier run has; returns when no round is due. */
+    /** Registers the last node and delegates to the first, unless an earlier run did so; blocks until no round is due. */
     void elect() throws ClusterException, InterruptedException {
         int last = local.size() - 1;
         Summary before = summary();

@@ -1,2 +1,2 @@
-/** A cluster of node processes on this machine under load, and what {@code cluster.sh} reports of it. */
+/** Load-tests a local cluster of node processes and produces the {@code cluster.sh} report. */
 package org.tallystick.benchmarks.cluster;

@@ -41,7 +41,7 @@ public class BlockCodecBenchmark {
         hashes = new TransactionHashes(transactions.get(0));
     }
 
-    /** The digests of the id and the leaf of each. */
+    /** Computes the id and leaf digests of each transaction. */
     @Benchmark
     @OperationsPerInvocation(SIZE)
     public byte[] rawTwoHashes() {

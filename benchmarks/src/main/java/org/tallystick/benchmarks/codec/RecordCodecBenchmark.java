@@ -50,7 +50,7 @@ public class RecordCodecBenchmark {
                 .toBytes();
     }
 
-    /** Encodes from the schema. */
+    /** Schema-driven encoding. */
     @Benchmark
     public Bytes encodeRecord() {
         return codec.encode(transfer);
@@ -62,7 +62,7 @@ public class RecordCodecBenchmark {
         return handwritten(transfer);
     }
 
-    /** Decodes from the schema. */
+    /** Schema-driven decoding. */
     @Benchmark
     public Object decodeRecord() throws MalformedException {
         return codec.call(encoded);

@@ -41,7 +41,7 @@ public class TransactionCodecBenchmark {
         badLength = Bytes.wrap(malformed);
     }
 
-    /** The digests of its id and its leaf. */
+    /** Computes the transaction's id and leaf digests. */
     @Benchmark
     public byte[] rawTwoHashes() {
         return hashes.compute();

@@ -24,7 +24,7 @@ final class TransactionHashes {
         ofLeaf = Arrays.copyOf(transaction.bytes().toArray(), LEAF_TAG_BYTES + transaction.size());
     }
 
-    /** Computes both, and returns the second. */
+    /** Computes both digests and returns the second. */
     byte[] compute() {
         digest.update(ofId);
         Sha256.finish(digest, hash, 0);

@@ -1,2 +1,2 @@
-/** Encoding, decoding and rejecting. */
+/** Benchmarks for encoding, decoding and rejecting malformed input. */
 package org.tallystick.benchmarks.codec;

@@ -17,8 +17,8 @@ interface BenchmarkVariant {
     /**
      * Starts a new cluster and measures it.
      *
-     * @param options of the command {@code cluster}, with spaces between them
-     * @throws IOException also if the cluster's own check fails
+     * @param options space-separated options for the {@code cluster} command
+     * @throws IOException on an I/O error, or if the cluster's self-check fails
      */
     ClusterResult run(String options) throws IOException, InterruptedException;
 

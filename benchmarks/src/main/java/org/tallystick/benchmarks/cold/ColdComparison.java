@@ -60,7 +60,7 @@ final class ColdComparison {
         return goal.isRelative() ? median / Median.of(samples(goal, before)) : median;
     }
 
-    /** The goals that were not reached. */
+    /** The goals that were not met. */
     List<Goal> missed() {
         return Arrays.stream(Goal.values())
                 .filter(goal -> !goal.isMetBy(value(goal)))

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.cold;
 
-/** A load on four nodes that have just been started. */
+/** A workload on four freshly started nodes. */
 enum Scenario {
     /** The defaults of {@code cluster.sh}. */
     DEFAULT("--clients 50 --warmup 20s --duration 30s"),
@@ -15,7 +15,7 @@ enum Scenario {
         this.options = options;
     }
 
-    /** The options of the command {@code cluster}. */
+    /** The options for the {@code cluster} command. */
     String options() {
         return options;
     }

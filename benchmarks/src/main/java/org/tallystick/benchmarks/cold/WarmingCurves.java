@@ -17,10 +17,10 @@ import org.tallystick.benchmarks.lab.Chart;
 record WarmingCurves(Map<String, ClusterResult> runs, int seconds) {
     private static final int FIRST_MINUTE = 60;
 
-    /** The last seconds of a run, which count as its warm state. */
+    /** The number of seconds at the end of a run that count as warmed up. */
     private static final int WARM = 30;
 
-    /** The seconds that a point of the chart stands for. */
+    /** Seconds per chart point. */
     private static final int STEP = 10;
 
     private static final String BOUND = "bound.bare_provider_tps";
@@ -57,7 +57,7 @@ record WarmingCurves(Map<String, ClusterResult> runs, int seconds) {
         return chart.svg();
     }
 
-    /** The whole result of each run, by its name. */
+    /** The full result of each run, keyed by name. */
     Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
         runs.forEach((name, run) -> fields.put(name, run.fields()));

@@ -34,7 +34,7 @@ public class BatchVerifyBenchmark {
     private static final int KEYS = 3 * Ed25519Verifier.CACHED_KEYS / ROUND * ROUND;
     private static final int KNOWN = Ed25519Verifier.CACHED_KEYS / ROUND * ROUND - ROUND; // nearly the cache capacity
 
-    /** Signatures in a batch. */
+    /** Signatures per batch. */
     @Param({"4", "8", "16", "32", "64"})
     public int size;
 
@@ -52,7 +52,7 @@ public class BatchVerifyBenchmark {
     public void prepare() {
         checks = SignatureChecks.of(KEYS);
         oneBad = new ArrayList<>(checks.subList(0, ROUND));
-        for (int i = 1; i < ROUND; i += size) { // one in each batch
+        for (int i = 1; i < ROUND; i += size) { // one per batch
             SignatureCheck good = oneBad.get(i);
             oneBad.set(i, new SignatureCheck(good.key(), Bytes.utf8("another message"), good.signature()));
         }
@@ -69,7 +69,7 @@ public class BatchVerifyBenchmark {
         return next;
     }
 
-    /** BouncyCastle's bare verification, one by one. */
+    /** Raw BouncyCastle verification, one signature at a time. */
     @Benchmark
     @OperationsPerInvocation(ROUND)
     public boolean rawBouncyCastle() {
@@ -97,7 +97,7 @@ public class BatchVerifyBenchmark {
         return verify(warmVerifier, checks.subList(from, from + ROUND));
     }
 
-    /** One signature of each batch is bad. */
+    /** Each batch contains one invalid signature. */
     @Benchmark
     @OperationsPerInvocation(ROUND)
     public boolean batchWithOneBad() {

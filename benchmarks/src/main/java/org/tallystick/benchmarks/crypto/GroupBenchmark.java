@@ -18,7 +18,7 @@ import org.tallystick.contract.group.Group.Element;
 import org.tallystick.contract.group.Group.Scalar;
 import org.tallystick.model.Bytes;
 
-/** The operations of {@link Group} on one thread, from which their prices are set. */
+/** Single-threaded benchmarks of the {@link Group} operations, used to calibrate their prices. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -26,7 +26,7 @@ import org.tallystick.model.Bytes;
 @Measurement(iterations = 3, time = 1)
 @Fork(1)
 public class GroupBenchmark {
-    /** With the default limits: just under a million, and then one transaction of a million. */
+    /** With the default limits: just under a million units, plus one last transaction of a million. */
     private static final int UNITS_OF_A_FULL_BLOCK = 2_000_000;
 
     private final Group group = Group.unmetered();
@@ -38,7 +38,7 @@ public class GroupBenchmark {
     private final List<Element> fifty = Collections.nCopies(50, computed);
     private final List<Bytes> fiftySums = Collections.nCopies(50, encoding);
 
-    /** Decoding, with the check of the order. */
+    /** Decoding, including the order check. */
     @Benchmark
     public Optional<Element> element() {
         return group.element(encoding);
@@ -50,7 +50,7 @@ public class GroupBenchmark {
         return group.combine(group.generator(), x, decoded, y);
     }
 
-    /** The multiple of an element without tables. */
+    /** Scalar multiplication without precomputed tables. */
     @Benchmark
     public Element multiplyComputed() {
         return group.multiply(computed, x);
@@ -68,13 +68,13 @@ public class GroupBenchmark {
         return group.accumulate(fiftySums, fifty);
     }
 
-    /** The slowest of the cheap operations on scalars. */
+    /** The slowest of the cheap scalar operations. */
     @Benchmark
     public String decimal() {
         return group.decimal(x);
     }
 
-    /** As many decodings as one block can pay for, in a JVM that has just started. */
+    /** As many decodings as fit in one block's budget, on a cold JVM. */
     @Benchmark
     @BenchmarkMode(Mode.SingleShotTime)
     @OutputTimeUnit(TimeUnit.MILLISECONDS)

@@ -65,13 +65,13 @@ public class SignBenchmark {
         return corretto.sign(next());
     }
 
-    /** A transaction's or a vote's signature. */
+    /** Signs a transaction or a vote. */
     @Benchmark
     public Bytes sign() {
         return signer.sign(next());
     }
 
-    /** The same with the native provider. */
+    /** Signs with the native provider. */
     @Benchmark
     public Bytes signNative() {
         return nativeSigner.sign(next());

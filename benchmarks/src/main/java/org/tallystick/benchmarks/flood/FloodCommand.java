@@ -47,7 +47,7 @@ public final class FloodCommand implements Callable<Integer> {
     private static final int CLIENTS = 200;
     private static final double MIN_RATIO = 0.9;
 
-    /** The target is out of reach, so that the price does not change what is measured. */
+    /** The target is unreachable, so that price changes do not affect the measurement. */
     private static final Economy.FeeTerms TERMS = new Economy.FeeTerms(1, 1_000, 4, 1_000_000_000_000L, 10_000);
 
     @Option(
@@ -166,7 +166,7 @@ public final class FloodCommand implements Callable<Integer> {
     /** Measures the cost of the flood on four otherwise idle nodes. This is less sensitive to machine load than the rates are. */
     private static Map<String, Object> floodAlone(FloodProcess flood, Duration window)
             throws IOException, InterruptedException {
-        TimeUnit.SECONDS.sleep(window.toSeconds()); // the last transfers become final
+        TimeUnit.SECONDS.sleep(window.toSeconds()); // wait for the last transfers to become final
         Totals before = flood.set(true);
         Duration cpuBefore = ProcessUsage.cpu(ProcessHandle.current());
         TimeUnit.SECONDS.sleep(window.toSeconds());

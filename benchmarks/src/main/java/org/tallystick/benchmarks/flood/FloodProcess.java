@@ -17,7 +17,7 @@ final class FloodProcess implements AutoCloseable {
     record Totals(long ofPeers, long ofClients, long bannedKeys, Duration cpu) {
         static final Totals NONE = new Totals(0, 0, 0, Duration.ZERO);
 
-        /** These totals, and what was added between two others. */
+        /** Returns these totals plus the increase from {@code from} to {@code to}. */
         Totals plus(Totals from, Totals to) {
             return new Totals(
                     ofPeers + to.ofPeers - from.ofPeers,

@@ -64,7 +64,7 @@ public final class FloodProgram {
         this.chainId = chainId;
     }
 
-    /** Takes chain id, the node's key and port, the gateway, a funded account's key, and the rates of peers and clients. */
+    /** Arguments: chain id, node key and port, gateway, a funded account's key, and the peer and client rates. */
     public static void main(String[] arguments) throws IOException {
         FloodProgram flood = new FloodProgram(Hash.fromHex(arguments[0]));
         NodeId victim = new NodeId(PublicKey.parse(arguments[1]));
@@ -131,7 +131,7 @@ public final class FloodProgram {
         return spam.get(Math.floorMod(next.getAndIncrement(), spam.size()));
     }
 
-    /** A peer comes back at most once a second, since new keys would otherwise cost the attackers more than the node. */
+    /** A peer reconnects at most once per second; otherwise new keys would cost the attackers more than the node. */
     private void startPeer(HostilePeer peer, List<SpamTransaction> spam, int perSecond) {
         AtomicLong renewed = new AtomicLong(System.nanoTime());
         start(perSecond, sentByPeers, () -> {

@@ -58,7 +58,7 @@ final class HostilePeer implements NetworkListener, AutoCloseable {
         return true;
     }
 
-    /** False while there is no connection. */
+    /** Returns false while disconnected. */
     boolean push(Hash id, byte[] transaction) {
         if (isConnected) {
             network.push(List.of(victim), Topic.TRANSACTIONS, id, transaction);

@@ -14,7 +14,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Clients that each send one transfer after another through a node, and pay for them. */
+/** Fee-paying clients, each of which submits transfers sequentially through a node. */
 final class PayingLoad implements AutoCloseable {
     private final AtomicLong finals = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
@@ -46,7 +46,7 @@ final class PayingLoad implements AutoCloseable {
         return (finals.get() - before) * 1e9 / (System.nanoTime() - startTime);
     }
 
-    /** The clients that have ended because a transfer did not succeed. */
+    /** The number of clients that stopped because a transfer failed. */
     long failures() {
         return failures.get();
     }

@@ -1,2 +1,2 @@
-/** Measures what a flood by accounts without funds costs the paying accounts of an open network. */
+/** Measures how a flood from unfunded accounts affects the fee-paying accounts of an open network. */
 package org.tallystick.benchmarks.flood;

@@ -17,7 +17,7 @@ import org.tallystick.projection.Town;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Measures how much of its throughput a ledger keeps while one node serves HTTP, a projection or attachments. */
+/** Measures how much throughput a ledger retains while one node serves HTTP, a projection or attachments. */
 @Command(
         name = "gateway",
         description = {
@@ -38,7 +38,7 @@ public final class GatewayBenchCommand implements Callable<Integer> {
     /** The rate limiter allows a burst of five seconds of work. A flood is measured after it has used that burst. */
     private static final Duration FLOOD_SETTLING = Duration.ofSeconds(7);
 
-    /** The attacks of the warm-up come from other addresses, so that the measured ones begin with full budgets. */
+    /** Warm-up attacks use different addresses, so that the measured attacks start with full budgets. */
     private static final int FIRST_WARM_UP_ADDRESS = 102;
 
     private static final int FIRST_MEASURED_ADDRESS = 2;
@@ -117,7 +117,7 @@ public final class GatewayBenchCommand implements Callable<Integer> {
         }
     }
 
-    /** Each attack comes from an address of its own. */
+    /** Each attack uses a separate source address. */
     private AutoCloseable start(GatewayAttacks.Kind attack, int firstAddress) throws Exception {
         return new GatewayAttacks(gateway, nodes.first, firstAddress + attack.ordinal()).start(attack);
     }
@@ -159,7 +159,7 @@ public final class GatewayBenchCommand implements Callable<Integer> {
         }
     }
 
-    /** Starts a projection, and waits until it has caught up with all blocks so far. */
+    /** Starts a projection and waits until it has caught up with the chain. */
     private Projection synchronizedProjection(Postgres postgres) throws InterruptedException {
         Projection projection = SqlProjection.into(postgres.source());
         projection.start(nodes.first);

@@ -11,7 +11,7 @@ import org.tallystick.projection.SqlProjection;
 
 /** The process that {@link ProjectionKills} kills: one node under load, with a projection into PostgreSQL. */
 final class ProjectingNode {
-    /** The environment variable with the JDBC URL, which holds a password. */
+    /** The environment variable for the JDBC URL, which contains a password. */
     static final String DATABASE = "DATABASE";
 
     private static final int TRANSFERS_PER_SECOND = 2_000;

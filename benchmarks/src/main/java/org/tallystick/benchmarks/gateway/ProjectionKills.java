@@ -36,7 +36,7 @@ final class ProjectionKills implements Callable<Integer> {
     private static final Duration MAX_CATCH_UP = Duration.ofMinutes(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    /** The first byte of a balance's key in the state of the token contract. The query puts it in front of each row. */
+    /** The first byte of a balance key in the token contract's state. The query prepends it to each row. */
     private static final int BALANCE_KEY_PREFIX = 1;
 
     private static final String BALANCES_QUERY =
@@ -99,7 +99,7 @@ final class ProjectionKills implements Callable<Integer> {
         node.kill();
     }
 
-    /** Waits until a projection has all blocks of its node, and throws if that takes more than five minutes. */
+    /** Waits for a projection to catch up with its node; times out after five minutes. */
     static void awaitSynchronized(Projection projection) throws InterruptedException {
         long startTime = System.nanoTime();
         while (projection.lag().blocks() > 0) {
@@ -135,7 +135,7 @@ final class ProjectionKills implements Callable<Integer> {
         return balances.stream().sorted().toList();
     }
 
-    /** The transaction id of each transfer, in the order of the chain. */
+    /** The transaction id of each transfer, in chain order. */
     private static List<String> transfersInBlocks(Ledger ledger) {
         return LongStream.rangeClosed(1, ledger.head().height())
                 .mapToObj(height -> ledger.chain().block(height).join().orElseThrow())

@@ -40,7 +40,7 @@ public final class RawHttp implements AutoCloseable {
         host = gateway.getAuthority();
     }
 
-    /** Runs clients on threads of their own until the result is closed. Closing throws if a client has failed. */
+    /** Runs each client on its own thread until the returned handle is closed. Closing throws if a client failed. */
     static AutoCloseable clients(int count, Client client) {
         ExecutorService threads = Executors.newFixedThreadPool(count);
         List<Future<Object>> results = IntStream.range(0, count)
@@ -61,13 +61,13 @@ public final class RawHttp implements AutoCloseable {
         socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Sends a request, such as {@code GET /v1/status}, with one more header line and a body in ASCII. */
+    /** Sends a request, such as {@code GET /v1/status}, with one extra header line and an ASCII body. */
     void send(String request, String header, String json) throws IOException {
         write(request + " HTTP/1.1\r\n" + header + "\r\nHost: " + host
                 + "\r\nContent-Type: application/json\r\nContent-Length: " + json.length() + "\r\n\r\n" + json);
     }
 
-    /** Sends a request, and returns the body of the response. */
+    /** Sends a request and returns the response body. */
     public String exchange(String request, String header, String json) throws IOException {
         send(request, header, json);
         if (in == null) {
@@ -76,7 +76,7 @@ public final class RawHttp implements AutoCloseable {
         return readBody(readContentLength());
     }
 
-    /** Reads the head of a response. Without a length it gives 1, so that reading the body notices a closed connection. */
+    /** Reads the response headers. Returns 1 if there is no length, so that reading the body detects a closed connection. */
     private int readContentLength() throws IOException {
         int length = 1;
         for (String line = in.readLine(); line != null && !line.isEmpty(); line = in.readLine()) {

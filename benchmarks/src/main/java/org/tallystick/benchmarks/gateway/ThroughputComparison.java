@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * <p>Loads and disturbances are handed over running, and are closed at the end of their window. Not thread-safe.
  */
 final class ThroughputComparison {
-    /** Enough for a load to reach its full rate. */
+    /** Long enough for a workload to ramp up to its full rate. */
     static final Duration SHORT_SETTLING = Duration.ofSeconds(1);
 
     private static final Duration WINDOW = Duration.ofSeconds(8);
@@ -37,17 +37,17 @@ final class ThroughputComparison {
         this.nodes = nodes;
     }
 
-    /** Lets a load run for a time and one more window, and discards the result. */
+    /** Runs a workload for the given time plus one window, and discards the result. */
     void warmUp(AutoCloseable load, Duration time) throws Exception {
         measure(load, time);
     }
 
-    /** Measures the undisturbed window that precedes the next comparison. */
+    /** Measures the baseline window for the next comparison. */
     void measureBaseline(Duration settling) throws Exception {
         baselineRate = measure(nodes.embedded(UNTHROTTLED), settling).rate();
     }
 
-    /** Prints the throughput of other clients, which run instead of the embedded ones. */
+    /** Runs the given clients instead of the embedded ones and prints their throughput. */
     void withOtherClients(String label, AutoCloseable clients) throws Exception {
         compare(label, measure(clients, SHORT_SETTLING));
     }

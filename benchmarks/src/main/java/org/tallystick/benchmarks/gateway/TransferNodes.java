@@ -50,7 +50,7 @@ import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.projection.Grants;
 import org.tallystick.schema.ValueJson;
 
-/** Validators in this process, on RocksDB and real sockets, and 200 clients that send transfers to the first. */
+/** In-process validators on RocksDB and real sockets, with 200 clients that send transfers to the first validator. */
 final class TransferNodes implements AutoCloseable {
     static final int CLIENTS = 200;
 
@@ -64,7 +64,7 @@ final class TransferNodes implements AutoCloseable {
     /** A lane that the embedded clients of the same accounts do not use. */
     private static final int HTTP_LANE = 1_000;
 
-    /** The transfers that have become final so far. */
+    /** The number of transfers finalised so far. */
     final AtomicLong finals = new AtomicLong();
 
     final Ledger first;
@@ -175,7 +175,7 @@ final class TransferNodes implements AutoCloseable {
         });
     }
 
-    /** The same clients, each with a connection to the gateway. */
+    /** Runs the same clients over HTTP, each with its own gateway connection. */
     AutoCloseable overHttp(URI gateway) {
         String token = AccessToken.sign(
                         first.chainId(), gateway, payees.get(0), first.now().plus(TOKEN_VALIDITY), keys.get(0))
@@ -193,7 +193,7 @@ final class TransferNodes implements AutoCloseable {
         });
     }
 
-    /** A transfer of a client, as the JSON that the gateway takes. */
+    /** Builds a client's transfer in the gateway's JSON format. */
     private String signedTransfer(ContractCodec codec, int client, long sequence) {
         Transaction body = Transaction.builder(first.chainId(), payees.get(client))
                 .laneAndSequence(HTTP_LANE, sequence)

@@ -25,7 +25,7 @@ public final class BareDigests {
         }
     }
 
-    /** The native provider's digest. Where that provider is missing, only the benchmarks with this state fail. */
+    /** The native provider's digest. If the provider is unavailable, only the benchmarks that use this state fail. */
     @State(Scope.Thread)
     public static class OfCorretto {
         MessageDigest digest;

@@ -52,7 +52,7 @@ public class HashBenchmark {
         return bare.digest.digest(array);
     }
 
-    /** As the ledger hashes a value. */
+    /** Hashes a value the way the ledger does. */
     @Benchmark
     public Hash hash() {
         return Sha256.hash(bytes);

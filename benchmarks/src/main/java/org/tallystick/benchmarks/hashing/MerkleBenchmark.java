@@ -34,7 +34,7 @@ import org.tallystick.model.Hash;
 public class MerkleBenchmark {
     private static final int LEAF_BYTES = 256;
 
-    /** Leaves of the tree. */
+    /** The number of leaves. */
     @Param({"100", "1000", "10000"})
     public int leaves;
 
@@ -55,13 +55,13 @@ public class MerkleBenchmark {
                 .toList();
     }
 
-    /** The JDK's digests alone. */
+    /** Raw JDK digests only. */
     @Benchmark
     public byte[] rawJdk(BareDigests.OfJdk bare) throws DigestException {
         return digestAll(bare.digest);
     }
 
-    /** The native provider's digests alone. */
+    /** Raw native provider digests only. */
     @Benchmark
     public byte[] rawCorretto(BareDigests.OfCorretto bare) throws DigestException {
         return digestAll(bare.digest);

@@ -76,7 +76,7 @@ public final class CompareCommitsCommand implements Callable<Integer> {
         return JmhScore.read(result);
     }
 
-    /** Commits that are older than {@code bench.sh} have a script of their own for JMH. */
+    /** Commits that predate {@code bench.sh} have a separate JMH script. */
     private static List<String> jmhCommandOf(Path tree) {
         return Files.exists(tree.resolve("benchmarks/bench.sh"))
                 ? List.of("sh", "benchmarks/bench.sh", "jmh")

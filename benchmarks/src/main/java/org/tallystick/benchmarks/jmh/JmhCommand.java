@@ -88,7 +88,7 @@ public final class JmhCommand implements Callable<Integer> {
                 .result(result.toString());
     }
 
-    /** Each step has its own warm-up, and so its own run of JMH. The file of results holds those of all so far. */
+    /** Each step has its own warm-up, so it needs a separate JMH run. The result file accumulates all steps so far. */
     private void runHotPath(Options given, Path result) throws IOException, RunnerException {
         if (given.getIncludes().size() > 1) {
             throw new ParameterException(spec.commandLine(), HOT_PATH + " cannot be combined with other names.");

@@ -73,12 +73,12 @@ record JmhScore(
         return baseline.isBaseline() && baseline.suite.equals(suite) && baseline.parameters.equals(parameters);
     }
 
-    /** This speed in multiples of another. */
+    /** Returns the speed relative to another score. */
     double ratioTo(JmhScore other) {
         return isRate ? score / other.score : other.score / score;
     }
 
-    /** The microseconds that one operation takes. */
+    /** Microseconds per operation. */
     double micros() {
         String time = isRate ? unit.substring("ops/".length()) : unit.substring(0, unit.indexOf('/'));
         double unitMicros = switch (time) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 record Axis(double min, double max, boolean logarithmic) {
     private static final int TICKS = 5;
 
-    /** A little more than five powers of ten. */
+    /** Slightly more than five orders of magnitude. */
     private static final double FINE_UP_TO = 2e5;
 
     /** Creates an axis from the smallest positive value and the largest value. */
@@ -27,7 +27,7 @@ record Axis(double min, double max, boolean logarithmic) {
         return new Axis(low, high > low ? high : 10 * low, true);
     }
 
-    /** The same, ending at a round number. */
+    /** Returns this axis with its maximum rounded up. */
     Axis rounded() {
         return logarithmic ? this : new Axis(min, nice(max), false);
     }
@@ -38,7 +38,7 @@ record Axis(double min, double max, boolean logarithmic) {
         return Math.min(1, Math.max(0, part));
     }
 
-    /** Values that are marked. */
+    /** The tick values. */
     List<Double> ticks() {
         List<Double> ticks = new ArrayList<>();
         if (logarithmic) {
@@ -53,7 +53,7 @@ record Axis(double min, double max, boolean logarithmic) {
         return ticks;
     }
 
-    /** The same, with twice and five times each power of ten if the axis is logarithmic and has room for them. */
+    /** The tick values, plus 2 and 5 times each power of ten if the axis is logarithmic and has enough space. */
     List<Double> fineTicks() {
         if (!logarithmic || max > min * FINE_UP_TO) {
             return ticks();
@@ -64,7 +64,7 @@ record Axis(double min, double max, boolean logarithmic) {
                 .toList();
     }
 
-    /** The next number above that is 1, 2, 2.5, 5 or 10 times a power of ten. */
+    /** Rounds up to 1, 2, 2.5, 5 or 10 times a power of ten. */
     private static double nice(double value) {
         double power = Math.pow(10, Math.floor(Math.log10(value)));
         for (double step : new double[] {1, 2, 2.5, 5, 10}) {

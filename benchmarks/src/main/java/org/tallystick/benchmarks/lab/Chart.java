@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A line chart as SVG with a legend; each line has a colour and marks of its own. Axes begin at 0, unless they are
- * logarithmic. Limits are dashed lines across, the first of them the darkest.
+ * An SVG line chart with a legend; each series has its own colour and markers. Linear axes start at 0. Limits are drawn as
+ * dashed horizontal lines, the first one darkest.
  */
 public final class Chart {
     private static final int WIDTH = 720;
@@ -21,7 +21,7 @@ public final class Chart {
     private static final int TOP = 44;
     private static final int BOTTOM = 56;
 
-    /** Makes the stroke in the legend a dot, for a line of one point. */
+    /** Draws the legend entry as a dot, for a single-point series. */
     private static final String DOT =
             " stroke-linecap=\"round\" stroke-dasharray=\"0 99\" stroke-dashoffset=\"-12\" style=\"stroke-width:7\"";
 
@@ -43,19 +43,19 @@ public final class Chart {
     private Axis x = Axis.of(1, 1, false);
     private Axis y = Axis.of(1, 1, false);
 
-    /** An empty chart, with the names of its two axes. */
+    /** Creates an empty chart with the given axis labels. */
     public Chart(String title, String across, String up) {
         this.title = title;
         this.across = across;
         this.up = up;
     }
 
-    /** Adds a point to a line, which its first point creates. */
+    /** Adds a point to a series, creating the series if necessary. */
     public void add(String line, double across, double up) {
         lines.computeIfAbsent(line, unused -> new ArrayList<>()).add(new Point(across, up));
     }
 
-    /** Draws a line at some height; does nothing for 0. */
+    /** Draws a horizontal line at the given value; does nothing for 0. */
     public void limit(String name, double height) {
         if (height > 0) {
             limits.put(name, height);
@@ -69,7 +69,7 @@ public final class Chart {
         return this;
     }
 
-    /** Joins the points of a line in the order in which they were added, instead of from left to right. */
+    /** Connects the points of a series in insertion order instead of from left to right. */
     Chart inOrder() {
         inOrder = true;
         return this;
@@ -79,7 +79,7 @@ public final class Chart {
         return title;
     }
 
-    /** The chart as a document of its own, 720 by 420 units. */
+    /** Renders the chart as a standalone document of 720 by 420 units. */
     public String svg() {
         TreeSet<Double> allX = new TreeSet<>();
         TreeSet<Double> allY = new TreeSet<>(limits.values());

@@ -138,7 +138,7 @@ final class ClusterReportOptions {
         return failed > 0 ? ExitStatus.CANNOT_RUN : ExitStatus.of(good);
     }
 
-    /** Every workload with every size, skew and share of reads. */
+    /** All combinations of workload, size, skew and read ratio. */
     private List<WorkloadSpec> workloadSpecs() {
         List<Integer> transferSizes =
                 or(payloads, quick ? List.of(WorkloadSpec.DEFAULT_PAYLOAD) : List.of(0, 256, 1_024));

@@ -14,7 +14,7 @@ import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
  * @param workload the mix of calls and queries
  */
 record ClusterSeries(String engine, int nodes, WorkloadSpec workload) {
-    /** Runs a cluster, from the root of the checkout. */
+    /** The command that runs a cluster, relative to the checkout root. */
     static final List<String> COMMAND = List.of("sh", "benchmarks/bench.sh", "cluster");
 
     /**

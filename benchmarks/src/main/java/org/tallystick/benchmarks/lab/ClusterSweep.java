@@ -18,13 +18,13 @@ import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
  * then runs open loops at fractions of it. Clusters with existing results are skipped.
  */
 final class ClusterSweep {
-    /** Starting, funding, checking, and measuring the machine, in milliseconds. */
+    /** Time for startup, funding, checks and measuring the machine, in milliseconds. */
     private static final long CLUSTER_OVERHEAD_MILLIS = 20_000;
 
-    /** Before and after the measured window of a load, in milliseconds. */
+    /** Time spent outside a workload's measurement window, in milliseconds. */
     private static final long LOAD_OVERHEAD_MILLIS = 3_500;
 
-    /** Starts a command and waits for its end, adding what it prints to a file. */
+    /** Runs a command to completion, appending its output to a file. */
     interface Runner {
         int run(List<String> command, Path log) throws IOException, InterruptedException;
     }
@@ -44,7 +44,7 @@ final class ClusterSweep {
         this.progress = progress;
     }
 
-    /** All series, the small clusters first. */
+    /** All series, smallest clusters first. */
     static List<ClusterSeries> series(List<String> engines, List<Integer> nodes, List<WorkloadSpec> workloads) {
         List<ClusterSeries> all = new ArrayList<>();
         for (int n : nodes) {
@@ -55,7 +55,7 @@ final class ClusterSweep {
         return all;
     }
 
-    /** Runs what is missing; returns how many series could not be run. */
+    /** Runs the missing series; returns the number that could not be run. */
     int run() throws IOException, InterruptedException {
         Files.createDirectories(out.resolve("runs"));
         long each = settings.warmupMillis()

@@ -77,7 +77,7 @@ final class ClusterSweepReport {
 
     private ClusterSweepReport() {}
 
-    /** The report. Its first paragraph is {@code about}, which says how the results were measured. */
+    /** Builds the report. {@code about} is its first paragraph and describes how the results were measured. */
     static ResultPage of(Map<ClusterSeries, List<Map<String, Object>>> bySeries, String about) {
         List<Map<String, Object>> all = new ArrayList<>();
         List<Map<String, Object>> transfers = new ArrayList<>();
@@ -98,7 +98,7 @@ final class ClusterSweepReport {
         return new ResultPage("A cluster of processes on one machine", paragraphs, charts, COLUMNS, all);
     }
 
-    /** Latency against the throughput that was reached. In overload the curve may turn back, so it follows the load. */
+    /** Plots latency against achieved throughput. The curve can bend back under overload, so points are ordered by load. */
     private static Chart curve(ClusterSeries series, List<Map<String, Object>> results) {
         Chart chart = new Chart(series.text(), "requests completed per second", "latency, ms")
                 .logarithmic(false, true)
@@ -127,7 +127,7 @@ final class ClusterSweepReport {
         }
     }
 
-    /** For each number of nodes the peaks, and then for each payload the throughput and the latency. */
+    /** For each cluster size, charts the peaks, followed by throughput and latency per payload. */
     private static List<Chart> transferCharts(List<Map<String, Object>> results) {
         List<Chart> charts = new ArrayList<>();
         for (double nodes : valuesOf("nodes", results)) {

@@ -74,7 +74,7 @@ final class CompareReport {
         return charts;
     }
 
-    /** One line for each engine and list of faults; the mean over seeds. */
+    /** One series per engine and fault list, averaged over seeds. */
     private Chart overValidators(String title, String unit, String metric) {
         Chart chart = new Chart(title, "validators", unit);
         Map<Point, Double> means = results.stream()
@@ -84,7 +84,7 @@ final class CompareReport {
         return chart;
     }
 
-    @SuppressWarnings("unchecked") // as LabMeasurement writes it
+    @SuppressWarnings("unchecked") // the type that LabMeasurement writes
     private Chart distribution() {
         Chart chart = new Chart(
                 "Distribution of finality, without faults", "ms from proposal", "percent of blocks and nodes");
@@ -102,7 +102,7 @@ final class CompareReport {
         return chart;
     }
 
-    /** Where a result lies in a chart. Results that differ only in their seeds share a point. */
+    /** A result's position in a chart. Results that differ only in their seeds share a point. */
     private record Point(String line, double validators) {
         static Point of(Map<String, Object> result) {
             String faults = String.valueOf(result.get("faults"));

@@ -29,7 +29,7 @@ final class DelayBound {
         return samples.quantile(0.5);
     }
 
-    /** When each node has a leader's block final. */
+    /** The time at which each node finalises the given leader's block. */
     private long[] finality(int leader) {
         long[] voted = new long[validators];
         for (int node = 0; node < validators; node++) {

@@ -18,9 +18,9 @@ final class Engines {
     }
 
     /**
-     * The engine with a name.
+     * Looks up an engine by name.
      *
-     * @throws IllegalArgumentException with all names, if there is none
+     * @throws IllegalArgumentException if the name is unknown; the message lists the valid names
      */
     static SimEngine named(String name) {
         return ALL.stream()

@@ -125,7 +125,7 @@ final class ExploreCommand implements Callable<Integer> {
         }
     }
 
-    /** Whether one validator more is faulty than the engine tolerates. */
+    /** Whether there is one more faulty validator than the engine tolerates. */
     private boolean exceedsTolerance() {
         return byzantine.equals("f+1");
     }

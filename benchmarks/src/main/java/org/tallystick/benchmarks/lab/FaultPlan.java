@@ -13,14 +13,14 @@ import org.tallystick.testkit.sim.fault.FaultCatalogue;
 import org.tallystick.testkit.sim.fault.FaultType;
 
 /**
- * The faults of one measured run.
+ * The faults injected into one measured run.
  *
  * @param twins the number of validators that have a twin
- * @param byzantine the behaviour of each further Byzantine validator
- * @param faults the faults of machines and of the network, with their times
+ * @param byzantine the behaviour of each additional Byzantine validator
+ * @param faults the scheduled machine and network faults
  */
 record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
-    /** The first start of a ledger may need all validators, so a fault without a time begins after it. */
+    /** A ledger's first startup may need all validators, so by default a fault starts after that. */
     private static final long DEFAULT_START_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long FAULT_SEED_BOUND = 1L << 62;
@@ -47,7 +47,7 @@ record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
         return new FaultPlan(parser.twins, parser.byzantine, parser.faults);
     }
 
-    /** Collects the entries of a list. */
+    /** Parses the entries of a fault list. */
     private static final class Parser {
         private final SimEngine engine;
         private final int validators;
@@ -110,7 +110,7 @@ record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
             return nextVictim--;
         }
 
-        /** The number after the equals sign; 1 without one. */
+        /** Parses the number after the equals sign; defaults to 1. */
         private static int count(String text) {
             int equals = text.indexOf('=');
             int count = equals < 0 ? 1 : DurationParser.parseInteger(text, text.substring(equals + 1));

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The settings of a simulated run, with real processes. */
+/** Runs real processes with the same settings as a simulation. */
 @Command(
         name = "cluster",
         sortOptions = false,

@@ -18,10 +18,10 @@ import org.tallystick.testkit.sim.SimRun;
 
 /** Runs one simulation and reports its metrics. */
 final class LabMeasurement {
-    /** Which percentiles of finality are reported. */
+    /** The reported percentiles of the time to finality. */
     static final int[] PERCENTILES = {0, 5, 10, 25, 50, 75, 90, 95, 99, 100};
 
-    /** The simulator marks violations of liveness with this word. All others violate safety. */
+    /** The simulator's tag for liveness violations. All others are safety violations. */
     private static final String LIVENESS = "LIVENESS";
 
     private static final double NANOS_PER_MILLI = 1e6;
@@ -113,7 +113,7 @@ final class LabMeasurement {
         return all;
     }
 
-    /** With the names that the cluster command gives them in {@code finality_ms}. */
+    /** Uses the same keys as the cluster command's {@code finality_ms}. */
     private Map<String, Object> receiptPercentiles() {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (int percent : WanComparison.PERCENTILES) {

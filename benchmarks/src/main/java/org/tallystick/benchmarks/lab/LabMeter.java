@@ -67,12 +67,12 @@ final class LabMeter implements SimProbe {
         busyNanos = cluster.scheduler().now();
     }
 
-    /** Nanoseconds from a proposal to its being final on one honest node, for all blocks and nodes. */
+    /** Nanoseconds from proposal to finality, with one sample per block and honest node. */
     Samples finality() {
         return finality;
     }
 
-    /** Nanoseconds from a client's first try to its receipt. */
+    /** Nanoseconds from a client's first attempt to its receipt. */
     Samples receipts() {
         return receipts;
     }

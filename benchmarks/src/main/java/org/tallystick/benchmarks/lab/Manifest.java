@@ -88,7 +88,7 @@ record Manifest(
         return longest;
     }
 
-    /** The run in the simulator. */
+    /** Builds the simulator scenario for this run. */
     Scenario scenario() {
         SimEngine sim = Engines.named(engine);
         FaultPlan plan = FaultPlan.parse(faults, sim, validators, durationNanos, seed);

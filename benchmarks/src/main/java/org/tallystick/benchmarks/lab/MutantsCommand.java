@@ -86,7 +86,7 @@ public final class MutantsCommand implements Callable<Integer> {
         }
     }
 
-    /** The beginning of a violation, without its time and without characters that would break the table. */
+    /** Truncates a violation message, and strips its timestamp and any characters that would break the table. */
     static String asCell(String violation) {
         String withoutTime = violation.replaceFirst("^at [0-9.]+ s: ", "");
         String beginning = withoutTime.split("[\\r\\n|]", -1)[0];

@@ -14,10 +14,10 @@ import org.tallystick.benchmarks.Checkout;
 import org.tallystick.benchmarks.Json;
 
 /**
- * A manifest as a run of the cluster command. Without hosts, a network other than loopback is made of namespaces.
+ * Translates a manifest into a cluster command. Without hosts, any network other than loopback is emulated with namespaces.
  *
- * @param hostOptions {@code --hosts} and {@code --load-on}, as far as they were given
- * @param warmup empty for the default of the cluster command
+ * @param hostOptions {@code --hosts} and {@code --load-on}, if specified
+ * @param warmup empty to use the cluster command's default
  */
 record RealRun(Manifest manifest, List<String> hostOptions, Optional<String> warmup) {
     /** The cluster command's exit code, and the manifest followed by the metrics, if it ran. */

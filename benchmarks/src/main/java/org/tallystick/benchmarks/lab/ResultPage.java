@@ -62,7 +62,7 @@ record ResultPage(
         }
     }
 
-    /** Writes all files into a directory, and replaces those of an earlier report. */
+    /** Writes all files to a directory, overwriting any earlier report. */
     void writeTo(Path directory) throws IOException {
         Json.write(directory.resolve("results.json"), Map.of("runs", results));
         writeCsv(directory.resolve("results.csv"));

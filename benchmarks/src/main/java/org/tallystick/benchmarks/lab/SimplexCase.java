@@ -25,10 +25,10 @@ record SimplexCase(int validators, Leaders leaders, Duration delay, Duration bou
     private static final long WARM_UP_VIEWS = 3;
     private static final Duration MAX_TIMEOUT = Duration.ofMillis(Parameters.DEFAULT.maxViewTimeoutMs());
 
-    /** Up to this size three rounds of the leaders are measured. Above it one pattern is, as it only repeats. */
+    /** Up to this size, three leader rotations are measured. Larger clusters measure the repeating pattern once. */
     private static final int MAX_FOR_WHOLE_ROUNDS = 16;
 
-    /** Keeps the transactions that arrive during a timeout within the mempool's limit for one sender. */
+    /** Keeps the transactions that arrive during a timeout within the mempool's per-sender limit. */
     private static final int MAX_DELAYS_PER_BOUND = 20;
 
     /** The four kinds of run. */
@@ -37,9 +37,9 @@ record SimplexCase(int validators, Leaders leaders, Duration delay, Duration bou
         HONEST("honest"),
         /** f validators crash before they vote, and the timeout never changes, as in the paper. */
         FIXED("crashed, fixed timeout"),
-        /** The same with the engine's default: the timeout doubles with each nullified view in a row. */
+        /** As above, with the engine's default: the timeout doubles with each consecutive nullified view. */
         DOUBLING("crashed, doubling"),
-        /** The same after f validators have voted, crashed and missed a turn, so that they get a tenth of the timeout. */
+        /** As above, after f validators have voted, crashed and missed a leader slot, so they get a tenth of the timeout. */
         SILENT("crashed, known silent");
 
         private final String label;
@@ -52,7 +52,7 @@ record SimplexCase(int validators, Leaders leaders, Duration delay, Duration bou
             return label;
         }
 
-        /** Whether the engine's timers then behave as the paper's. */
+        /** Whether the engine's timers match the paper's in this case. */
         boolean isAsInPaper() {
             return this == HONEST || this == FIXED;
         }
@@ -72,7 +72,7 @@ record SimplexCase(int validators, Leaders leaders, Duration delay, Duration bou
         }
     }
 
-    /** The ledger's defaults, but for the view timeout. */
+    /** The default ledger parameters, except for the view timeout. */
     Parameters parameters() {
         Duration timeout = bound.multipliedBy(BOUNDS_PER_TIMEOUT);
         Duration longest = leaders == Leaders.FIXED ? timeout : MAX_TIMEOUT;
@@ -84,7 +84,7 @@ record SimplexCase(int validators, Leaders leaders, Duration delay, Duration bou
         return leaders == Leaders.HONEST ? 0 : (validators - 1) / 3;
     }
 
-    /** Whether the leader of a view crashes. Validator i leads view i, so this also tells whether a validator does. */
+    /** Whether the leader of a view crashes. Validator i leads view i, so this also works for a validator index. */
     boolean crashes(long view) {
         int turn = Math.floorMod(view - firstView(), validators);
         int placeInPattern = turn % PATTERN_VIEWS;
@@ -97,17 +97,17 @@ record SimplexCase(int validators, Leaders leaders, Duration delay, Duration bou
         return WARM_UP_VIEWS + (leaders == Leaders.SILENT ? LATE_CRASH_VIEW + validators : 0);
     }
 
-    /** The first view after those that are measured. */
+    /** The end of the measured views, exclusive. */
     long endView() {
         return firstView() + (validators <= MAX_FOR_WHOLE_ROUNDS ? 3L * validators : PATTERN_VIEWS);
     }
 
-    /** Lemma 3.6: the longest view of a faulty leader, 3Δ + δ, in message delays. */
+    /** Lemma 3.6: the maximum duration of a view with a faulty leader, 3Δ + δ, in message delays. */
     double paperCrashedView() {
         return (double) BOUNDS_PER_TIMEOUT * bound.toNanos() / delay.toNanos() + 1;
     }
 
-    /** Theorem 3.4 for the leaders of this run: 3δ, and 3Δ + δ for each crashed one before the next live one. */
+    /** Theorem 3.4 for this run's leaders: 3δ, plus 3Δ + δ for each crashed leader before the next live one. */
     double paperViewLiveness() {
         long waitedFor = 0;
         for (long view = firstView(); view < endView(); view++) {
@@ -118,7 +118,7 @@ record SimplexCase(int validators, Leaders leaders, Duration delay, Duration bou
         return 3 + paperCrashedView() * waitedFor / (endView() - firstView());
     }
 
-    /** Theorem 3.2 without crashes, 5δ. Else Theorem 3.3, 4δ + k(3Δ + δ), where any k views have a live leader. */
+    /** Theorem 3.2 (5δ) without crashes; otherwise Theorem 3.3, 4δ + k(3Δ + δ), where any k views have a live leader. */
     double paperConfirmation() {
         int viewsWithLiveLeader = Math.min(crashed(), CRASHED_IN_A_ROW) + 1;
         return crashed() == 0 ? 5 : 4 + viewsWithLiveLeader * paperCrashedView();

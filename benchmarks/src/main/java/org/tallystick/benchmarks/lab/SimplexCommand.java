@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Reproduces the latencies of the Simplex paper with the engine {@code bft}. */
+/** Reproduces the latencies from the Simplex paper with the {@code bft} engine. */
 @Command(
         name = "simplex",
         sortOptions = false,
@@ -33,10 +33,10 @@ import picocli.CommandLine.Spec;
         },
         footer = "%nledger-core/docs/extend/simplex.md defines the metrics.")
 final class SimplexCommand implements Callable<Integer> {
-    /** Larger clusters take minutes a run, and so run only the paper's own cases. */
+    /** Larger clusters take minutes per run, so they run only the cases from the paper. */
     private static final int MAX_FOR_ALL_CASES = 100;
 
-    /** A run of 300 validators holds about a gigabyte. */
+    /** A run with 300 validators uses about 1 GB of memory. */
     private static final int MAX_CONCURRENT_RUNS = 2;
 
     @Spec

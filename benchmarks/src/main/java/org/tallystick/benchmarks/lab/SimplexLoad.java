@@ -19,14 +19,14 @@ import org.tallystick.testkit.sim.SimClock;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimMachine;
 
-/** The paper's load: each transaction reaches all live validators at the same moment, and every leader has one. */
+/** The paper's workload: each transaction reaches all live validators simultaneously, and every leader has one to propose. */
 final class SimplexLoad {
-    /** A view of two delays, divided by the golden ratio: arrivals then fall evenly over the phases of a view. */
+    /** The view duration (two delays) divided by the golden ratio, which spreads arrivals evenly over a view's phases. */
     private static final double DELAYS_BETWEEN_TRANSACTIONS = 1.236;
 
     private static final long LIFETIME_SECONDS = 600;
 
-    /** One transaction, and the receipts that it still waits for. */
+    /** A transaction and its outstanding receipts. */
     private static final class Arrival {
         private final long submitted;
         private int missingReceipts;
@@ -92,12 +92,12 @@ final class SimplexLoad {
         return arrivals.size();
     }
 
-    /** Whether every live validator has given a receipt for a transaction, and so for those before it. */
+    /** Whether every live validator has returned a receipt for a transaction, and hence for all earlier ones. */
     boolean isConfirmed(int number) {
         return arrivals.get(number).missingReceipts == 0;
     }
 
-    /** The nanoseconds from submission to the last receipt, of the transactions that were submitted in a period. */
+    /** Nanoseconds from submission to the last receipt, for the transactions submitted in the given period. */
     LongStream confirmationTimes(long from, long until) {
         return arrivals.stream()
                 .filter(arrival -> arrival.submitted >= from && arrival.submitted < until)

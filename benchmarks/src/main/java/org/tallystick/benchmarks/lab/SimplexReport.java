@@ -111,7 +111,7 @@ record SimplexReport(List<SimplexRow> rows) {
         Chart chart = new Chart(title, VALIDATORS, unit).logarithmic(true, true);
         for (SimplexRow row : rows) {
             SimplexCase setting = row.setting();
-            if (setting.leaders().isAsInPaper()) { // the other two lines would lie on these
+            if (setting.leaders().isAsInPaper()) { // the other two series would overlap these
                 chart.add(setting.leaders().label(), setting.validators(), metric.applyAsDouble(row));
             }
         }

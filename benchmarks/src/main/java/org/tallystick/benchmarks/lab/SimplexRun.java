@@ -19,7 +19,7 @@ import org.tallystick.testkit.sim.SimCrypto;
 final class SimplexRun {
     private static final String ENGINE = "bft";
 
-    /** Enough for all validators to connect, and to confirm their empty journals with one another. */
+    /** Long enough for all validators to connect and confirm their empty journals with each other. */
     private static final Duration START = Duration.ofMillis(300);
 
     private static final int START_DELAYS = 3;
@@ -27,7 +27,7 @@ final class SimplexRun {
     /** Exceeds a full rotation of the maximum number of validators, including all timeouts. */
     private static final int TIMEOUT_DELAYS = 50_000;
 
-    /** The consensus messages that have been sent, and their bytes. */
+    /** The number and total size of the consensus messages sent. */
     private record Traffic(long messages, long bytes) {}
 
     private final SimplexCase setting;
@@ -84,7 +84,7 @@ final class SimplexRun {
         cluster.run(START.toNanos() + START_DELAYS * delay);
     }
 
-    /** Runs into a view, and reads the counters half a delay later, when no validator is in the middle of sending. */
+    /** Runs until a view starts, then reads the counters half a delay later, when no validator is sending. */
     private Traffic trafficIn(long view) {
         await(() -> timeline.hasEntered(view));
         cluster.run(delay / 2);

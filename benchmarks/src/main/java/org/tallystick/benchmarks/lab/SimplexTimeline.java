@@ -23,8 +23,8 @@ final class SimplexTimeline implements SimProbe {
     /**
      * A block that is final on every live validator.
      *
-     * @param proposed when its leader had built it
-     * @param finalized when the last validator had it on disk
+     * @param proposed when its leader finished building it
+     * @param finalized when the last validator persisted it
      */
     record FinalBlock(long proposed, long finalized) {}
 
@@ -77,12 +77,12 @@ final class SimplexTimeline implements SimProbe {
         }
     }
 
-    /** Counts a machine under a key unless it crashes, and tells whether that completes the count. */
+    /** Increments a key's count unless the machine crashes; returns whether all live validators are now counted. */
     private <K> boolean isLastLiveValidator(int machine, Map<K, Integer> counts, K key) {
         return !setting.crashes(machine) && counts.merge(key, 1, Integer::sum) == live;
     }
 
-    /** Whether all have entered a view, which is at least 2. */
+    /** Whether all live validators have entered the given view, which must be at least 2. */
     boolean hasEntered(long view) {
         return !entered.isEmpty() && entered.lastKey() >= view;
     }
@@ -92,7 +92,7 @@ final class SimplexTimeline implements SimProbe {
         return entered.get(view);
     }
 
-    /** The final blocks, by the view of their proposal. */
+    /** The finalised blocks, keyed by the view in which they were proposed. */
     NavigableMap<Long, FinalBlock> finalBlocks() {
         return finalByView;
     }

@@ -25,7 +25,7 @@ record Sweep(
         String network,
         LoadSpec load,
         long durationNanos) {
-    /** All runs, always in the same order. */
+    /** All runs, in deterministic order. */
     List<Manifest> runs() {
         List<Manifest> runs = new ArrayList<>();
         for (int n : validators) { // quick ones first
@@ -41,9 +41,9 @@ record Sweep(
     }
 
     /**
-     * The runs of one part of n, such as {@code 2/5}: every fifth, beginning with the second.
+     * Returns the runs of one shard. For example, {@code 2/5} selects every fifth run, starting with the second.
      *
-     * @throws IllegalArgumentException if there is no such part
+     * @throws IllegalArgumentException if there is no such shard
      */
     List<Manifest> shard(String part) {
         String[] numbers = part.split("/");

@@ -11,7 +11,7 @@ final class WanComparison {
     /** The allowed relative deviation of median latency and throughput from the prediction. */
     static final double TOLERANCE = 0.15;
 
-    /** The percentiles of the time to a receipt that both kinds of run report. */
+    /** The receipt latency percentiles that both kinds of run report. */
     static final List<Integer> PERCENTILES = List.of(10, 25, 50, 75, 90, 99);
 
     private record Pair(Map<String, Object> simulated, Map<String, Object> real) {

@@ -39,7 +39,7 @@ public class MempoolBenchmark {
     private static final int SIZE = 10_000;
     private static final int BLOCK = 1_000;
 
-    /** Senders, each with one lane. */
+    /** The number of senders, each with one lane. */
     @Param({"20", "2000"})
     public int senders;
 

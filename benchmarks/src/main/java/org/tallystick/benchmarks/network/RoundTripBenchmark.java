@@ -136,7 +136,7 @@ public class RoundTripBenchmark {
         }
     }
 
-    /** Over a bare socket. */
+    /** A round trip over a plain socket. */
     @Benchmark
     public byte[] rawLoopback() throws IOException {
         return bare.roundTrip();

@@ -1,2 +1,2 @@
-/** Messages between two nodes. */
+/** Benchmarks for messaging between two nodes. */
 package org.tallystick.benchmarks.network;

@@ -64,7 +64,7 @@ public final class PollBenchCommand implements Callable<Integer> {
 
     private final Launcher launcher;
 
-    /** Runs a command in a directory, and waits for it. */
+    /** Runs a command to completion in the given directory. */
     interface Launcher {
         TimedRun run(Path directory, List<String> command) throws IOException, InterruptedException;
     }

@@ -23,7 +23,7 @@ record TimedRun(int status, String output, double cpuSeconds) {
     private static final int CHILDREN_USER = 5;
     private static final int CHILDREN_SYSTEM = 7;
 
-    /** Runs a command in a directory, and waits for it. */
+    /** Runs a command to completion in the given directory. */
     static TimedRun of(Path directory, List<String> command) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of("sh", "-c", SCRIPT, "sh"));
         words.addAll(command);
@@ -36,7 +36,7 @@ record TimedRun(int status, String output, double cpuSeconds) {
         return read(shell.waitFor(), printed);
     }
 
-    /** Separates what the program has printed from the two lines that the shell adds. */
+    /** Separates the program's output from the two lines that the shell appends. */
     static TimedRun read(int status, String printed) throws IOException {
         Matcher times = TIMES.matcher(printed);
         if (!times.find()) {

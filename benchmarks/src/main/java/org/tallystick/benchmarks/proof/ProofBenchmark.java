@@ -79,7 +79,7 @@ public class ProofBenchmark {
         return next;
     }
 
-    /** Seventeen hashes of nodes. */
+    /** Hashes 17 tree nodes. */
     @Benchmark
     public byte[] rawHashes() {
         byte[] last = node;
@@ -102,7 +102,7 @@ public class ProofBenchmark {
         return require(MerkleProofs.verifyInclusion(leaves.get(7 * i), 7L * i, LEAVES, inclusions.get(i), root));
     }
 
-    /** Proves what the state holds for a key. */
+    /** Generates a state proof for a key. */
     @Benchmark
     public KeyProof makeKeyProof() {
         return ledger.head().tree().prove(keys.get(next()).hash(), ledger.store());

@@ -24,7 +24,7 @@ import org.tallystick.storage.attachments.FileAttachmentStore;
 import org.tallystick.storage.attachments.FileKeyVault;
 import picocli.CommandLine;
 
-/** Measures the encrypted files of attachments alone. The first rounds warm up the JVM. */
+/** Benchmarks encrypted attachment storage in isolation. The first rounds warm up the JVM. */
 @CommandLine.Command(
         name = "attachments",
         sortOptions = false,
@@ -82,7 +82,7 @@ final class AttachmentSpeed implements Callable<Integer> {
         files.erase(commitments);
     }
 
-    /** Stores an attachment of one part, and returns its commitment. */
+    /** Stores a single-part attachment and returns its commitment. */
     private static Hash store(SealedFiles files, byte[] bytes) throws IOException {
         List<Part> parts = List.of(new Part("scan", true, () -> new ByteArrayInputStream(bytes)));
         return files.put(

@@ -60,7 +60,7 @@ final class BitFlipSoak implements Callable<Integer> {
         REPAIRED,
         /** Verification and repair reported unrecoverable records. */
         NAMED,
-        /** The node failed, and said why. */
+        /** The node failed and reported the cause. */
         FAILED,
         /** Test failure: verification initially missed corruption that is still present. */
         MISSED,
@@ -222,7 +222,7 @@ final class BitFlipSoak implements Callable<Integer> {
     private void settle(Ledger node) throws InterruptedException {
         long end = System.nanoTime() + 60_000_000_000L;
         do {
-            TimeUnit.MILLISECONDS.sleep(50); // one that fails now may be about to be replaced
+            TimeUnit.MILLISECONDS.sleep(50); // a failure now may just precede a replacement
         } while (!settled(node) && System.nanoTime() < end);
         if (node.health() instanceof Health.Failed) {
             TimeUnit.MILLISECONDS.sleep(500);

@@ -12,7 +12,7 @@ import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.spi.storage.WriteBatch;
 
-/** Counts what is written to a storage, and how long committing takes. */
+/** A storage decorator that measures write volume and commit time. */
 final class CountingStorage implements Storage {
     private final Storage storage;
     private final Map<ColumnFamily, AtomicLong> puts = new EnumMap<>(ColumnFamily.class);

@@ -72,7 +72,7 @@ final class CustodianProcess {
         cluster.kill(number);
     }
 
-    /** Repeats a command until it succeeds, also while the process is killed and started again. Returns its result. */
+    /** Retries a command until it succeeds, even across process kills and restarts, and returns its result. */
     String request(String command) throws InterruptedException {
         long startTime = System.nanoTime();
         String response = requestOnce(command);

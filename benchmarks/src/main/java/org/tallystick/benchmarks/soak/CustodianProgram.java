@@ -42,7 +42,7 @@ final class CustodianProgram {
     /** The prefix of a successful response. */
     static final String SUCCESS = "ok ";
 
-    /** The attachments of one deposit, and of one order. */
+    /** Attachments per deposit and per order. */
     static final int BATCH = 100;
 
     private static final int RETENTION_DAYS = 365;
@@ -62,7 +62,7 @@ final class CustodianProgram {
         this.council = ledger.account(cluster.governorKey(0));
     }
 
-    /** Takes the cluster's directory, the node's index, and the code of a declared loss if there is one. */
+    /** Arguments: the cluster directory, the node index and, optionally, the code of a declared loss. */
     public static void main(String[] args) {
         int index = Integer.parseInt(args[1]);
         try (LocalCluster cluster = LocalCluster.attach(Path.of(args[0]))) {
@@ -133,7 +133,7 @@ final class CustodianProgram {
         return council.call(ready).join().resultOrThrow();
     }
 
-    /** Deposits one large bill and many small ones at the same time, and returns their commitments. */
+    /** Deposits one large bill and many small ones concurrently, and returns their commitments. */
     private String deposit() {
         List<CompletableFuture<CallResult<Hash>>> calls = IntStream.range(0, BATCH)
                 .mapToObj(number -> bill(number == 0 ? MARKS_IN_A_LARGE_BILL : MARKS_IN_A_SMALL_BILL))
@@ -146,7 +146,7 @@ final class CustodianProgram {
         return new Grants.Bill(CustodianProcess.MARK, Blob.of(Bytes.utf8(CustodianProcess.MARK.repeat(marks))));
     }
 
-    /** Returns the number of the order, which an attempt before a kill may have given already. */
+    /** Returns the order number. An attempt before a kill may already have placed the order. */
     private long erase(List<Hash> commitments) {
         Optional<Long> earlierOrder = ledger.query(new EntryOf(commitments.get(0)))
                 .join()

@@ -33,7 +33,7 @@ import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.node.SoloLedger;
 import picocli.CommandLine;
 
-/** Measures the disk use of a ledger against the bytes of its transactions. Signatures are random and not verified. */
+/** Measures a ledger's disk usage relative to the size of its transactions. Signatures are random and not verified. */
 @CommandLine.Command(
         name = "disk",
         sortOptions = false,
@@ -49,7 +49,7 @@ final class DiskUse implements Callable<Integer> {
     private static final int SIGNATURE_BYTES = 64;
     private static final long MIB = 1 << 20;
 
-    /** A node that keeps all blocks may take this many bytes on disk for each byte of its transactions. */
+    /** The maximum disk bytes per transaction byte on a node that retains all blocks. */
     private static final double MAX_DISK_RATIO = 1.5;
 
     @CommandLine.Option(
@@ -190,7 +190,7 @@ final class DiskUse implements Callable<Integer> {
         return ProcessUsage.directoryBytes(directory);
     }
 
-    /** The bytes of the files with a suffix. Only for a node that is closed, whose files no longer vanish. */
+    /** The total size of the files with the given suffix. The node must be closed, so that no files are being deleted. */
     private static long sizeOf(Path directory, String suffix) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(file -> file.toString().endsWith(suffix))

@@ -170,7 +170,7 @@ final class ErasureSoak implements Callable<Integer> {
         return response.get();
     }
 
-    /** Deposits two batches for each order, with a kill in each quarter. Ends with a backup, and with all nodes stopped. */
+    /** Deposits two batches per order, with one kill in each quarter. Finishes with a backup and leaves all nodes stopped. */
     private void deposit() throws Exception {
         initialNodes().forEach(CustodianProcess::start);
         controller().request("controller");
@@ -243,7 +243,7 @@ final class ErasureSoak implements Callable<Integer> {
         nodes.get(NEWCOMER).request("ready");
     }
 
-    /** Restores the store from the backup. With a copy, the node also gets back its attachments and its vault of that time. */
+    /** Restores the store from the backup. If a copy is given, also restores the attachments and vault from that time. */
     private void restore(CustodianProcess node, Optional<Path> copy) throws IOException, InterruptedException {
         node.kill();
         TemporaryDirectory.delete(node.home);
@@ -266,7 +266,7 @@ final class ErasureSoak implements Callable<Integer> {
         }
     }
 
-    /** Verifies the receipt of each order with nothing but the genesis. */
+    /** Verifies each order's receipt using only the genesis. */
     private int countValidReceipts() throws InterruptedException {
         LightClient lightClient = LightClient.of(cluster.genesis(), new BftEngine()::finalityVerifier);
         int valid = 0;
@@ -281,8 +281,8 @@ final class ErasureSoak implements Callable<Integer> {
     }
 
     /**
-     * A receipt lists the attachments of its order. After the replacement it names the destroyed node as missing, and it never
-     * names another. The last receipt also shows both restores.
+     * A receipt lists its order's attachments. After the replacement it reports the destroyed node as missing, but never any
+     * other node. The last receipt also shows both restores.
      */
     private boolean isAccurate(ErasureReceipt receipt, int order) {
         List<String> missing =

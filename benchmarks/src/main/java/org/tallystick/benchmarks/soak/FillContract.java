@@ -19,7 +19,7 @@ final class FillContract implements Contract<FillContract.Numbers> {
     /** The maximum accounts per call, given the resource limit. */
     static final int MAX_SIZE = 30_000;
 
-    /** The numbers of the accounts of one call. */
+    /** The range of account numbers that one call covers. */
     record Numbers(int from, int count) {}
 
     /** Encodes a call that creates accounts. */

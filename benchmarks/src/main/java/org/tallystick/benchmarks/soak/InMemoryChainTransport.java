@@ -42,7 +42,7 @@ final class InMemoryChainTransport implements Transport {
     private static final long MAX_RESPONSE_BYTES = 4L << 20; // the same as a real node
 
     private final NodeId peer;
-    private final List<StoredBlock> blocks = new ArrayList<>(); // by height; none at 0
+    private final List<StoredBlock> blocks = new ArrayList<>(); // indexed by height; no block at 0
     private final List<FinalBlockData> encoded = new ArrayList<>();
 
     /** Loads blocks and certificates from a storage that no node has open. */

@@ -129,7 +129,7 @@ final class JoinSoak implements Callable<Integer> {
         }
     }
 
-    /** Starts the observer, which comes after the validators. */
+    /** Starts the observer, whose index follows those of the validators. */
     private ChildJvm joining(LocalCluster cluster, boolean byBlocks, Consumer<String> lines) {
         return cluster.spawn(
                 VALIDATORS,

@@ -12,7 +12,7 @@ final class JoiningNode {
 
     private JoiningNode() {}
 
-    /** Takes the cluster's directory, the node's index, and whether to fetch all blocks. */
+    /** Arguments: the cluster directory, the node index, and whether to fetch all blocks. */
     public static void main(String[] args) throws InterruptedException {
         LocalCluster cluster = LocalCluster.attach(Path.of(args[0]));
         Ledger node = SoakLedger.node(cluster, Integer.parseInt(args[1]))

@@ -111,7 +111,7 @@ final class KillSoak implements Callable<Integer> {
         return ExitStatus.of(lost == 0 && unclean == 0 && slowestStart <= MAX_START.toNanos());
     }
 
-    /** Starts the node, waits until it is up, lets it work for a time, and kills it. */
+    /** Starts the node, waits until it is up, lets it run for the given time, and kills it. */
     private static ProcessRun runAndKill(LocalCluster cluster, int round, int uptimeMillis)
             throws InterruptedException {
         Set<Hash> receipts = ConcurrentHashMap.newKeySet();
@@ -120,7 +120,7 @@ final class KillSoak implements Callable<Integer> {
         Consumer<String> reader = line -> {
             if (line.equals("UP")) {
                 startNanos.compareAndSet(Long.MAX_VALUE, System.nanoTime() - startTime);
-            } else if (line.length() == 2 * Hash.SIZE) { // the kill may have cut the last line short
+            } else if (line.length() == 2 * Hash.SIZE) { // the kill may have truncated the last line
                 receipts.add(Hash.fromHex(line));
             }
         };
@@ -134,7 +134,7 @@ final class KillSoak implements Callable<Integer> {
         return new ProcessRun(startNanos.get(), receipts);
     }
 
-    /** Verifies the whole store, and counts the expected transactions that it lacks. */
+    /** Verifies the entire store and counts the expected transactions that are missing. */
     private StoreReport check(LocalCluster cluster, Set<Hash> expected) {
         StoreReport report = LedgerStores.verify(cluster.storage(0), cluster.genesis(), true);
         if (!report.clean()) {

@@ -8,13 +8,13 @@ import java.util.Set;
 import org.tallystick.model.Bytes;
 
 /**
- * Finds any of many byte strings in one pass. Each string is filed under its first eight bytes, and a bit set of these
- * prefixes rejects most positions without a look-up. Not thread-safe.
+ * Searches for many byte strings in a single pass. Each string is indexed by its first eight bytes, and a bit set of these
+ * prefixes rules out most positions without a lookup. Not thread-safe.
  */
 final class NeedleSet {
     private static final int FILTER_INDEX_BITS = 24;
 
-    /** The multiplier of Fibonacci hashing. */
+    /** The Fibonacci hashing multiplier. */
     private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     private final Map<Long, Set<Bytes>> byPrefix = new HashMap<>();

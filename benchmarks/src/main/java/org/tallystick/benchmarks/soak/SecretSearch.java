@@ -34,10 +34,10 @@ final class SecretSearch {
     private final Set<Hash> erased;
     private final NeedleSet secrets = new NeedleSet();
 
-    /** The keys of the erased attachments, and the root keys above them. */
+    /** The keys of the erased attachments, and their root keys. */
     private final Set<Bytes> oldKeys = new HashSet<>();
 
-    /** Encrypted files of erased attachments, as a disk may keep them after their deletion. */
+    /** Encrypted files of erased attachments, which may survive on a disk after deletion. */
     private final List<byte[]> remnants = new ArrayList<>();
 
     private long filesSearched;
@@ -51,7 +51,7 @@ final class SecretSearch {
         addSecret(Bytes.utf8(CustodianProcess.MARK));
     }
 
-    /** Before the erasure: notes the node's root key, the keys and salts of the attachments, and some encrypted files. */
+    /** Before the erasure: records the node's root key, the attachment keys and salts, and some encrypted files. */
     void noteSecrets(CustodianProcess node) throws IOException {
         SealedFiles held = sealedFilesOf(node);
         Map<String, Long> sizes = node.store().open();
@@ -91,7 +91,7 @@ final class SecretSearch {
         }
     }
 
-    /** After the erasure: no key of the node may be an old one, or open a remnant. */
+    /** After the erasure: checks that none of the node's keys is an old key or decrypts a remnant. */
     void tryRemainingKeys(CustodianProcess node) throws IOException {
         KeyRing ring = new KeyRing(node.store(), node.vault(), node.store().open());
         tryKey(node.vault().root().orElseThrow());
@@ -100,7 +100,7 @@ final class SecretSearch {
         }
     }
 
-    /** After the erasure: the node must still be able to read all attachments that had to stay. */
+    /** After the erasure: checks that the node can still read all retained attachments. */
     void readKept(CustodianProcess node, List<Hash> kept) throws IOException {
         SealedFiles held = sealedFilesOf(node);
         for (Hash commitment : kept) {
@@ -142,7 +142,7 @@ final class SecretSearch {
         return Integer.parseInt(name.split("-")[2]);
     }
 
-    /** A log would show a secret in hexadecimal, so both forms are searched for. */
+    /** A log would contain a secret in hexadecimal, so search for both encodings. */
     private void addSecret(Bytes secret) {
         secrets.add(secret);
         secrets.add(Bytes.utf8(secret.toHex()));

@@ -9,7 +9,7 @@ import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.storage.rocksdb.RocksDbOptions;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
-/** The ledger on which stores are stressed: tokens, {@link FillContract}, no governors, and nodes that keep little in memory. */
+/** The ledger for storage stress tests: tokens, {@link FillContract}, no governors, and nodes with a small memory footprint. */
 final class SoakLedger {
     /** Small, so that SST files are written early. */
     private static final long WRITE_BUFFER_BYTES = 8 << 20;
@@ -33,14 +33,14 @@ final class SoakLedger {
         return configure(cluster.builder(index), cluster.storage(index).directory());
     }
 
-    /** Gives a node the settings of this ledger, and a store in any directory. */
+    /** Configures a node with this ledger's settings and a store in the given directory. */
     static LedgerBuilder configure(LedgerBuilder node, Path store) {
         return node.storage(
                         RocksDbStorage.at(store, RocksDbOptions.defaults().withWriteBufferBytes(WRITE_BUFFER_BYTES)))
                 .signatures(SignatureProvider.PORTABLE);
     }
 
-    /** The command for a node in a process of its own, which logs nothing. */
+    /** The command that runs a node in a separate process, with logging disabled. */
     static ChildJvm.Command process(Class<?> program, String heap) {
         return ChildJvm.command(program)
                 .jvmOptions("-Xmx" + heap, "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED")

@@ -27,7 +27,7 @@ final class ReadyNode {
 
     private ReadyNode() {}
 
-    /** Runs in the directory that is its only argument. */
+    /** The only argument is the directory to run in. */
     public static void main(String[] args) throws Exception {
         Path directory = Path.of(args[0]);
         Path genesis = directory.resolve("genesis.json");

@@ -20,7 +20,7 @@ final class StartedProcess implements AutoCloseable {
         this.readyNanos = readyNanos;
     }
 
-    /** Starts a program of this package with the same class path, and returns when it is ready. */
+    /** Starts a program from this package on the current class path and waits until it is ready. */
     static StartedProcess of(List<String> flags, Class<?> program, List<String> args) throws IOException {
         ChildJvm.Command command = ChildJvm.command(program)
                 .jvmOptions(flags)
@@ -40,12 +40,12 @@ final class StartedProcess implements AutoCloseable {
         throw new IOException(program.getSimpleName() + " ended before it was ready");
     }
 
-    /** From its start until it was ready. */
+    /** The time from launch until the process was ready. */
     double readyMillis() {
         return readyNanos / 1e6;
     }
 
-    /** A field of its status in MiB, such as VmRSS. */
+    /** Reads a process status field, such as VmRSS, in MiB. */
     double mebibytes(String field) {
         return ProcessUsage.kibibytes(child.process().pid(), field) / 1024.0;
     }

@@ -243,7 +243,7 @@ public final class StateCommitCommand implements Callable<Integer> {
                 (after.cpuNanos() - before.cpuNanos()) / 1e3 / updates);
     }
 
-    /** Half of the keys are absent. The first round warms up, and the second overwrites its times. */
+    /** Half of the keys are absent. The first round is a warm-up; the second overwrites its timings. */
     private void measureProofs(StateWorkload workload) {
         long[] micros = new long[PROOFS];
         int maxBytes = 0;

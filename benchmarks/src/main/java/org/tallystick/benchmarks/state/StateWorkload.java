@@ -28,7 +28,7 @@ final class StateWorkload {
      * @param values the new value of each key
      */
     record Updates(Map<HashedKey, Optional<Bytes>> values) {
-        /** The rows of the values alone, in the order of the store. */
+        /** The value rows only, in storage order. */
         WriteBatch rows() {
             Map<HashedKey, Optional<Bytes>> ascending = new TreeMap<>(Comparator.comparing(HashedKey::hash));
             ascending.putAll(values);
@@ -38,7 +38,7 @@ final class StateWorkload {
             return batch;
         }
 
-        /** Computes the next tree, and the rows of values and tree. Writes nothing. */
+        /** Computes the next tree and the value and tree rows, without writing them. */
         PreparedCommit applyTo(StateTree before) {
             WriteBatch batch = rows();
             StateTree after = before.with(Execution.treeChanges(values));
@@ -50,11 +50,11 @@ final class StateWorkload {
      * A block that is ready to be written.
      *
      * @param tree the tree after the block
-     * @param stored tells the tree when its rows are durable
+     * @param stored notifies the tree when its rows are durable
      * @param batch all rows of the block
      */
     record PreparedCommit(StateTree tree, StateTree.Stored stored, WriteBatch batch) {
-        /** Writes and syncs the block, and returns the tree after it. */
+        /** Writes and syncs the block, and returns the resulting tree. */
         StateTree commitTo(LedgerStore store) {
             store.commit(batch);
             stored.committed();
@@ -68,13 +68,13 @@ final class StateWorkload {
         random = new SplittableRandom(seed);
     }
 
-    /** The key with a number. */
+    /** Returns the key with the given number. */
     static HashedKey key(int number) {
         byte[] key = ByteBuffer.allocate(KEY_BYTES).putInt(number).array();
         return HashedKey.of(new StateKey("bench", Bytes.wrap(key)));
     }
 
-    /** One of the first {@code keys} keys. */
+    /** Picks one of the first {@code keys} keys at random. */
     HashedKey randomKey(int keys) {
         return key(random.nextInt(keys));
     }

@@ -1,4 +1,2 @@
-/**
- * Measures what committing the authenticated state costs by itself: without consensus, signatures and contracts.
- */
+/** Measures the cost of committing the authenticated state in isolation, without consensus, signatures or contracts. */
 package org.tallystick.benchmarks.state;

@@ -73,7 +73,7 @@ public class CommitBenchmark {
         return keys.subList(next, next + BATCH);
     }
 
-    /** RocksDB itself, as it is configured by default. */
+    /** Plain RocksDB with its default configuration. */
     @Benchmark
     @OperationsPerInvocation(BATCH)
     public void rawRocksDb() throws RocksDBException {

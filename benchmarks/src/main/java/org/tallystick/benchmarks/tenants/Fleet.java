@@ -25,8 +25,8 @@ import org.tallystick.node.cluster.ChildJvm;
 /** Four organisations, each with a {@link HostProgram} on a loopback address of its own. Not thread-safe. */
 final class Fleet implements AutoCloseable {
     /**
-     * Four saturated hosts share the machine, so a view takes up to a second, and one host's garbage collection as long. With the
-     * default of one second views time out without any attack, and the rate then says nothing about the hostile tenant.
+     * Four saturated hosts share the machine, so a view can take up to a second, and so can a GC pause on one host. With the
+     * default of one second, views time out even without an attack, and the rate would not reflect the hostile tenant's impact.
      */
     private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(5);
 
@@ -36,7 +36,7 @@ final class Fleet implements AutoCloseable {
     private final boolean[] isKilled = new boolean[TenantWorkload.HOSTS];
     private final String[] peerAddresses = new String[TenantWorkload.HOSTS];
     private final String[] httpAddresses = new String[TenantWorkload.HOSTS];
-    private final List<LedgerTemplate.Member> members = new CopyOnWriteArrayList<>(); // a transport reads it
+    private final List<LedgerTemplate.Member> members = new CopyOnWriteArrayList<>(); // read by a transport
 
     Fleet(Path root, List<String> jvmFlags) {
         this.root = root;
@@ -63,7 +63,7 @@ final class Fleet implements AutoCloseable {
         }
     }
 
-    /** Starts a host on the addresses that it had, and returns when it has opened its tenants. */
+    /** Starts a host on its previous addresses and waits until it has opened its tenants. */
     void start(int host) {
         processes[host] = ChildJvm.command(HostProgram.class)
                 .jvmOptions(jvmFlags)
@@ -83,7 +83,7 @@ final class Fleet implements AutoCloseable {
         processes[host].kill();
     }
 
-    /** Writes a template of the four organisations, whose ledgers also admit some other nodes. */
+    /** Writes a template for the four organisations, whose ledgers also admit the given extra nodes. */
     Path template(String name, PrivateKey... otherNodes) {
         LedgerTemplate.Member first = members.get(0);
         Genesis.Builder model = NodeSettings.genesisBuilder("model", List.of())
@@ -98,7 +98,7 @@ final class Fleet implements AutoCloseable {
         return file;
     }
 
-    /** Whether a node is that of one of the hosts. */
+    /** Whether a node belongs to one of the hosts. */
     boolean has(NodeId node) {
         return members.stream().anyMatch(member -> member.validator().node().equals(node));
     }

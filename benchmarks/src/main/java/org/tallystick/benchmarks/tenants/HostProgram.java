@@ -43,7 +43,7 @@ final class HostProgram {
         this.number = number;
     }
 
-    /** The arguments are the host's number, its directory, and the addresses for peers and for HTTP. */
+    /** Arguments: the host number, its directory, and the peer and HTTP addresses. */
     public static void main(String[] arguments) throws IOException {
         try (NodeSettings settings = settings(Path.of(arguments[1]), arguments[2], arguments[3]);
                 NodeHost host = NodeHost.builder(settings).open()) {
@@ -72,7 +72,7 @@ final class HostProgram {
                         "false"));
     }
 
-    /** Most requests name a range of ledgers: the first, and the one after the last. */
+    /** Most requests specify a range of ledgers: start (inclusive) and end (exclusive). */
     private Object respond(String[] args) {
         IntFunction<Integer> at = index -> Integer.parseInt(args[index]);
         return switch (args[0]) {
@@ -129,7 +129,7 @@ final class HostProgram {
                 .orElseThrow(() -> new IllegalStateException(name + " is not open: " + host.tenant(name)));
     }
 
-    /** A tenant's counter of seconds; 0 while it is suspended. */
+    /** Reads one of a tenant's time counters; 0 while the tenant is suspended. */
     private long millis(int ledger, String family) {
         return host.ledger(TenantWorkload.ledgerName(ledger)).stream()
                 .flatMap(open -> open.operations().metrics().series().stream())
@@ -193,7 +193,7 @@ final class HostProgram {
 
     private void keepPaying(int ledger, AccountClient client, Executor sender) {
         if (loading) {
-            // On the tenant's own threads, so that signing counts towards its share.
+            // Runs on the tenant's threads, so that signing counts towards its fair share.
             pay(ledger, client).whenCompleteAsync((done, failure) -> keepPaying(ledger, client, sender), sender);
         } else {
             clientsRunning.decrementAndGet();

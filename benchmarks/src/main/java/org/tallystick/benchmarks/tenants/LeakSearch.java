@@ -60,12 +60,12 @@ final class LeakSearch {
         this.chains = chains;
     }
 
-    /** Returns a sentence for each leak. The hosts must be idle. */
+    /** Returns a description of each leak. The hosts must be idle. */
     static List<String> run(Fleet fleet, List<Hash> chains) throws IOException, InterruptedException {
         LeakSearch search = new LeakSearch(fleet, chains);
         search.asReader();
-        search.asPeer(node -> true); // which offers each ledger
-        search.asPeer(fleet::has); // which introduces its key, and waits for offers
+        search.asPeer(node -> true); // this peer offers each ledger
+        search.asPeer(fleet::has); // this peer presents its key and waits for offers
         search.inFiles();
         return search.leaks;
     }
@@ -168,7 +168,7 @@ final class LeakSearch {
         }
     }
 
-    /** Each tenant of the last host must have its own marker in its files, and no other. */
+    /** The files of each tenant on the last host must contain that tenant's marker and no other. */
     private void inFiles() throws IOException {
         Map<Long, Integer> ledgersByMarker = new HashMap<>();
         for (int ledger = 0; ledger < chains.size(); ledger++) {
@@ -188,7 +188,7 @@ final class LeakSearch {
     }
 
     private static Set<Integer> markersIn(Path directory, Map<Long, Integer> ledgersByMarker) throws IOException {
-        BitSet likely = new BitSet(); // by the last two bytes, which spares nearly all look-ups
+        BitSet likely = new BitSet(); // indexed by the last two bytes, which avoids nearly all lookups
         ledgersByMarker.keySet().forEach(marker -> likely.set((int) (marker & 0xFFFF)));
         Set<Integer> found = new TreeSet<>();
         try (Stream<Path> files = Files.walk(directory)) {

@@ -20,7 +20,7 @@ record NeighbourRates(double baseline, double flooded, double full) {
         return mean(samples, kind) / mean(samples, NeighbourRates::baseline);
     }
 
-    /** The standard error of {@link #ratio}, as of a ratio estimator over paired samples. It needs two samples. */
+    /** The standard error of {@link #ratio}, treated as a ratio estimator over paired samples. Needs at least two samples. */
     static double standardError(List<NeighbourRates> samples, ToDoubleFunction<NeighbourRates> kind) {
         double ratio = ratio(samples, kind);
         double squares = mean(samples, sample -> Math.pow(kind.applyAsDouble(sample) - ratio * sample.baseline(), 2));

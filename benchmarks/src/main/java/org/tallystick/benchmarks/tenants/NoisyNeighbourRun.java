@@ -17,7 +17,7 @@ import org.tallystick.model.Hash;
  * flood.
  */
 final class NoisyNeighbourRun {
-    /** The hostile tenant's disk quota while it has one. */
+    /** The hostile tenant's disk quota, in the phases that apply one. */
     static final int QUOTA_MB = 4;
 
     private static final int NO_QUOTA = 0;
@@ -30,7 +30,7 @@ final class NoisyNeighbourRun {
     private final Hash hostileChain;
     private final Duration phase;
 
-    /** The busy ledgers are the first ones, and the hostile one follows them. */
+    /** The busy ledgers come first, followed by the hostile one. */
     NoisyNeighbourRun(Fleet fleet, int busy, Hash hostileChain, Duration phase) {
         this.fleet = fleet;
         this.busy = busy;
@@ -47,7 +47,7 @@ final class NoisyNeighbourRun {
         return List.of(early, new NeighbourRates(baseline(), flooded, full));
     }
 
-    /** Lets the hosts compile the code of all phases. */
+    /** Warms up the hosts' JIT compilers on all phases. */
     void warmUp() throws InterruptedException {
         attacked(NO_QUOTA);
         attacked(QUOTA_MB);
@@ -78,7 +78,7 @@ final class NoisyNeighbourRun {
         return rate;
     }
 
-    /** Measures one phase, after a quarter of its time for the queues to fill or drain. */
+    /** Measures one phase, after waiting a quarter of its duration for the queues to fill or drain. */
     private double rate() throws InterruptedException {
         TimeUnit.NANOSECONDS.sleep(phase.toNanos() / 4);
         long before = sum(fleet.requestAll("confirmed", 0, busy));
@@ -97,7 +97,7 @@ final class NoisyNeighbourRun {
                 TimeUnit.NANOSECONDS.sleep(REQUEST_INTERVAL.toNanos());
             }
         } catch (InterruptedException | IOException e) {
-            Thread.currentThread().interrupt(); // the phase is over, or the gateway has shut this client out
+            Thread.currentThread().interrupt(); // the phase is over, or the gateway has blocked this client
         }
     }
 

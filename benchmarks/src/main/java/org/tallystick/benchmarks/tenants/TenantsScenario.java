@@ -26,7 +26,7 @@ import org.tallystick.node.Setting;
 
 /** The steps of {@link TenantsCommand}. The first ledgers are busy, the next is hostile, and the others are idle. */
 final class TenantsScenario {
-    /** Reads all ledgers but the first, which is the outsider's. */
+    /** Can read all ledgers except the first, which belongs to the third party. */
     static final PrivateKey READER = TenantWorkload.key("reader");
 
     private static final int CLIENTS_OF_EACH_HOST = 2;
@@ -37,9 +37,9 @@ final class TenantsScenario {
     /**
      * The size of a run.
      *
-     * @param phase the time for which one rate is measured
-     * @param floodsUntil the time since the start of the run by which the phases end, but for the first six
-     * @param idle the time without calls before memory and threads are read
+     * @param phase the duration of one rate measurement
+     * @param floodsUntil the deadline for all phases except the first six, relative to the start of the run
+     * @param idle the idle time before memory and threads are measured
      */
     record Plan(int ledgers, int busy, Duration phase, Duration floodsUntil, Duration idle) {}
 
@@ -188,7 +188,7 @@ final class TenantsScenario {
                 > 1;
     }
 
-    /** The host is killed under load, and misses a phase of it. The load pauses while it starts, as they share processors. */
+    /** Kills the host under load, so that it misses one phase. The load pauses during the restart, as they share CPUs. */
     private void killAndRestart() throws InterruptedException {
         step("killing a host");
         confirmedBeforeTheKill = fleet.numbers(KILLED, "confirmed", 0, plan.ledgers());
@@ -233,8 +233,9 @@ final class TenantsScenario {
     }
 
     /**
-     * Moves a ledger to a second host of one organisation, in this process, while another organisation pays on it. A third one's
-     * host is then killed, so that the next call needs the moved validator's vote. Returns the transfers that were lost.
+     * Migrates a ledger to one organisation's second, in-process host while another organisation sends transfers on it. Then
+     * kills a third organisation's host, so that the next call needs the migrated validator's vote. Returns the number of lost
+     * transfers.
      */
     private long migrateTenant() throws IOException, InterruptedException {
         step("migrating a tenant");

@@ -67,7 +67,7 @@ public class AdmissionBenchmark {
         Transfers transfers = new Transfers(BenchLedger.chainId(), ACCOUNTS + 1);
         ledger.fund(transfers);
         List<EncodedTransaction> made = new ArrayList<>();
-        for (int i = 0; i < SIZE; i++) { // the issuer has used some numbers of its own, so it does not take part
+        for (int i = 0; i < SIZE; i++) { // skip the issuer, which has already used some sequence numbers
             made.add(transfers.next(1 + i % ACCOUNTS, i % ACCOUNTS));
         }
         received = made.stream().map(each -> each.bytes().toArray()).toList();
@@ -84,7 +84,7 @@ public class AdmissionBenchmark {
         mempool = new Mempool(MempoolLimits.DEFAULT, new AccountValidator(Parameters.DEFAULT));
     }
 
-    /** The library's own verification of batches. */
+    /** The library's built-in batch verification. */
     @Benchmark
     @OperationsPerInvocation(SIZE)
     public boolean rawBatch() {
@@ -110,7 +110,7 @@ public class AdmissionBenchmark {
         return good;
     }
 
-    /** From bytes to the mempool. */
+    /** The path from raw bytes to the mempool. */
     @Benchmark
     @OperationsPerInvocation(SIZE)
     public int full() throws MalformedException {

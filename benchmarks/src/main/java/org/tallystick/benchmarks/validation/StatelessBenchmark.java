@@ -59,7 +59,7 @@ public abstract class StatelessBenchmark {
     private byte[][] messages = {};
     private byte[][] signed = {};
 
-    /** The native provider, one for each thread. */
+    /** One native provider per thread. */
     @State(Scope.Thread)
     public static class Native {
         Corretto corretto;
@@ -91,7 +91,7 @@ public abstract class StatelessBenchmark {
         return ROUND * Integer.remainderUnsigned(next.getAndIncrement(), ROUNDS);
     }
 
-    /** The whole stateless path. */
+    /** The full stateless validation path. */
     @Benchmark
     @OperationsPerInvocation(ROUND)
     public boolean[] stateless() throws MalformedException {
@@ -136,7 +136,7 @@ public abstract class StatelessBenchmark {
         return good;
     }
 
-    /** The library's own verification of a batch. */
+    /** The library's built-in batch verification. */
     @Benchmark
     @OperationsPerInvocation(ROUND)
     public boolean rawBatch() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.benchmarks.ExitStatus;
 import picocli.CommandLine;
 
-/** With programs that only say how long they took. */
+/** Uses fake programs that only report how long they took. */
 class PollBenchCommandTest {
     private final StringWriter errors = new StringWriter();
     private final List<Path> copies = new ArrayList<>();

@@ -82,7 +82,8 @@ final class BftBlockTree {
             entry.direct = direct;
             entries.put(block.hash(), entry);
         } else if (entry.status == Status.INVALID) {
-            // A header binds its body, so a wrong body under a right header is the deliverer's fault, not the block's.
+            // A header commits to its body, so a mismatched body is the sender's fault and does not invalidate the
+            // block.
             if (entry.acceptsAnotherCopy(direct)) {
                 entry.setCopy(block, direct);
             }
@@ -107,13 +108,13 @@ final class BftBlockTree {
         }
     }
 
-    /** The block, or null when it is not held. */
+    /** Returns the block, or null if it is not stored. */
     ProposedBlock get(Hash block) {
         Entry entry = entries.get(block);
         return entry == null ? null : entry.block;
     }
 
-    /** Whether a usable copy is held or being checked. */
+    /** Whether a usable copy is stored or being validated. */
     boolean holds(Hash block) {
         Entry entry = entries.get(block);
         return entry != null && entry.status != Status.INVALID;
@@ -124,7 +125,7 @@ final class BftBlockTree {
         return entry != null && entry.status == Status.INVALID;
     }
 
-    /** Whether a block can be built on: it is the last final one, or was found valid. */
+    /** Whether a block can be extended: it is the last final block, or has been validated. */
     boolean isReady(Hash block) {
         return block.equals(views.headHash()) || isValid(block);
     }
@@ -148,7 +149,7 @@ final class BftBlockTree {
         return entry != null && entry.epochInfo != null && entry.epochInfo.isEnding();
     }
 
-    /** Whether a block that is held is the last of the epoch. */
+    /** Whether a stored block is the last of the epoch. */
     boolean isBoundary(Hash block) {
         Entry entry = entries.get(block);
         return entry != null && isBoundary(entry.block.header());
@@ -220,7 +221,7 @@ final class BftBlockTree {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // the hash is the same, and bodies are long
+    @SuppressWarnings("ReferenceEquality") // the hashes are equal, and bodies are large
     private static boolean sameCopy(ProposedBlock first, ProposedBlock second) {
         return first == second;
     }
@@ -235,9 +236,9 @@ final class BftBlockTree {
     }
 
     /**
-     * Follows parents from a block to the last final one.
+     * Walks the ancestors of a block back to the last final block.
      *
-     * @return the hash of the first block that is not held, or not valid yet; null when all are valid
+     * @return the hash of the first block that is missing or not yet validated; null if all are valid
      */
     Missing firstUnready(Hash from, long height) {
         Hash hash = from;
@@ -273,7 +274,7 @@ final class BftBlockTree {
         }
     }
 
-    /** Blocks held, for tests of bounds. */
+    /** The number of stored blocks, for testing limits. */
     int size() {
         return entries.size();
     }

@@ -96,7 +96,7 @@ final class BftEquivocationDetector {
         return archive.containsKey(view);
     }
 
-    /** A verified finalization of a view that was nullified: validators that signed both have equivocated. */
+    /** Handles a verified finalization of a nullified view: validators that signed both certificates have equivocated. */
     void examineArchived(Certificate finalization) {
         Certificate nullification = archive.remove(finalization.view());
         if (nullification == null) {

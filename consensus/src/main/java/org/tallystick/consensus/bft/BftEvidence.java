@@ -105,7 +105,7 @@ final class BftEvidence implements EvidenceVerifier {
         }
     }
 
-    /** The kind of equivocation that two votes of a validator are, in either order, if any. */
+    /** Returns the kind of equivocation, if any, that two votes from one validator prove. Their order is irrelevant. */
     static Optional<String> equivocationKind(Vote first, Vote second, boolean leading) {
         if (first.view() != second.view() || first.subject().equals(second.subject())) {
             return Optional.empty();

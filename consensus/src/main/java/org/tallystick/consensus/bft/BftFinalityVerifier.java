@@ -11,8 +11,8 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
 /**
- * A block is final when a quorum has voted finalize for exactly it: distinct validators with the power q, the same chain, epoch,
- * height and hash. A notarization never proves finality to anyone.
+ * A block is final when a quorum has cast finalize votes for that exact block: distinct validators with voting power q, and the
+ * same chain, epoch, height and hash. A notarization never proves finality.
  */
 final class BftFinalityVerifier implements FinalityVerifier {
     @Override
@@ -50,7 +50,7 @@ final class BftFinalityVerifier implements FinalityVerifier {
                 : proof.votes().stream().map(Vote::validator).toList();
     }
 
-    /** Reads the certificate of a block: a message with that one item. Null when it is not one. */
+    /** Decodes a block certificate, which is a message with a single certificate item. Returns null for any other input. */
     static Certificate read(MessageCodec codec, Bytes certificate) {
         try {
             Envelope envelope = codec.decode(certificate);

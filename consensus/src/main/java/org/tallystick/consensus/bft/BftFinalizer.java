@@ -5,8 +5,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.Effect;
 
 /**
- * Rule: Final. A quorum of finalize votes makes a block and its ancestors final; here it takes effect as soon as all of
- * them have been found valid by this node.
+ * Rule: Final. A quorum of finalize votes finalizes a block and its ancestors; this takes effect locally once this node has
+ * validated all of them.
  */
 final class BftFinalizer {
     private final Core core;

@@ -103,14 +103,14 @@ final class BftLostJournalGuard {
         }
     }
 
-    /** The highest view with a vote of a validator since this node started, or -1. */
+    /** The highest view in which a vote from the validator has been seen since this node started, or -1. */
     long lastVotedView(int validator) {
         return highest[validator] == null ? -1 : highest[validator].view();
     }
 
     /**
-     * Takes votes from a certificate of this node's own store. A validator without others has restored a backup if its
-     * journal lacks its vote there. It may continue, as no other validator can hold later votes of it.
+     * Records the votes in a certificate from the local store. If the journal of a sole validator lacks its vote from that
+     * certificate, it was restored from a backup. It may continue, as no other validator can have later votes from it.
      */
     void trusted(Certificate certificate) {
         certificate.votes().forEach(this::recordVote);

@@ -35,7 +35,7 @@ final class BftMessageValidator {
      */
     boolean vote(Vote vote, NodeId from) {
         if (vote.validator() == core.committee().self()) {
-            guard.onOwnVote(vote, from); // own votes count where they are cast
+            guard.onOwnVote(vote, from); // this node's votes are counted when they are cast
             return false;
         }
         ViewTable views = core.views();
@@ -133,7 +133,7 @@ final class BftMessageValidator {
         return known != null && known.subject().equals(subject);
     }
 
-    /** A certificate: only votes that are not known yet, and no more than are needed, have their signatures checked. */
+    /** Handles a certificate. Verifies signatures only for new votes, and only as many as are needed. */
     void certificate(Certificate certificate, NodeId from) {
         Vote own = certificate.of(core.committee().self());
         if (own != null) {
@@ -153,7 +153,7 @@ final class BftMessageValidator {
         if (same != null && same.subject().equals(certificate.subject())) {
             return; // a conflicting one is verified, as it identifies double signers
         }
-        // A view far ahead gets a slot in the table only once the certificate has turned out genuine.
+        // A view far in the future gets a table slot only after its certificate has been verified.
         boolean near = certificate.view() <= views.current() + Limits.VOTE_WINDOW;
         ViewSlot slot = near ? views.at(certificate.view()) : new ViewSlot(certificate.view());
         BftVoteTally tally = (known != null ? known : slot).tally(certificate.kind());
@@ -175,7 +175,7 @@ final class BftMessageValidator {
             }
         }
         if (verified >= committee.quorum() && tally.certificate() == null) {
-            complete(tally, certificate.subject()); // of votes that the journal restored
+            complete(tally, certificate.subject()); // from votes restored from the journal
             return;
         }
         long lacking = committee.quorum() - verified - inFlight;
@@ -208,7 +208,7 @@ final class BftMessageValidator {
         }
     }
 
-    /** A finalization of a view long passed matters only if that view was nullified. */
+    /** A finalization of an old view is relevant only if that view was nullified. */
     private void examineOld(Certificate certificate, NodeId from) {
         if (certificate.kind() == VoteKind.FINALIZE && evidence.isArchived(certificate.view())) {
             signatureChecks.check(certificate.votes(), from, valid -> {

@@ -4,7 +4,7 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.ProposedBlock;
 
-/** Admits proposals and blocks: few at a time, for near views; single blocks only when requested. */
+/** Admits proposals and blocks, a few at a time and only for nearby views. Standalone blocks are accepted only if requested. */
 final class BftProposalHandler {
     private final Core core;
     private final BftSignatureChecks signatureChecks;
@@ -27,7 +27,7 @@ final class BftProposalHandler {
         if (!fits(block)) {
             return;
         }
-        reply(block); // it may be a block that is waited for
+        reply(block); // the node may be waiting for this block
         if (proposal.view() < views.current() || proposal.view() > views.current() + Limits.PROPOSAL_WINDOW) {
             return;
         }

@@ -75,7 +75,7 @@ final class BftProtocol implements ConsensusProtocol {
         return hasHadOthers && epoch.committee().size() == 1 && start.journal().isEmpty();
     }
 
-    /** The last block of the epoch is final and on disk: views restart, and nothing of the old epoch counts. */
+    /** Called once the epoch's last block is final and on disk: view numbers restart, and the old epoch no longer counts. */
     private void enter(EngineEvent.Finalized last, Consumer<Effect> effects) {
         boolean journalComplete = epoch.mayVoteInNextEpoch();
         epoch.end(last, effects);

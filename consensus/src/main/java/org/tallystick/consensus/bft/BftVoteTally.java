@@ -16,7 +16,7 @@ final class BftVoteTally {
 
     private static final int MAX_PARKED = 8;
 
-    /** Votes by the index of their validator; at most one each. */
+    /** Votes by validator index; at most one per validator. */
     private static final class Ballots {
         private Vote[] votes = new Vote[8];
 
@@ -50,7 +50,7 @@ final class BftVoteTally {
     private final Map<Integer, Vote> retries = new LinkedHashMap<>(0);
     private Certificate certificate;
 
-    /** Adds a verified vote with the power of its validator. False when it was there already. */
+    /** Adds a verified vote with its validator's voting power. Returns false for a duplicate. */
     boolean add(Vote vote, long power) {
         Group group = group(vote.subject());
         if (group == null) {
@@ -128,7 +128,7 @@ final class BftVoteTally {
         return groups.stream().map(group -> group.subject).toList();
     }
 
-    /** The first votes that make a quorum. */
+    /** Builds a certificate from the first votes that form a quorum. */
     Certificate assemble(Subject subject, Committee committee) {
         List<Vote> votes = new ArrayList<>(committee.size());
         long lacking = committee.quorum();
@@ -163,7 +163,7 @@ final class BftVoteTally {
         return left;
     }
 
-    /** Notes that a vote's signature is being checked. False when this very vote is being checked already. */
+    /** Marks a vote's signature check as in progress. Returns false if the same vote is already being checked. */
     boolean startCheck(Vote vote) {
         Vote other = pending.of(vote.validator());
         if (other == null) {

@@ -29,7 +29,7 @@ record Certificate(Subject subject, List<Vote> votes) implements Item {
         return subject.view();
     }
 
-    /** Whether its signers hold a quorum of the power. */
+    /** Whether the signers hold a quorum of the voting power. */
     boolean hasQuorum(ValidatorSet validators) {
         long power = 0;
         for (Vote vote : votes) {
@@ -38,7 +38,7 @@ record Certificate(Subject subject, List<Vote> votes) implements Item {
         return power >= validators.quorum();
     }
 
-    /** The vote of a validator in it, or null. */
+    /** Returns the given validator's vote, or null. */
     Vote of(int validator) {
         for (Vote vote : votes) {
             if (vote.validator() == validator) {

@@ -17,7 +17,7 @@ final class Certifier {
     }
 
     /**
-     * Takes a certificate whose votes are all verified, or that this node trusts as its own record.
+     * Adds a certificate whose votes are all verified, or that this node trusts as its own record.
      *
      * <p>Simplex, Chan and Pass 2023, protocol for iteration h, last step: multicast the certificate and enter the next
      * iteration; rule: Certificates.

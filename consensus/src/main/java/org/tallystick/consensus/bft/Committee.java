@@ -54,12 +54,12 @@ final class Committee {
         return validators.size();
     }
 
-    /** The power that a certificate needs. */
+    /** The voting power required for a certificate. */
     long quorum() {
         return quorum;
     }
 
-    /** The power that may be faulty. */
+    /** The maximum faulty voting power tolerated. */
     long maxFaulty() {
         return maxFaulty;
     }
@@ -68,7 +68,7 @@ final class Committee {
         return validators.power(validator);
     }
 
-    /** The power of all validators but this node's. */
+    /** The total voting power of the other validators. */
     long powerOfOthers() {
         return validators.powerOf(validator -> validator != self);
     }
@@ -119,7 +119,7 @@ final class Committee {
         return engineFields;
     }
 
-    /** Signs a vote of this node. */
+    /** Signs a vote with this node's key. */
     Vote sign(Subject subject) {
         return new Vote(subject, self, signer.sign(subject.signedMessage(chainId, epoch())));
     }

@@ -75,7 +75,7 @@ final class Core {
         readyTransactions = ready;
     }
 
-    /** Whether the newest block known leads to the end of the epoch, but is not yet it. */
+    /** Whether the latest known block leads up to the epoch boundary without being the boundary block itself. */
     boolean isEpochEnding() {
         if (!views.hasUnfinal()) {
             return blocks.leadsToBoundary(views.headHash());

@@ -77,7 +77,7 @@ final class EpochProtocol {
         runRules();
     }
 
-    /** The last call: the epoch's last block is final. */
+    /** Called last, when the epoch's last block is final. */
     void end(EngineEvent.Finalized last, Consumer<Effect> effects) {
         core.out().open(effects);
         Certificate certificate = BftFinalityVerifier.read(core.codec(), last.certificate());
@@ -86,7 +86,7 @@ final class EpochProtocol {
         }
     }
 
-    /** Rule: Forks. The views from the head's to a later one are about to be closed. */
+    /** Rule: Forks. Called just before the views between the head's view and the given view are closed. */
     private void retainForkEvidence(long finalView) {
         core.views().range(core.views().headView() + 1, finalView - 1).forEach(evidence::retainUnfinalized);
         evidence.retainLastFinal(core.views().peek(finalView));

@@ -31,7 +31,7 @@ final class Fetcher {
         this.finalizer = finalizer;
     }
 
-    /** Whether a block is being waited for. */
+    /** Whether the node is waiting for a block. */
     boolean wants(Hash block) {
         return blocks.contains(block);
     }
@@ -115,7 +115,7 @@ final class Fetcher {
         findViews();
     }
 
-    /** Notarized blocks above the decided one: to be built on, or voted on when their children come. */
+    /** Finds notarized blocks above the decided block; they are needed to extend them or to vote on their children. */
     private void findUnfinal() {
         ViewSlot slot = core.views().peek(core.views().topNotarized());
         Subject subject = slot == null ? null : slot.notarized();
@@ -126,7 +126,7 @@ final class Fetcher {
         if (missing == null || missing.held()) {
             return;
         }
-        want(missing.block()); // perhaps no node is further than this one, and all the rest is only notarized
+        want(missing.block()); // possibly no node is ahead of this one, and the remaining blocks are only notarized
         if (missing.height() - core.views().headHeight() > Limits.MISSING_BEFORE_CATCH_UP + 1L) {
             // Or peers have finalized further; their response contains a finalization to catch up to.
             request(core.views().decided() + 1, slot.view());

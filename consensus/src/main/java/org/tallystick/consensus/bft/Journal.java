@@ -15,13 +15,13 @@ import org.tallystick.spi.storage.VoteJournal;
  * without a vote is never confused with a pruned one.
  */
 final class Journal {
-    /** The purpose of a record. */
+    /** The record type. */
     enum Kind {
         /** The journal is known to be complete from here on. */
         CONFIRMED(1),
         /** Votes were lost; this validator abstains for the epoch. */
         LOST(2),
-        /** Votes, the blocks they name, and certificates. */
+        /** Votes, the blocks they refer to, and certificates. */
         ITEMS(3),
         /** This node existed before the epoch ended, so the journal will hold all its votes in the next one. */
         PRESENCE(4);
@@ -115,9 +115,9 @@ final class Journal {
     }
 
     /**
-     * Reads back what was written.
+     * Replays the journal.
      *
-     * @throws IllegalStateException when a record is not one of ours; the disk's own errors are found by the storage
+     * @throws IllegalStateException if a record was not written by this engine; disk errors are detected by the storage layer
      */
     Replay replay(List<VoteJournal.Entry> entries) {
         List<Item> items = new ArrayList<>();

@@ -13,7 +13,7 @@ final class LeaderSchedule {
     /** 2⁶⁴ divided by the golden ratio. */
     private static final long VIEW_STEP = 0x9E3779B97F4A7C15L;
 
-    /** 2⁶⁴ (√2 − 1), made odd. Views begin again in each epoch; this keeps short epochs from having the same leaders. */
+    /** 2⁶⁴ (√2 − 1), made odd. View numbers restart in each epoch; this step prevents short epochs from having the same leaders. */
     private static final long EPOCH_STEP = 0x6A09E667F3BCC909L;
 
     /** How many views {@link #ledAfter} looks back. */
@@ -43,7 +43,7 @@ final class LeaderSchedule {
         return found >= 0 ? found + 1 : -found - 1;
     }
 
-    /** Whether the leader of a view also led one between an earlier view and it. False if that is too long ago. */
+    /** Whether the leader of {@code view} also led a view between {@code earlier} and it. False beyond the look-back limit. */
     boolean ledAfter(long earlier, long view) {
         if (rotates) {
             return earlier < view - arcEnds.length;

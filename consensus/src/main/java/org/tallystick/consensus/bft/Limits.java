@@ -1,6 +1,6 @@
 package org.tallystick.consensus.bft;
 
-/** The limits on what a faulty or malicious peer can cause. */
+/** Limits on the resources that a faulty or malicious peer can consume. */
 final class Limits {
     /** The highest view; views share a journal position with the epoch. */
     static final long MAX_VIEW = (1L << 40) - 1;
@@ -20,13 +20,13 @@ final class Limits {
     /** Maximum size of a signature in any scheme, in bytes. */
     static final int MAX_SIGNATURE = 8 << 10;
 
-    /** Single votes are taken for views up to this far ahead of the current one; certificates for any view. */
+    /** Individual votes are accepted up to this many views ahead of the current view; certificates for any view. */
     static final int VOTE_WINDOW = 32;
 
     /** Proposals are kept for views up to this far ahead of the current one. */
     static final int PROPOSAL_WINDOW = 2;
 
-    /** Views in one request for certificates. */
+    /** The maximum number of views per certificate request. */
     static final int MAX_RANGE = 64;
 
     /** Maximum in-flight signature checks for votes from the validator's own node. */
@@ -41,10 +41,10 @@ final class Limits {
     /** Maximum number of senders with certificate checks in flight. */
     static final int MAX_SENDERS = 4096;
 
-    /** How often an uncertified block may turn out invalid before further copies of it are ignored. */
+    /** The number of invalid copies of an uncertified block after which further copies are ignored. */
     static final int MAX_INVALID_COPIES = 3;
 
-    /** Heights that may be missing below a final block before the node is asked to catch up instead. */
+    /** The maximum number of missing heights below a final block; with more, the node is asked to catch up instead. */
     static final int MISSING_BEFORE_CATCH_UP = 2;
 
     /** Maximum responses of each kind per peer and rate limit window. */

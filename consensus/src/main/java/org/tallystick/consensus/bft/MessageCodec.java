@@ -38,7 +38,7 @@ final class MessageCodec {
         CertificateFilter NOTHING = (subject, signers) -> false;
 
         /**
-         * Whether a certificate need not be read.
+         * Whether decoding a certificate can be skipped.
          *
          * @param signers as in the encoding: bit i for validator i
          */

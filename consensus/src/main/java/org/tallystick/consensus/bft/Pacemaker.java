@@ -119,7 +119,7 @@ final class Pacemaker {
         return proposed || slot.own(VoteKind.NOTARIZE) != null || slot.hasHonestVote(core.committee());
     }
 
-    /** Rule: The last block. The leader gives finalize votes a moment before it proposes an empty block. */
+    /** Rule: The last block. The leader waits briefly for finalize votes before proposing an empty block. */
     private void updateEmpty() {
         ViewTable views = core.views();
         boolean waiting = views.hasUnfinal() && proposer.shouldPropose();
@@ -129,7 +129,7 @@ final class Pacemaker {
                 core.out().cancel(Timers.EMPTY);
             }
         } else if (emptyTimer != views.current()) {
-            // When the block's own view is not the last one, the views between have given it time enough.
+            // If the block is not from the previous view, the intervening views have given it enough time.
             boolean fresh = views.topNotarized() == views.current() - 1;
             emptyTimer = views.current();
             core.out().timer(Timers.EMPTY, fresh ? Math.max(1, timeout() / 2) : 1);

@@ -24,15 +24,16 @@ final class ParentRule {
         this.core = core;
     }
 
-    /** Whether the known certificates allow a block in a view: parent, height and the views between. */
+    /** Whether the known certificates allow a block in a view. Checks the parent, the height and the intervening views. */
     boolean allows(long view, ProposedBlock block) {
         return missing(view, block) == NOTHING;
     }
 
     /**
-     * The view of which a certificate is missing for a block to be allowed: the highest that is neither nullified nor
-     * has the parent notarized. The last block of an epoch may also be
-     * proposed again after it was notarized (rule: Epochs), and nothing may be proposed on top of it. {@link #NOTHING} when none is missing, {@link #NEVER} when none would help.
+     * Returns the view whose certificate is still needed to allow a block: the highest view that is not nullified and did not
+     * notarize the parent. The last block of an epoch may also be proposed again after it was notarized (rule: Epochs), and
+     * nothing may be proposed on top of it. Returns {@link #NOTHING} if no certificate is missing, {@link #NEVER} if none would
+     * help.
      */
     long missing(long view, ProposedBlock block) {
         BlockHeader header = block.header();

@@ -7,8 +7,8 @@ import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * Has blocks built and proposes them while this validator leads (Simplex, Chan and Pass 2023, protocol for iteration h,
- * step "propose"; rule: Propose). The certificates that a proposal rests on were broadcast when this node got them.
+ * Requests new blocks and proposes them while this validator is the leader (Simplex, Chan and Pass 2023, protocol for iteration
+ * h, step "propose"; rule: Propose). The certificates that justify a proposal were broadcast when this node obtained them.
  */
 final class Proposer {
     private static final long NONE = -1;
@@ -40,13 +40,13 @@ final class Proposer {
         workStamp++;
     }
 
-    /** A block with a number of transactions is final and on disk. */
+    /** Called when a block with the given number of transactions is final and on disk. */
     void becameFinal(int transactions) {
         lastFinal = transactions;
         workChanged();
     }
 
-    /** Rule: The last block. A notarized block has waited long enough in this view for an empty one on top. */
+    /** Rule: The last block. Called when an empty block on top of a notarized block becomes due in this view. */
     void emptyDue() {
         emptyDueView = core.views().current();
     }
@@ -154,7 +154,7 @@ final class Proposer {
         gathered = true;
     }
 
-    /** Takes the block that was built; a late one is discarded. */
+    /** Handles a newly built block; discards it if it arrives too late. */
     void built(EngineEvent.Built event) {
         if (event.request() != building) {
             return;
@@ -173,7 +173,7 @@ final class Proposer {
                 && !core.blocks().leadsToBoundary(block.header().parent())
                 && !parents.isHeartbeatDue(block.header());
         if (needless) {
-            return; // the block to be finished became final meanwhile
+            return; // the pending block was finalized in the meantime
         }
         core.blocks().offerBuilt(block, event.epochInfo().orElseThrow());
         voter.propose(core.views().at(view), parent.view(), block);

@@ -62,7 +62,7 @@ final class Resender {
         }
     }
 
-    /** Whether there is anything that should be final and is not. */
+    /** Whether anything is still awaiting finality. */
     boolean isPending() {
         ViewTable views = core.views();
         if (!core.isVoting()) {
@@ -146,7 +146,7 @@ final class Resender {
                 addOthersVotes(slot, items);
             }
             if (slot.proposal() != null && slot.proposalVerified() && !isOwnProposal(slot)) {
-                // Others may have no vote of the leader, and start their timers only once they have enough votes.
+                // Peers may lack the leader's vote, and they start their timers only once they have enough votes.
                 items.add(slot.proposal().vote(core.committee().leader(slot.view())));
             }
         }

@@ -2,16 +2,16 @@ package org.tallystick.consensus.bft;
 
 /** Timer ids and durations. No timer runs on an idle network, unless a heartbeat is configured. */
 final class Timers {
-    /** The lowest number in use. */
+    /** The lowest timer number in use. */
     static final int FIRST = 1;
-    /** The highest number in use. */
+    /** The highest timer number in use. */
     static final int LAST = 9;
 
     /** The view timeout. */
     static final int VIEW = 1;
     /** Retransmit outstanding messages. */
     static final int RESEND = 2;
-    /** As leader, propose an empty block to finish the last one. */
+    /** As leader, propose an empty block to finalize the previous block. */
     static final int EMPTY = 3;
     /** A heartbeat is due. */
     static final int HEARTBEAT = 4;
@@ -21,7 +21,7 @@ final class Timers {
     static final int RESPONSE = 6;
     /** Request missing blocks and certificates. */
     static final int FETCH = 7;
-    /** A block's timestamp may be near enough now. */
+    /** A block's timestamp may now be close enough to the local clock. */
     static final int RECHECK = 8;
     /** As leader, end the batching delay. */
     static final int GATHER = 9;

@@ -34,7 +34,7 @@ final class ViewSlot {
         return tallies[kind.ordinal()].certificate();
     }
 
-    /** This node's own vote of a kind, or null. */
+    /** This node's vote of the given kind, or null. */
     Vote own(VoteKind kind) {
         return own[kind.ordinal()];
     }
@@ -60,7 +60,7 @@ final class ViewSlot {
         return nullified() || notarized() != null;
     }
 
-    /** The leader's first proposal that came, or null. */
+    /** The first proposal received from the leader, or null. */
     BftProposal proposal() {
         return proposal;
     }
@@ -71,8 +71,8 @@ final class ViewSlot {
     }
 
     /**
-     * Notes that a proposal waits for its signature to be checked, and with it its body: one from the leader's own node
-     * and one from others at a time. False when there is one already.
+     * Marks a proposal, with its body, as awaiting signature verification. At most one direct and one relayed proposal can be
+     * pending at a time; returns false if one already is.
      */
     boolean startProposalCheck(boolean direct) {
         if (direct ? checkingDirect : checkingRelayed) {
@@ -94,7 +94,7 @@ final class ViewSlot {
         }
     }
 
-    /** Whether the leader's own node has delivered a proposal with a false signature. */
+    /** Whether the leader's own node has sent a proposal with an invalid signature. */
     boolean leaderForged() {
         return leaderForged;
     }
@@ -144,7 +144,7 @@ final class ViewSlot {
         return false;
     }
 
-    /** Whether validators with more power than can be faulty have voted in this view. */
+    /** Whether the voting power that has voted in this view exceeds the fault threshold. */
     boolean hasHonestVote(Committee committee) {
         long faulty = committee.maxFaulty();
         long votes = 0;

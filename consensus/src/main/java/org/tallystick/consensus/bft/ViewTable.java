@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.tallystick.model.Hash;
 
-/** All views that still matter, from that of the last final block on. */
+/** All views that are still relevant, starting with the view of the last final block. */
 final class ViewTable {
     private final TreeMap<Long, ViewSlot> slots = new TreeMap<>();
     private ViewSlot recent; // caches the last lookup, which is usually repeated
@@ -33,7 +33,7 @@ final class ViewTable {
         return slot;
     }
 
-    /** The slot of a view, or null when nothing is known of it. */
+    /** Returns the slot of a view, or null if the view is unknown. */
     ViewSlot peek(long view) {
         if (recent == null || recentView != view) {
             recent = slots.get(view);
@@ -46,7 +46,7 @@ final class ViewTable {
         return at(current);
     }
 
-    /** The view this node is in. */
+    /** This node's current view. */
     long current() {
         return current;
     }
@@ -59,7 +59,7 @@ final class ViewTable {
         current = view;
     }
 
-    /** The highest view with a finalization, final here or not yet; 0 for genesis. */
+    /** The highest view with a finalization, whether or not it has been applied locally; 0 for genesis. */
     long decided() {
         return decided;
     }
@@ -69,7 +69,7 @@ final class ViewTable {
         return topNotarized;
     }
 
-    /** Whether a notarized block waits to become final. */
+    /** Whether a notarized block is awaiting finality. */
     boolean hasUnfinal() {
         return topNotarized > decided;
     }
@@ -91,7 +91,7 @@ final class ViewTable {
         return headTimestamp;
     }
 
-    /** Takes note of a certificate that the slot has got. */
+    /** Records that a slot has received a certificate. */
     void certified(Subject subject) {
         if (subject.kind() == VoteKind.NULLIFY) {
             return;
@@ -102,7 +102,7 @@ final class ViewTable {
         }
     }
 
-    /** Moves the head; the view stays as it was when {@code view} is not known (-1). */
+    /** Moves the head; the head view is unchanged if {@code view} is unknown (-1). */
     void setHead(Hash hash, long height, long timestamp, long view) {
         headHash = hash;
         headHeight = height;
@@ -114,7 +114,7 @@ final class ViewTable {
         }
     }
 
-    /** Sets the height of the block that the epoch builds on: genesis, or the last of the epoch before. */
+    /** Sets the height of the epoch's base block: genesis, or the last block of the previous epoch. */
     void setBase(long height) {
         base = height;
     }
@@ -152,7 +152,7 @@ final class ViewTable {
         return slot != null && slot.certified();
     }
 
-    /** The view in which a block is known notarized, highest first; -1 when in none. */
+    /** The highest view in which the block is known to be notarized, or -1. */
     long viewOf(Hash block) {
         for (ViewSlot slot : slots.descendingMap().values()) {
             Subject subject = slot.notarized();
@@ -163,7 +163,7 @@ final class ViewTable {
         return -1;
     }
 
-    /** The highest view below the current one of which no certificate is known and which still matters; 0 for none. */
+    /** The highest relevant view below the current one that has no known certificate, or 0. */
     long gapBelow(long view) {
         for (long v = view - 1; v > Math.max(decided, headView); v--) {
             if (!certified(v)) {
@@ -173,7 +173,7 @@ final class ViewTable {
         return 0;
     }
 
-    /** Nullified views above the last decided one; what the view timeout grows with. */
+    /** The number of nullified views above the last decided view; the view timeout grows with it. */
     int nullifiedSinceDecided() {
         int count = 0;
         for (ViewSlot slot : slots.tailMap(decided, false).values()) {
@@ -184,12 +184,12 @@ final class ViewTable {
         return count;
     }
 
-    /** The slots from one view to another, both included. */
+    /** The slots in a range of views, inclusive. */
     Collection<ViewSlot> range(long from, long to) {
         return from > to ? List.of() : slots.subMap(from, true, to, true).values();
     }
 
-    /** Whether anything is known of a view above another. */
+    /** Whether any view above the given one is known. */
     boolean reachesAbove(long view) {
         return !slots.isEmpty() && slots.lastKey() > view;
     }

@@ -18,7 +18,7 @@ record Vote(Subject subject, int validator, Bytes signature) implements Item {
         return subject.view();
     }
 
-    /** Without the signature: sets of votes are small, and a hash of every byte costs more than they do. */
+    /** Omits the signature: vote sets are small, so hashing every byte is not worth the cost. */
     @Override
     public int hashCode() {
         return 31 * subject.hashCode() + validator;

@@ -21,7 +21,7 @@ enum VoteKind {
         return tag;
     }
 
-    /** The kind with a tag, or null when there is none. */
+    /** Returns the kind with the given tag, or null. */
     static VoteKind ofTag(int tag) {
         return tag >= 1 && tag <= ALL.length ? ALL[tag - 1] : null;
     }

@@ -21,14 +21,14 @@ final class Voter {
         this.parents = parents;
     }
 
-    /** Sets the counter of own votes. */
+    /** Sets the component that counts this node's votes. */
     void setMessageValidator(BftMessageValidator counter) {
         messageValidator = counter;
     }
 
     /**
-     * Simplex, Chan and Pass 2023, protocol for iteration h, step "vote"; rule: Notarize. At most once a view, for the
-     * first valid proposal of its leader, never after own nullify.
+     * Simplex, Chan and Pass 2023, protocol for iteration h, step "vote"; rule: Notarize. Votes at most once per view, for the
+     * leader's first valid proposal, and never after voting nullify.
      */
     void notarize() {
         ViewSlot slot = core.views().peek(core.views().current());
@@ -42,7 +42,7 @@ final class Voter {
                 || isNeedlesslyEmpty(block.header())) {
             return;
         }
-        // With the copy that was found valid: the proposal may have come first with another body.
+        // Use the validated copy: the proposal may first have arrived with a different body.
         BftProposal proposal = slot.proposal().with(block);
         Vote vote = core.committee().sign(proposal.subject());
         slot.setProposal(proposal, true);
@@ -52,7 +52,7 @@ final class Voter {
         messageValidator.count(vote);
     }
 
-    /** The leader's own block: proposing it is its notarize vote. */
+    /** Proposes this leader's block; the proposal doubles as its notarize vote. */
     void propose(ViewSlot slot, long parentView, ProposedBlock block) {
         BlockHeader header = block.header();
         Vote vote = core.committee().sign(Subject.notarize(slot.view(), header.height(), block.hash()));
@@ -81,7 +81,7 @@ final class Voter {
         core.out().broadcast(List.of(vote), false);
         slot.setOwn(vote);
         if (core.readyTransactions() > 0) {
-            core.out().emit(new Effect.RebroadcastPending()); // the leader may have lacked them
+            core.out().emit(new Effect.RebroadcastPending()); // the leader may not have received them
         }
         messageValidator.count(vote);
     }
@@ -119,7 +119,7 @@ final class Voter {
         return items;
     }
 
-    /** Finalize votes that became possible in another way than by a fresh notarization. */
+    /** Casts finalize votes that were enabled by something other than a new notarization. */
     void finalizeLate() {
         if (!core.isVoting() || !core.views().hasUnfinal()) {
             return;

@@ -18,7 +18,7 @@ import org.tallystick.spi.consensus.Effect;
  * block. The evidence consists of sealed headers and can be verified against the authority set.
  */
 final class PoaEquivocationDetector {
-    /** Heights below the last final block that are still watched. */
+    /** The number of heights below the last final block that are still monitored. */
     private static final long RETAINED_HEIGHTS = 128;
 
     private static final int MAX_SEALS_PER_HEIGHT = 2;

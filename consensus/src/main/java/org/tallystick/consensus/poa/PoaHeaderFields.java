@@ -28,7 +28,7 @@ record PoaHeaderFields(long epoch, int quiet, List<Integer> recent) {
         recent = List.copyOf(recent);
     }
 
-    /** How many blocks in a row are sealed by different authorities: more than half of n. */
+    /** The number of consecutive blocks that are sealed by distinct authorities: more than half of n. */
     static int span(int authorities) {
         return authorities / 2 + 1;
     }
@@ -52,7 +52,7 @@ record PoaHeaderFields(long epoch, int quiet, List<Integer> recent) {
                 new PoaHeaderFields(authorities.epoch(), quiet, recent.subList(0, Math.min(max, recent.size()))));
     }
 
-    /** The authority in turn at a height. */
+    /** The in-turn authority at a height. */
     static int inTurn(long height, int authorities) {
         return (int) (height % authorities);
     }
@@ -62,7 +62,7 @@ record PoaHeaderFields(long epoch, int quiet, List<Integer> recent) {
         return !recent.contains(authority);
     }
 
-    /** Whether this block may be empty: an earlier one is not final without it. */
+    /** Whether this block may be empty because it is needed to finalize an earlier block. */
     boolean mayBeEmpty(int authorities) {
         return quiet < span(authorities) - 1;
     }

@@ -91,7 +91,7 @@ final class PoaRules implements ForkRules {
         return PoaHeaderFields.span(authorities.size());
     }
 
-    /** The block and those on top of it have been sealed by more than half of the authorities, all of them different. */
+    /** The block and its descendants have been sealed by distinct authorities that form a majority. */
     @Override
     public int depth() {
         return span() - 1;

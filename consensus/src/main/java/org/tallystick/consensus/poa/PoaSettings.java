@@ -34,9 +34,10 @@ public record PoaSettings(int periodMs, int backupMs) {
     }
 
     /**
-     * The settings in a ledger's parameters; without any, a period of 10 ms and the view timeout as the backup's delay.
+     * Reads the settings from a ledger's parameters. The defaults are a period of 10 ms and the view timeout as the backup
+     * delay.
      *
-     * @throws IllegalArgumentException when they are not settings of this engine
+     * @throws IllegalArgumentException if the settings are not valid for this engine
      */
     public static PoaSettings of(Parameters parameters) {
         Bytes encoded = parameters.engineSettings();

@@ -46,7 +46,7 @@ final class Sealer implements Producer {
     private int settlings;
     private long settledRoot;
     private long highestReported;
-    private Hash armedFor = Hash.ZERO; // the head that the seal timer runs for
+    private Hash armedFor = Hash.ZERO; // the head for which the seal timer is armed
     private long armedRank;
     private Hash idleHead = Hash.ZERO; // the head on which there was nothing to build
     private Hash buildingOn; // null when nothing is being built

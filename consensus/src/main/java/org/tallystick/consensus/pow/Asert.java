@@ -39,7 +39,7 @@ final class Asert {
                 .add(HALF)
                 .shiftRight(48)
                 .add(BigInteger.ONE.shiftLeft(RADIX_BITS));
-        if (whole.bitLength() > 15) { // far beyond what 256 bits hold, either way
+        if (whole.bitLength() > 15) { // far outside the 256-bit range, in either direction
             return whole.signum() > 0 ? easiest : BigInteger.ONE;
         }
         int shift = whole.intValueExact() - RADIX_BITS;

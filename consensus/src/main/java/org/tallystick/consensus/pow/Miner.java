@@ -29,7 +29,7 @@ final class Miner implements Producer {
     private final PowSettings settings;
     private final PowMining mining;
     private Hash idleHead = Hash.ZERO; // the head on which there was nothing to build
-    private Hash foundOn = Hash.ZERO; // the head on which a block was found that is still being checked
+    private Hash foundOn = Hash.ZERO; // the parent of a mined block that is still being validated
     private Hash buildingOn; // null when nothing is being built
     private boolean hasNewWork; // since then
     private long request;
@@ -38,7 +38,7 @@ final class Miner implements Producer {
     private long nextNonce;
     private boolean computing;
     private boolean pausing;
-    private boolean stale; // a fresher template is wanted
+    private boolean stale; // the template needs refreshing
 
     Miner(ForkContext core, PowRules rules, PowSettings settings, PowMining mining) {
         this.core = core;

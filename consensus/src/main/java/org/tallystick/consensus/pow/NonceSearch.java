@@ -18,7 +18,7 @@ import org.tallystick.model.Bytes;
  * @param count how many
  */
 record NonceSearch(BlockHeader header, BigInteger target, long first, int count) implements Supplier<Bytes> {
-    /** The nonce that meets the target, in eight bytes; empty when none did. */
+    /** Returns the eight-byte nonce that meets the target; empty if none was found. */
     @Override
     public Bytes get() {
         byte[] encoded = HeaderCodec.encode(header).toArray();
@@ -45,7 +45,7 @@ record NonceSearch(BlockHeader header, BigInteger target, long first, int count)
 
     private static byte[] bytes(BigInteger target) {
         byte[] out = new byte[32];
-        byte[] raw = target.toByteArray(); // perhaps with a zero in front
+        byte[] raw = target.toByteArray(); // may have a leading zero
         int length = Math.min(32, raw.length);
         System.arraycopy(raw, raw.length - length, out, 32 - length, length);
         return out;

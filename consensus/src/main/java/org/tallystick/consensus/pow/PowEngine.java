@@ -79,7 +79,8 @@ public final class PowEngine implements ConsensusEngine {
 
             @Override
             public boolean certificatesAttestExecution() {
-                return false; // work proves no execution: a miner with enough of it may certify invalid blocks
+                // work does not prove execution: a miner with enough hash power can certify invalid blocks
+                return false;
             }
         };
     }

@@ -40,7 +40,7 @@ public record PowSettings(int depth, int intervalMs, int halfLifeMs, int anchorT
     }
 
     /**
-     * Settings whose anchor takes a given number of tries on average, rounded up to what a target can express.
+     * Creates settings whose anchor needs the given average number of attempts, rounded up to a representable target.
      *
      * @param tries at least 2
      */
@@ -65,9 +65,9 @@ public record PowSettings(int depth, int intervalMs, int halfLifeMs, int anchorT
     }
 
     /**
-     * The settings in a ledger's parameters.
+     * Reads the settings from a ledger's parameters.
      *
-     * @throws IllegalArgumentException when there are none or they are not settings of this engine
+     * @throws IllegalArgumentException if the settings are missing or not valid for this engine
      */
     public static PowSettings of(Parameters parameters) {
         if (parameters.engineSettings().size() == 0) {

@@ -16,7 +16,7 @@ final class Target {
 
     private Target() {}
 
-    /** The target that a compact form stands for; zero when it is negative or too large. */
+    /** Decodes a compact target; returns zero if it is negative or too large. */
     static BigInteger decode(int compact) {
         int exponent = compact >>> 24;
         BigInteger mantissa = BigInteger.valueOf(compact & MANTISSA);
@@ -26,7 +26,7 @@ final class Target {
         return negative || target.bitLength() > 256 ? BigInteger.ZERO : target;
     }
 
-    /** The compact form of a positive target, rounded down to what it can express. */
+    /** Encodes a positive target in compact form, rounding down to a representable value. */
     static int encode(BigInteger target) {
         int size = (target.bitLength() + 7) / 8;
         int mantissa = size <= 3
@@ -39,7 +39,7 @@ final class Target {
         return (size << 24) | mantissa;
     }
 
-    /** Whether a compact form is the one that its target encodes to. */
+    /** Whether a compact value is the canonical encoding of its target. */
     static boolean isCanonical(int compact) {
         BigInteger target = decode(compact);
         return target.signum() > 0 && target.compareTo(EASIEST) <= 0 && encode(target) == compact;

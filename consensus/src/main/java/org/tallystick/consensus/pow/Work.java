@@ -18,7 +18,7 @@ import org.tallystick.model.Bytes;
  * @param nonce the mined nonce; the last bytes of the encoded header
  */
 record Work(long epoch, int quiet, long clock, long parentTime, int target, long nonce) {
-    /** Bytes of the nonce, with which an encoded header ends. */
+    /** The size of the nonce at the end of an encoded header. */
     static final int NONCE_BYTES = 8;
 
     private static final int VERSION = 1;

@@ -89,7 +89,7 @@ final class MiniNode {
                 ledger.epochInfo()));
     }
 
-    /** Everything that is not on disk is gone, a write under way included. */
+    /** Loses everything that is not on disk, including any write in progress. */
     void crash() {
         life++;
         protocol = null;

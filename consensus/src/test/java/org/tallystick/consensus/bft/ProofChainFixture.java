@@ -201,7 +201,7 @@ final class ProofChainFixture {
                         (from, to) -> MerkleTree.root(history.subList((int) from, (int) to)), oldSize, size));
     }
 
-    /** One proof of each kind, and one of everything at once. */
+    /** One proof of each kind, and one that combines all kinds. */
     List<Proof> everyKind() {
         LongFunction<List<Claim>> all =
                 height -> List.of(included(2), ended((int) height, 4), held(), absent(), continues(2, (int) height));

@@ -236,7 +236,7 @@ class PoaProtocolTest {
         probe.deliver(2, earlier);
         probe.handle(new EngineEvent.PendingTransactions(1));
         probe.fire(SETTLE);
-        assertThat(probe.status().role()).isEqualTo(Role.CONFIRMING); // nobody was heard of yet
+        assertThat(probe.status().role()).isEqualTo(Role.CONFIRMING); // no peer has been seen yet
         probe.announceHead(2, earlier.hash(), 1, 0);
         probe.announceHead(3, HeaderCodec.hash(ForkProbe.genesis()), 0, 0);
         assertThat(probe.status().role()).isEqualTo(Role.VALIDATOR);

@@ -38,7 +38,7 @@ public final class PoaSimEngine implements SimEngine {
             "bit-flips",
             "lying-sync");
 
-    /** In ms; several at once, there and back again with a parent that is asked for, are below the least backup's delay. */
+    /** In ms; several combined delays, including the round trip to fetch a parent, stay below the minimum backup delay. */
     private static final double MAX_DELAY = 5;
 
     /** Makes one; all are alike. */

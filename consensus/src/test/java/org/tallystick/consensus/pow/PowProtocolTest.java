@@ -155,7 +155,7 @@ class PowProtocolTest {
         return sum;
     }
 
-    /** The same, from the side of who joins: what it holds final it keeps, so it had better not begin with that. */
+    /** The same case for the joining node: it never reverts a final block, so it must not start by finalizing. */
     @Test
     void aNewcomerKeepsTheChainItWasShownFirstThoughAHeavierOneFollows() {
         ForkProbe newcomer = probe(-1);

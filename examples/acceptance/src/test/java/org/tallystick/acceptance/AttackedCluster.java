@@ -154,7 +154,7 @@ final class AttackedCluster implements AutoCloseable {
                 list.list())));
     }
 
-    /** A poll for which the key ceremony has begun. The first organisation names the given account, the others their services. */
+    /** Creates a poll and starts its key ceremony. The first organisation nominates the given account, the others their services. */
     CodedPoll startCeremony(int voters, Duration open, AccountId firstTrustee) {
         CodedPoll poll = new CodedPoll(Registrar.newPollId(), Registrar.newCodes(voters));
         Registrar registrar = Registrar.of(poll.id(), poll.codes());

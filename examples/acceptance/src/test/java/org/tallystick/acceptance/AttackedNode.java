@@ -22,7 +22,7 @@ import org.tallystick.node.cluster.LocalCluster;
 final class AttackedNode {
     private AttackedNode() {}
 
-    /** Runs one in a process of its own. The arguments are directory, index and port; it answers each line with its height. */
+    /** Runs a node in a separate process. Arguments: directory, index and port. Prints its height for each input line. */
     public static void main(String[] arguments) throws IOException {
         Path directory = Path.of(arguments[0]);
         int index = Integer.parseInt(arguments[1]);

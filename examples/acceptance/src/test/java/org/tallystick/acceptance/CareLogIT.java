@@ -223,7 +223,7 @@ class CareLogIT extends TownBrowser {
                 .filteredOn(line -> line.insured().equals(POLICY))
                 .extracting(ReceivedLine::quarters, ReceivedLine::extra)
                 .containsExactly(tuple(22, 10));
-        // The next test in this region finds no entry under way.
+        // Leave no entry in flight for the next test in this region.
         insurer.catchUpWith(home);
         new BooksDesk(insurer).awaitDelivered();
     }

@@ -181,7 +181,7 @@ final class FakeKubelet implements AutoCloseable {
         running.put(pod, launch(pod, environment(pod), arguments));
     }
 
-    /** Starts the program as the image's entry point does, with the names of the cluster. The caller ends it. */
+    /** Starts the CLI as the image's entry point does, with the cluster's names. The caller must stop it. */
     Process launch(String log, Map<String, String> environment, List<String> arguments) throws IOException {
         ProcessBuilder command = new ProcessBuilder("sh", "-c", ". \"$0\"", "../../ledger-core/node/launch.sh");
         command.command().addAll(arguments);

@@ -213,7 +213,7 @@ class KubernetesIT {
                         .anyMatch(name -> name.startsWith(tenant)));
     }
 
-    /** Each tenant is on its pod alone, has lost no block, makes a call final, and answers HTTP at every pod. */
+    /** Checks that each tenant runs only on its pod, has lost no block, finalises a call, and responds to HTTP on every pod. */
     private void checkTenants(int count) throws Exception {
         pods.awaitProbes();
         for (String pod : pods.names()) {

@@ -179,7 +179,7 @@ class MixedJavaIT {
                 + header.historyRoot();
     }
 
-    /** A node that has the contracts from the genesis only. It answers each height on its input with its roots. */
+    /** A node that loads its contracts only from the genesis. Prints its roots for each height read from its input. */
     static final class Validator {
         private Validator() {}
 

@@ -20,7 +20,7 @@ final class OtherVerifiers {
         return Files.write(Files.createTempDirectory(parent, "record").resolve(poll + ".bel"), archive);
     }
 
-    /** The reference program accepts the whole, and then each ballot alone, since its check of the whole can miss one. */
+    /** Verifies the full record with the reference implementation, then each ballot, as the full check can miss a bad one. */
     static void assertBeleniosAccepts(Path record) throws Exception {
         Ended whole = belenios(record, "verify");
         assertThat(whole.code()).as(whole.output()).isZero();
@@ -45,9 +45,9 @@ final class OtherVerifiers {
     }
 
     /**
-     * The JSON of a ballot that the reference program makes.
+     * Generates a ballot's JSON with the reference implementation.
      *
-     * @param choices for each question 0 or 1 for each choice, such as {@code [[0,1,0]]}
+     * @param choices one array per question, with 0 or 1 per choice, such as {@code [[0,1,0]]}
      */
     static String generateBallot(Path setup, String code, String choices) throws Exception {
         ProcessBuilder command = beleniosCommand(

@@ -226,7 +226,7 @@ class PollAttacksIT extends PollAttacks {
         assertRejected(poll, late, Verdict.CLOSED, new WrongPhase(Phase.COUNTED));
     }
 
-    /** Sends again while a relay cannot tell, as a voter does. */
+    /** Retries while the relay's verdict is inconclusive, as a voter would. */
     private String finalVerdict(int relay, CodedPoll poll, Bytes ballot) throws IOException {
         Set<String> finalVerdicts = Set.of("RECORDED", "ALREADY_USED");
         await("a verdict", () -> finalVerdicts.contains(cluster.post(relay, poll.id(), ballot)));

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class Programs {
     private Programs() {}
 
-    /** The exit code of a program, and all that it has printed. */
+    /** A program's exit code and complete output. */
     record Ended(int code, String output) {}
 
     /** The output of a command, which must succeed within five minutes. */

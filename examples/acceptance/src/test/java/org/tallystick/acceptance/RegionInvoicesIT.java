@@ -30,7 +30,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.node.cli.Tallystick;
 
-/** The overview, an invoice and its files in a browser, and its proof in the hands of an outsider. */
+/** Browser tests for the overview, an invoice and its files, and third-party verification of its proof. */
 class RegionInvoicesIT extends TownBrowser {
     /** Sorts before the titles of other tests, so it is on the first page of the overview. */
     private static final String TITLE = "Aanleg van de dijkweg";

@@ -226,7 +226,7 @@ class SignInIT extends InBrowser {
         see(ledger, "Your account has no role");
     }
 
-    /** Every token of this provider begins with the Base64 of its header. */
+    /** Every token from this provider starts with its Base64-encoded header. */
     private void assertNoFileHasASubjectOrAToken() throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

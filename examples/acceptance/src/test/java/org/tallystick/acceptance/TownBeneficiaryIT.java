@@ -58,7 +58,7 @@ class TownBeneficiaryIT extends TownBrowser {
         page.reload();
     }
 
-    /** Changes the first digit of the sealed letter in the town's answer. */
+    /** Changes the first digit of the sealed letter in the town's response. */
     private static void alterSeal(Route route) {
         JsonObject standing = JsonParser.parseString(route.fetch().text()).getAsJsonObject();
         String seal = standing.get("sealedLetter").getAsString();

@@ -114,7 +114,7 @@ abstract class TownBrowser extends InBrowser {
         language = spoken;
     }
 
-    /** A new browser at a path such as {@code holder?code=...}. */
+    /** Opens a new browser at a path such as {@code holder?code=...}. */
     Page open(String path) {
         return open(town.uri(), path);
     }
@@ -239,7 +239,7 @@ abstract class TownBrowser extends InBrowser {
         operate(first(page.locator("[name=" + name + "]")), "Space");
     }
 
-    /** A picture that another program than the town's has made. */
+    /** Generates a QR image with an encoder independent of the town's. */
     static byte[] qrCode(String text) throws Exception {
         BitMatrix code = new QRCodeWriter()
                 .encode(

@@ -62,7 +62,10 @@ class TownCheckIT extends TownBrowser {
         look(page, "1994) ingetrokken", "check-revoked");
     }
 
-    /** A wrong answer leaves the challenge open. The right one counts once: offered again it is a copy, with and without a new challenge. */
+    /**
+     * A wrong response leaves the challenge pending. The correct one is accepted once: a replay counts as a copy, with or
+     * without a new challenge.
+     */
     private void proveAgeOnly(Page page, HeldCertificate held) throws Exception {
         Kind kind = desk.knowledge()
                 .check(held.certificate().paper(), town.now())

@@ -22,7 +22,7 @@ import org.tallystick.proof.LightClient;
 
 /** The notary's pages. Java checks the proofs of the page, and the page those of Java. */
 class TownNotaryIT extends TownBrowser {
-    /** More than the page reads at once. */
+    /** Larger than the chunk size that the page reads. */
     private static final int LARGE = (8 << 20) + 77;
 
     private static final String CHECK = "Check the proof|Controleer het bewijs";

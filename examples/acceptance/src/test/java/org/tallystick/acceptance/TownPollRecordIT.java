@@ -119,7 +119,7 @@ class TownPollRecordIT extends TownBrowser {
         assertFails(OtherVerifiers.belenios(spoiled, "verify"), "check_result failed");
     }
 
-    /** Version 3.0 of the reference program does not add the ballots up. */
+    /** Version 3.0 of the reference implementation does not sum the ballots. */
     @Test
     void aBallotThatIsLeftOutFails() throws Exception {
         Path spoiled = RecordFile.read(record).withoutFirstBallot().writeLike(record);

@@ -168,7 +168,7 @@ class TownShopsIT extends TownBrowser {
         return order;
     }
 
-    /** Prints the page, and checks that another program reads exactly its codes from the paper. */
+    /** Prints the page and checks that an independent decoder reads exactly its codes from the printout. */
     private List<PrintedCode> scanPrinted(Page page, String name) throws Exception {
         look(page, "Print this now.|Druk dit nu af.", "paper-" + name);
         List<String> codes = codesOn(page);

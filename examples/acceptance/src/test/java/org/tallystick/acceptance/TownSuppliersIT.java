@@ -24,7 +24,7 @@ import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.MySupplier;
 import org.tallystick.model.Hash;
 
-/** An outside supplier, in Dutch on a phone, from registration to invoice. The budget holder has English and a desk. */
+/** Follows an external supplier (Dutch, on a phone) from registration to invoice. The budget holder uses English on a desktop. */
 class TownSuppliersIT extends TownBrowser {
     private static final Particulars GARDENER = SupplierDesk.particulars("Tuinwerk Jansen");
     private static final long BUDGET = 1_000_000_000;

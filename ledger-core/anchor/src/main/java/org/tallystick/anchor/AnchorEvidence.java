@@ -67,7 +67,7 @@ public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessRece
      * A receipt for the root of a tree of earlier receipts (RFC 4998).
      *
      * @param size the number of leaves in that tree
-     * @param covered those of them that are in this anchor
+     * @param covered the leaves that belong to this anchor
      */
     public record Renewal(WitnessReceipt receipt, long size, Hash root, List<Covered> covered) {
         /** Rejects null and an empty tree. */
@@ -102,7 +102,7 @@ public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessRece
         /** No time-stamped checkpoint covers the block yet; retry after the next anchor. */
         record NotYet(String message) implements Lookup {}
 
-        /** The ledger has no anchors or another history, or this node lacks that part of it. */
+        /** The ledger has no anchors or a different history, or this node lacks the required blocks. */
         record Unavailable(String message) implements Lookup {}
 
         /**
@@ -158,7 +158,7 @@ public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessRece
         }
     }
 
-    /** Whether this has the checkpoint and the receipts of an older copy, and was renewed at least as far. */
+    /** Returns whether this evidence contains an older copy's checkpoint and receipts, and was renewed at least as far. */
     boolean supersedes(AnchorEvidence older) {
         return checkpoint.equals(older.checkpoint)
                 && receipts.containsAll(older.receipts)

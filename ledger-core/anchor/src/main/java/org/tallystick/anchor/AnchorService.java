@@ -75,7 +75,7 @@ public final class AnchorService implements LedgerService {
         return new Builder(key, directory);
     }
 
-    /** The account of the key. On a ledger with members it must be admitted. */
+    /** Returns the signing key's account. On a permissioned ledger, the account must be admitted. */
     public AccountId account() {
         return AccountCodec.idOf(key.publicKey());
     }
@@ -230,7 +230,7 @@ public final class AnchorService implements LedgerService {
             return this;
         }
 
-        /** The service, for {@link org.tallystick.api.LedgerBuilder#service}. Does no I/O. */
+        /** Builds the service for {@link org.tallystick.api.LedgerBuilder#service}. Performs no I/O. */
         public AnchorService build() {
             require(!witnesses.isEmpty(), "an anchor service needs a witness");
             return new AnchorService(this);

@@ -25,7 +25,7 @@ public sealed interface AnchorVerdict {
             findings = List.copyOf(findings);
         }
 
-        /** The block existed no later than this. */
+        /** Returns the time by which the block is proven to have existed. */
         public Instant existedBy() {
             return earliest.time();
         }
@@ -60,7 +60,7 @@ public sealed interface AnchorVerdict {
 
     /** The anchor is corrupt, belongs to another block, or has an invalid receipt and no confirmed one. */
     record Rejected(String message) implements AnchorVerdict {
-        /** Makes the message one line that is safe to print. */
+        /** Sanitises the message to a single printable line. */
         public Rejected {
             message = SafeText.line(message);
         }

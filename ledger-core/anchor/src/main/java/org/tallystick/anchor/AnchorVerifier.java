@@ -32,9 +32,9 @@ public final class AnchorVerifier {
 
     /** The result of comparing an older anchor's history with a later proof. */
     public enum Continuity {
-        /** The ledger begins with that history, as of the proof's block. */
+        /** The anchored history is a prefix of the ledger, as of the proof's block. */
         EXTENDED,
-        /** The ledger has other blocks there. If the anchor is genuine, its history was rewritten. */
+        /** The ledger has different blocks at those heights. If the anchor is genuine, the history was rewritten. */
         DIFFERS,
         /** The proof belongs to another ledger, or makes no claim about that number of blocks. */
         NOT_SHOWN

@@ -11,9 +11,9 @@ import org.tallystick.model.Bytes;
 import org.tallystick.proof.Proof;
 
 /**
- * A proof file, with or without its anchor. The anchor's bytes follow those of the unchanged proof, so it can be added or
- * replaced years later. Nothing here verifies: give the proof to a {@link org.tallystick.proof.LightClient}, and its result
- * with the evidence to an {@link AnchorVerifier}.
+ * A proof file with an optional anchor. The anchor is appended to the unchanged proof, so it can be added or replaced years
+ * later. This class verifies nothing: pass the proof to a {@link org.tallystick.proof.LightClient}, then pass the result and
+ * the evidence to an {@link AnchorVerifier}.
  *
  * @param proof the bytes of a {@link Proof}; empty for a file that has only an anchor
  * @param evidence empty for a plain proof
@@ -26,9 +26,9 @@ public record AnchoredProof(Bytes proof, Optional<AnchorEvidence> evidence) {
     }
 
     /**
-     * Splits a file into its proof and its anchor. A file without an anchor is taken as the proof.
+     * Splits a file into its proof and its anchor. A file without an anchor is treated as a plain proof.
      *
-     * @throws MalformedException when the file ends as an anchor does, and that cannot be read
+     * @throws MalformedException if the file has an anchor trailer but the anchor cannot be parsed
      */
     public static AnchoredProof read(Bytes file) throws MalformedException {
         return AnchorEvidenceCodec.split(file);
@@ -44,7 +44,7 @@ public record AnchoredProof(Bytes proof, Optional<AnchorEvidence> evidence) {
         return findAnchor(ledger, 0);
     }
 
-    /** The same {@linkplain AnchorEvidence#find(Ledger, long, long) among the anchors of more blocks}. */
+    /** Finds an anchor {@linkplain AnchorEvidence#find(Ledger, long, long) among those that cover more blocks}. */
     public Lookup findAnchor(Ledger ledger, long above) throws MalformedException {
         BlockHeader block = Proof.read(proof).subject();
         if (!block.chainId().equals(ledger.chainId())) {
@@ -72,7 +72,7 @@ public record AnchoredProof(Bytes proof, Optional<AnchorEvidence> evidence) {
         return new AnchoredProof(proof, Optional.of(other));
     }
 
-    /** The file; see {@code ledger-core/docs/reference/anchored-proofs.md}. */
+    /** Encodes the file as specified in {@code ledger-core/docs/reference/anchored-proofs.md}. */
     public Bytes toBytes() {
         return new CanonicalWriter(proof.size())
                 .raw(proof)

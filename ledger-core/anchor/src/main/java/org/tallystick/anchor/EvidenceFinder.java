@@ -23,14 +23,14 @@ import org.tallystick.model.LedgerException;
  * queries need no common height. Blocking; not thread-safe.
  */
 final class EvidenceFinder {
-    /** For each account. Bounds the work for one request, whatever an anchorer has sent. */
+    /** Per-account limit. Bounds the work per request, regardless of what an anchorer has submitted. */
     private static final int MAX_RENEWALS_READ = 16 * Anchors.MAX_NUMBERS;
 
     private static final int MAX_INVALID_ANCHORS = 64;
 
     private final Ledger ledger;
 
-    /** Not the node's: it may have the contract only as code on the ledger. */
+    /** Separate from the node's codec, because the node may have the contract only as on-chain code. */
     private final ContractCodec codec = new Anchors().codec();
 
     EvidenceFinder(Ledger ledger) {
@@ -63,7 +63,10 @@ final class EvidenceFinder {
                 "an anchorer has submitted invalid anchors; request one above " + passed + " blocks");
     }
 
-    /** The contract checks neither signatures nor stamps, and an anchor that every verifier rejects would spoil the proof. */
+    /**
+     * The contract verifies neither signatures nor time stamps, and an anchor that every verifier rejects would invalidate the
+     * proof.
+     */
     private static boolean isInvalidForAllVerifiers(Entry receipt, Bytes note) {
         try {
             Hash digest = SignedNote.parse(note).digest();

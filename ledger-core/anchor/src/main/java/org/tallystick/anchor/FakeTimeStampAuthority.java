@@ -33,14 +33,14 @@ public final class FakeTimeStampAuthority implements AutoCloseable {
     private final StampIssuer impostor;
     private final InstantSource clock;
     private Behaviour behaviour = Behaviour.HONEST;
-    private LoopbackServer server; // null unless it serves
+    private LoopbackServer server; // null unless serving
 
     /** How the authority responds to requests. */
     public enum Behaviour {
         HONEST,
         /** Does not respond. */
         AWAY,
-        /** Holds each request until the behaviour changes. */
+        /** Blocks each request until the behaviour changes. */
         SLOW,
         /** Responds with a rejection. */
         REFUSING,
@@ -48,9 +48,9 @@ public final class FakeTimeStampAuthority implements AutoCloseable {
         WRONG_DIGEST,
         /** Responds with a different nonce, like a replayed response. */
         WRONG_NONCE,
-        /** Dates its stamps a year back. */
+        /** Backdates its time stamps by a year. */
         WRONG_TIME,
-        /** Signs under another root of the same name. */
+        /** Signs under a different root with the same name. */
         WRONG_KEY,
         /** Returns a time stamp with a corrupt signature. */
         WRONG_SIGNATURE
@@ -75,12 +75,12 @@ public final class FakeTimeStampAuthority implements AutoCloseable {
         return issuer.rootPem();
     }
 
-    /** Trust in this authority alone. */
+    /** Returns a trust configuration that contains only this authority. */
     public WitnessTrust trust() {
         return WitnessTrust.NONE.withAuthorities(rootPem());
     }
 
-    /** The ordinary witness for an authority, connected to this one without a socket. It has the authority's name. */
+    /** Returns a regular time-stamp witness that is connected to this authority in-process and named after it. */
     public Witness witness() {
         return new StampWitness(name, this::respond, trust().authorities(), clock);
     }

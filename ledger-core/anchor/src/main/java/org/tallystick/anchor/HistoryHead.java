@@ -29,7 +29,7 @@ public record HistoryHead(Hash chainId, long size, Hash root) {
     }
 
     /**
-     * Reads the text of a note.
+     * Parses the text of a note.
      *
      * @throws MalformedException unless it is exactly what {@link #text()} writes
      */
@@ -50,7 +50,7 @@ public record HistoryHead(Hash chainId, long size, Hash root) {
         return Anchors.checkpointText(chainId, size, root);
     }
 
-    /** The first line, which names the ledger. It is also the name of the keys that sign its checkpoints. */
+    /** Returns the first line, which identifies the ledger and is also the name of its checkpoint signing keys. */
     public String origin() {
         return text().lines().findFirst().orElseThrow();
     }

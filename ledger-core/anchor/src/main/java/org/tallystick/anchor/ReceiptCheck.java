@@ -22,9 +22,9 @@ import org.tallystick.model.Hash;
  */
 record ReceiptCheck(WitnessTrust witnesses, AnchorEvidence evidence) {
     /**
-     * One finding for each receipt of the checkpoint.
+     * Returns one finding per receipt of the checkpoint.
      *
-     * @throws MalformedException when a renewal is not of a receipt that it names
+     * @throws MalformedException if a renewal does not cover a receipt that it references
      */
     List<Finding> findings(Instant now) throws MalformedException {
         checkPaths();

@@ -28,7 +28,7 @@ final class RenewalSelector {
     private final List<Entry> candidates;
     private final NavigableMap<Entry, List<Entry>> renewed = new TreeMap<>(Comparator.comparingLong(Entry::number));
 
-    /** By the senders of the stamp and of the renewal. */
+    /** Keyed by the senders of the time stamp and the renewal. */
     private final Map<List<AccountId>, Queue<Link>> waiting = new LinkedHashMap<>();
 
     private record Link(Entry stamp, Entry renewal) {}
@@ -38,7 +38,7 @@ final class RenewalSelector {
         this.candidates = candidates;
     }
 
-    /** Chooses among renewals; those of one account are in the order of the log. */
+    /** Selects from the given renewals. Each account's renewals are in log order. */
     static RenewalSelector of(List<Entry> receipts, List<Entry> renewals) {
         RenewalSelector choice = new RenewalSelector(receipts, renewals);
         receipts.forEach(choice::offerRenewalsOf);
@@ -96,7 +96,7 @@ final class RenewalSelector {
         return renewed.get(renewal);
     }
 
-    /** The position of a stamp among the receipts and then the chosen renewals. */
+    /** Returns a time stamp's index in the list of receipts followed by the selected renewals. */
     int positionOf(Entry stamp) {
         return renewed.containsKey(stamp)
                 ? receipts.size() + renewed.headMap(stamp).size()

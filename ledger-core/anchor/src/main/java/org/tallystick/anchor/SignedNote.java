@@ -43,9 +43,9 @@ public record SignedNote(String text, List<Line> signatures) {
     }
 
     /**
-     * A signature of a note.
+     * A signature line of a note.
      *
-     * @param name of the key: not empty, and without spaces and '+'
+     * @param name the key name: non-empty, without spaces or '+'
      * @param keyId see {@link VerifierKey#id()}
      */
     public record Line(String name, int keyId, Bytes signature) {
@@ -57,7 +57,7 @@ public record SignedNote(String text, List<Line> signatures) {
     }
 
     /**
-     * A key that checks notes. Its text is the "vkey" of the specification: {@code name+id+Base64}.
+     * A key that verifies notes. Its text format is the specification's "vkey": {@code name+id+Base64}.
      *
      * @param material the type, 1 for Ed25519 or 6 for ML-DSA-44 (c2sp.org/tlog-cosignature), and then the public key
      */
@@ -68,15 +68,15 @@ public record SignedNote(String text, List<Line> signatures) {
             require(NoteAlgorithm.of(material).isPresent(), "a verifier key is one of Ed25519 or ML-DSA-44");
         }
 
-        /** An Ed25519 key under a name. */
+        /** Creates a named Ed25519 verifier key. */
         public static VerifierKey of(String name, PublicKey key) {
             return new VerifierKey(name, NoteAlgorithm.ED25519.material(key.encoded()));
         }
 
         /**
-         * Reads what {@link #toString()} writes.
+         * Parses the output of {@link #toString()}.
          *
-         * @throws MalformedException for any other text, also when the id is not that of the key
+         * @throws MalformedException for any other text, or if the id does not match the key
          */
         public static VerifierKey parse(String text) throws MalformedException {
             String[] parts = text.split("\\+", 3);
@@ -105,7 +105,7 @@ public record SignedNote(String text, List<Line> signatures) {
         }
     }
 
-    /** Signs a text with an Ed25519 key under a name. Blocks as long as the signer does. */
+    /** Signs a text with a named Ed25519 key. Blocks until the signer returns. */
     public static SignedNote sign(String text, String name, Signer signer) {
         Bytes signature = signer.sign(text.getBytes(StandardCharsets.UTF_8));
         return new SignedNote(
@@ -114,9 +114,9 @@ public record SignedNote(String text, List<Line> signatures) {
     }
 
     /**
-     * Reads a note, and checks no signature.
+     * Parses a note without verifying its signatures.
      *
-     * @throws MalformedException when the bytes are no note, or more than {@link #MAX_BYTES}
+     * @throws MalformedException if the input is not a note or exceeds {@link #MAX_BYTES}
      */
     public static SignedNote parse(Bytes note) throws MalformedException {
         try {
@@ -139,7 +139,7 @@ public record SignedNote(String text, List<Line> signatures) {
         }
     }
 
-    /** The note with one more signature. */
+    /** Returns a copy of this note with the signature appended. */
     public SignedNote with(Line signature) {
         List<Line> all = new ArrayList<>(signatures);
         all.add(signature);
@@ -147,10 +147,10 @@ public record SignedNote(String text, List<Line> signatures) {
     }
 
     /**
-     * Checks the signatures of the keys that the caller trusts, and ignores all others.
+     * Verifies the signatures of trusted keys and ignores all others.
      *
-     * @return the keys that have signed, at least one
-     * @throws MalformedException when none has signed, or a signature in the name of one is wrong
+     * @return the trusted keys that signed; never empty
+     * @throws MalformedException if no trusted key signed, or a signature attributed to one is invalid
      */
     public List<VerifierKey> verify(Collection<VerifierKey> trusted) throws MalformedException {
         List<VerifierKey> signers = new ArrayList<>();
@@ -173,7 +173,7 @@ public record SignedNote(String text, List<Line> signatures) {
         return List.copyOf(signers);
     }
 
-    /** The note as a file. */
+    /** Encodes the note in its file format. */
     public Bytes toBytes() {
         StringBuilder note = new StringBuilder(text).append('\n');
         for (Line line : signatures) {

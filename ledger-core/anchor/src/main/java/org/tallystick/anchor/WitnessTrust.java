@@ -22,10 +22,10 @@ import org.tallystick.model.SafeText;
  * }</pre>
  */
 public final class WitnessTrust {
-    /** The kind of a time-stamp authority. Its evidence is a TimeStampToken with its certificates. */
+    /** The witness kind for time-stamp authorities. The evidence is a TimeStampToken with its certificates. */
     public static final String RFC_3161 = "rfc3161";
 
-    /** The kind of an Ethereum chain. Its evidence names chain, block and transaction. */
+    /** The witness kind for Ethereum. The evidence identifies the chain, block and transaction. */
     public static final String ETHEREUM = "ethereum";
 
     /** Trusts no witness. */
@@ -41,11 +41,12 @@ public final class WitnessTrust {
     }
 
     /**
-     * A trusted witness has seen the digest.
+     * A trusted witness has attested the digest.
      *
      * @param witness the name in the authority's certificate, or the chain and block
-     * @param time the digest existed no later than this; for a stamp, its time plus its stated accuracy
-     * @param validUntil when the first certificate of a stamp's chain ends; after that it needs a renewal made before
+     * @param time the time by which the digest existed; for a time stamp, its time plus its stated accuracy
+     * @param validUntil the earliest expiry in a time stamp's certificate chain; the stamp must be renewed before then to stay
+     *     valid
      */
     public record Confirmed(String witness, Instant time, Optional<Instant> validUntil) implements Finding {
         @Override

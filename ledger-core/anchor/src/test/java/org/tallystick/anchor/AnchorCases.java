@@ -30,8 +30,8 @@ import org.tallystick.testkit.node.NoTransport;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /**
- * Makes {@code anchor-cases.txt}: anchors for one proof, each with the verdict that the verifiers in Java and JavaScript must
- * give. The certificates of the authorities last 200 days, and begin every 100.
+ * Generates {@code anchor-cases.txt}: anchors for one proof, each with the verdict expected from the Java and JavaScript
+ * verifiers. Authority certificates are valid for 200 days, and a new one starts every 100 days.
  */
 final class AnchorCases {
     static final Instant DAY_ZERO = Instant.EPOCH.plus(Duration.ofDays(22_000));

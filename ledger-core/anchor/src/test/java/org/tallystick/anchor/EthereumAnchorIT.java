@@ -55,7 +55,7 @@ class EthereumAnchorIT {
                         .until(
                                 () -> {
                                     anvil.mine(1);
-                                    service.anchorNow(); // ends the witness's pause of one slot
+                                    service.anchorNow(); // skips the witness's one-slot delay
                                     return plain.findAnchor(ledger);
                                 },
                                 Lookup.Found.class::isInstance);

@@ -67,7 +67,7 @@ final class LedgerComparison {
         }
     }
 
-    /** Whether the record has the decryptions that the result names and proves; without a result it must have none. */
+    /** Whether the record contains the decryptions that the result lists and proves. Without a result, it must contain none. */
     private static boolean areFactorsProved(PollVerifier.Valid record, Head head) {
         List<Integer> trustees = head.result().map(Result::trustees).orElse(List.of());
         List<Bytes> proofs = head.result().map(Result::proofs).orElse(List.of());

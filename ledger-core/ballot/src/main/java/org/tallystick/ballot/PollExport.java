@@ -50,7 +50,7 @@ public final class PollExport {
         return Optional.of(new PollExport(ledger.state()::queryBlocking, proven, proof, Long.MAX_VALUE));
     }
 
-    /** A ballot can come in between a query and a proof, so the record must end where the proof says. */
+    /** A ballot can arrive between the query and the proof, so the record must end at the proven head. */
     private static Head headIn(Proof proof, String poll) {
         StateMap<PollId, Head> heads = new Poll().heads();
         Bytes key = heads.stateKey(new PollId(poll));
@@ -71,7 +71,7 @@ public final class PollExport {
         return poll.head();
     }
 
-    /** The ledger's proof of the head, the terms and the election. The head has the hash of the whole record's last event. */
+    /** Returns the ledger proof of the head, terms and election. The head contains the hash of the full record's last event. */
     public Proof proof() {
         return proof;
     }

@@ -76,10 +76,11 @@ public final class PollVerifier {
             Optional<List<List<Long>>> result)
             implements Verdict {
         /**
-         * Compares the record with a ledger's rows, which should come from a verified proof. It trusts no contract: the terms, the
-         * turnout, the counts and the winners that the ledger shows must all follow from the record, and the result must prove its factors.
+         * Compares the record with a ledger's rows, which should come from a verified proof. The contract is not trusted: the
+         * on-chain terms, turnout, counts and winners must all follow from the record, and the result must prove its decryption
+         * factors.
          *
-         * @return the first difference as a sentence; empty if this is that poll's whole record as of the proof's block
+         * @return a description of the first difference, or empty if this is the poll's complete record as of the proof's block
          */
         public Optional<String> differenceFrom(Overview ledger) {
             return LedgerComparison.difference(this, ledger);
@@ -94,14 +95,14 @@ public final class PollVerifier {
      */
     public record Rejected(PollFault fault, String message) implements Verdict {}
 
-    /** Verifies a file with a thread for each processor. */
+    /** Verifies a file using one thread per CPU. */
     public static Verdict verify(Path file) throws IOException {
         return verify(file, Runtime.getRuntime().availableProcessors());
     }
 
     /**
-     * Verifies a file, and blocks until that is done. Memory grows with the number of credentials and ballots, and not with the
-     * size of the ballots. The verdict does not depend on the number of threads, which end with the call.
+     * Verifies a file, blocking until done. Memory use grows with the number of credentials and ballots, but not with ballot
+     * size. The verdict is independent of the thread count, and the threads terminate before the call returns.
      *
      * @param threads at least 1
      * @throws IOException if the file cannot be read, or the calling thread is interrupted

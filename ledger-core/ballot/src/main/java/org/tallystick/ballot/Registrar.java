@@ -47,7 +47,7 @@ public final class Registrar {
     }
 
     /**
-     * Random codes of 128 bits, in groups of 5, 6, 5 and 6 characters with dashes between them.
+     * Generates random 128-bit codes, formatted as dash-separated groups of 5, 6, 5 and 6 characters.
      *
      * @param count from 1 to {@link Poll#MAX_CREDENTIALS}
      */
@@ -105,7 +105,7 @@ public final class Registrar {
         return poll;
     }
 
-    /** The public credentials, ascending. */
+    /** Returns the public credentials in ascending order. */
     public List<Bytes> credentials() {
         return credentials;
     }
@@ -115,7 +115,7 @@ public final class Registrar {
         return list;
     }
 
-    /** The calls that put the list on the ledger, in their order. A head's {@code listed} says how many credentials it has. */
+    /** Returns the calls that publish the list, in order. The head's {@code listed} is the number of credentials published so far. */
     public List<ListCredentials> calls() {
         return batches.stream().map(batch -> new ListCredentials(poll, batch)).toList();
     }
@@ -137,7 +137,7 @@ public final class Registrar {
             CallResult<Void> result = ServiceFutures.await(sender.call(new ListCredentials(poll, next)));
             int before = listed;
             listed = listedOn(ledger);
-            if (listed == before) { // else this call or that of another sender has succeeded
+            if (listed == before) { // otherwise this call or another sender's succeeded
                 result.resultOrThrow();
             }
         }

@@ -76,7 +76,7 @@ public final class Relay implements LedgerService {
             this.meaning = meaning;
         }
 
-        /** An English sentence, without a full stop. */
+        /** Returns an English description without a trailing full stop. */
         public String meaning() {
             return meaning;
         }
@@ -199,7 +199,7 @@ public final class Relay implements LedgerService {
         return started.flatMap(parts -> parts.intake().warning()).stream().toList();
     }
 
-    /** The ballots by their verdicts, as {@code tallystick_relay_ballots_total}. */
+    /** Reports ballot counts by verdict as {@code tallystick_relay_ballots_total}. */
     @Override
     public List<Metrics.Series> metrics() {
         return Stream.of(Verdict.values())

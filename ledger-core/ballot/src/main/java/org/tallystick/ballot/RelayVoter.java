@@ -85,7 +85,7 @@ public final class RelayVoter {
         return gateways.stream().map(RelayLink::new).toList();
     }
 
-    /** Fetches the genesis that has a chain id, for a voter who has only that from the letter. It lacks the contracts' classes. */
+    /** Fetches the genesis for a chain id, for a voter who has only the id from the letter. Contract classes are not included. */
     public static Genesis genesis(List<URI> gateways, Hash chainId) throws IOException {
         return collectResponses(linksTo(gateways), relay -> relay.genesis(chainId), genesis -> true)
                 .get(0);
@@ -206,7 +206,7 @@ public final class RelayVoter {
         return row.flatMap(Voter::vote);
     }
 
-    /** The first proven value that suffices, or else that of the latest block. */
+    /** Returns the first proven value that satisfies the predicate, or else the value from the latest block. */
     private <T> T best(Request<ProvingRelay, Proven<T>> request, Predicate<T> suffices) throws IOException {
         return collectResponses(relays, request, proven -> suffices.test(proven.value())).stream()
                 .reduce((best, next) -> suffices.test(next.value()) || next.height() > best.height() ? next : best)

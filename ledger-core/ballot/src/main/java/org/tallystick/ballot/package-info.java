@@ -1,2 +1,2 @@
-/** Secret ballots by the Belenios protocol: trustee, registrar, relay, export and verifier. */
+/** Secret ballots using the Belenios protocol: trustee, registrar, relay, export and verifier. */
 package org.tallystick.ballot;

@@ -48,7 +48,7 @@ import org.tallystick.contracts.poll.internal.SigmaProof;
 import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Bytes;
 
-/** One trustee, with its own share and one code, turns three to one for yes into three to one for no. */
+/** Attack in which one trustee, using its own share and one voter code, flips a 3-1 result for yes into 3-1 for no. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class ShiftedCountsTest {

@@ -4,7 +4,7 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 
-/** RFC 9285: bytes in the 45 characters that a QR code packs most tightly. The space is one of them. */
+/** Base45 (RFC 9285): encodes bytes in the 45 characters of the compact QR alphanumeric mode, which include the space. */
 final class Base45 {
     private static final String ALPHABET = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
     private static final int BASE = 45;

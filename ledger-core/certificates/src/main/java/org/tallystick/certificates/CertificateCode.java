@@ -25,21 +25,21 @@ sealed interface CertificateCode permits PaperCode, WalletCode {
 
     CertificateHeader header();
 
-    /** Whether the key has signed the header and every field that is shown. */
+    /** Whether the key signed the header and every disclosed field. */
     boolean isSignedBy(Bytes publicKey, Hash chainId);
 
     /** The fingerprint that an issuer vouches for; empty for a format that does not support vouching. */
     Optional<Hash> fingerprint(Hash chainId);
 
-    /** The shown values by name, in the order of the kind; empty if the code does not fit the kind or the key. */
+    /** Returns the disclosed values by name, in definition order, or empty if the code does not match the kind or key. */
     Optional<Map<String, String>> values(Definition definition, KeyTerms terms);
 
     /** Whether the holder has signed this challenge together with exactly the disclosed fields. */
     boolean hasValidResponse(Challenge challenge, Instant now);
 
-    /** The text that hides all fields but these, without a holder's signature. */
+    /** Returns a presentation that discloses only the given fields, without a holder signature. */
     String disclosing(Definition definition, Set<String> names) throws MalformedException;
 
-    /** The text with the holder's signature over a challenge. */
+    /** Returns a presentation with the holder's signature over a challenge. */
     String respond(P256Key key, Challenge challenge, Instant now);
 }

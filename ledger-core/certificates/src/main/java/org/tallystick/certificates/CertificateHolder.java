@@ -35,7 +35,7 @@ public final class CertificateHolder {
             }
         }
 
-        /** A challenge with a nonce of 128 random bits. */
+        /** Creates a challenge with a random 128-bit nonce. */
         public static Challenge fresh(String audience) {
             byte[] nonce = new byte[RANDOM_BYTES];
             JdkProvider.random().nextBytes(nonce);

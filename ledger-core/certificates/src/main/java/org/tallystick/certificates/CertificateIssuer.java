@@ -24,7 +24,7 @@ import org.tallystick.model.Hash;
  * thread-safe. Create a new instance when the key's on-chain record changes.
  */
 public final class CertificateIssuer {
-    /** What the largest QR code holds at level M, less the 96 characters of a holder's signature. */
+    /** Capacity of the largest QR code at level M, minus 96 characters for the holder's signature. */
     private static final int MAX_PAPER_LENGTH = 3_391 - 96;
 
     private static final Duration STATUS_LIST_TTL = Duration.ofMinutes(15);
@@ -52,7 +52,7 @@ public final class CertificateIssuer {
             values = Map.copyOf(values);
         }
 
-        /** Has no personal data. */
+        /** Omits personal data. */
         @Override
         public String toString() {
             return "Request[kind=" + kind.number() + "]";
@@ -86,9 +86,9 @@ public final class CertificateIssuer {
     }
 
     /**
-     * The index that the certificate with a serial number gets.
+     * Returns the status list index for a serial number.
      *
-     * @throws IllegalArgumentException unless the number is from 0 and below {@code Certificates.LIST_SIZE}
+     * @throws IllegalArgumentException if the number is negative or not less than {@code Certificates.LIST_SIZE}
      */
     public int indexOf(int serial) {
         return indexes.indexOf(serial);
@@ -183,9 +183,9 @@ public final class CertificateIssuer {
     }
 
     /**
-     * The type metadata of a kind as JSON, from which a wallet takes its labels.
+     * Returns a kind's type metadata as JSON, which wallets use for labels.
      *
-     * @param address that of the issuer's keys; serve the text at {@code ADDRESS/kinds/KIND}
+     * @param address the address of the issuer's keys; serve the result at {@code ADDRESS/kinds/KIND}
      */
     public static String typeMetadata(String address, Kind kind) {
         Definition definition = kind.definition();

@@ -97,7 +97,7 @@ public final class CertificateRegistrySnapshot {
         }
     }
 
-    /** Puts earlier steps before those of a proof. Beyond what a proof can have, the oldest are dropped. */
+    /** Prepends earlier epoch transitions to a proof, dropping the oldest if the proof's limit is exceeded. */
     private static Proof withSteps(List<EpochTransition> earlier, Proof proof) {
         List<EpochTransition> all =
                 Stream.concat(earlier.stream(), proof.steps().stream()).toList();
@@ -110,12 +110,12 @@ public final class CertificateRegistrySnapshot {
         return new CertificateRegistrySnapshot(chainId, height, asOf, catalogue, Optional.empty());
     }
 
-    /** The height of the block that it is from. */
+    /** Returns the snapshot's block height. */
     public long height() {
         return height;
     }
 
-    /** The time of that block. */
+    /** Returns the snapshot's block time. */
     public Instant asOf() {
         return asOf;
     }

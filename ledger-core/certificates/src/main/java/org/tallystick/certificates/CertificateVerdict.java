@@ -16,21 +16,21 @@ import org.tallystick.contracts.certificate.CertificateRecords.Kind;
  * @param shown present if the claims are authentic: when valid, revoked, not yet valid, or expired before its key
  */
 public record CertificateVerdict(Status status, long height, Instant asOf, Optional<Shown> shown) {
-    /** Valid, or the first reason why not; {@code docs/reference/certificates.md} has the order. */
+    /** Valid, or the first failed check. See {@code docs/reference/certificates.md} for the order of checks. */
     public enum Status {
-        /** Signed by an admitted key within its terms, not revoked, and within its validity. */
+        /** Signed by an admitted key within its terms, not revoked, and within its validity period. */
         VALID,
         /** The text is not a certificate, or is corrupt. */
         UNREADABLE,
         /** Its key or kind is unknown: it is newer than the snapshot, from another ledger, or fabricated. */
         UNKNOWN,
-        /** The issuer has not signed this. */
+        /** Not signed by the issuer. */
         FORGED,
-        /** Its key was stolen, and the issuer has not vouched for it. */
+        /** The signing key was stolen, and the issuer has not vouched for this certificate. */
         KEY_STOLEN,
         /** It violates the key's terms: signed at another time, valid for too long, or not matching its kind. */
         OUTSIDE_TERMS,
-        /** The issuer has revoked it. */
+        /** Revoked by the issuer. */
         REVOKED,
         /** Its time of issue is in the future. */
         NOT_YET_VALID,
@@ -44,9 +44,9 @@ public record CertificateVerdict(Status status, long height, Instant asOf, Optio
     public enum Subject {
         /** The bearer has signed the challenge with the subject's key. */
         PROVEN,
-        /** All fields that identify are shown: compare them with an identity card. */
+        /** All identifying fields are disclosed. Compare them with an identity card. */
         NAMED,
-        /** Neither: it may be the certificate of another person. */
+        /** Ownership is not established: the certificate may belong to someone else. */
         NOT_SHOWN
     }
 
@@ -67,12 +67,12 @@ public record CertificateVerdict(Status status, long height, Instant asOf, Optio
             Map<String, String> values,
             Subject subject,
             boolean vouched) {
-        /** Copies the values, and keeps their order. */
+        /** Copies the values, preserving their order. */
         public Shown {
             values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
         }
 
-        /** Has no personal data. */
+        /** Omits personal data. */
         @Override
         public String toString() {
             return "Shown[kind=" + kind.number() + ", fields=" + values.keySet() + ", subject=" + subject + "]";

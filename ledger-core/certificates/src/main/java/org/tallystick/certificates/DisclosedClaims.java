@@ -17,7 +17,7 @@ final class DisclosedClaims {
     private static final String ALGORITHM = "_sd_alg";
     private static final String ELEMENT = "...";
 
-    /** Disclosures can hold digests of further ones, so the depth of each JSON text is not bound enough. */
+    /** Disclosures can be nested through digests, so limiting the depth of each JSON text is not sufficient. */
     private static final int MAX_DEPTH = 32;
 
     private final Map<String, List<JsonNode>> unused = new HashMap<>();
@@ -90,7 +90,7 @@ final class DisclosedClaims {
         return elements;
     }
 
-    /** The disclosure of a digest; empty if the holder hides it, or the digest is a decoy. */
+    /** Returns the disclosure for a digest, or empty if the holder withheld it or the digest is a decoy. */
     private Optional<List<JsonNode>> take(JsonNode digest, int length) throws MalformedException {
         if (!seen.add(digest.text())) {
             throw new MalformedException("a digest appears twice");

@@ -19,7 +19,7 @@ import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 
-/** ECDSA on P-256 with SHA-256, as JWS has it. The JDK's verifier is not used: it accepts signatures that are too short. */
+/** ECDSA on P-256 with SHA-256, as used in JWS. Avoids the JDK's verifier, which accepts signatures that are too short. */
 final class Es256 {
     static final int POINT_BYTES = 33;
     static final int SIGNATURE_BYTES = 64;
@@ -28,7 +28,7 @@ final class Es256 {
 
     private Es256() {}
 
-    /** Signs without random numbers (RFC 6979), so that a weak source of them cannot leak the key. */
+    /** Signs deterministically (RFC 6979), so that a weak random number generator cannot leak the key. */
     static Bytes sign(BigInteger secret, Bytes message) {
         ECDSASigner signer = new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest()));
         signer.init(true, new ECPrivateKeyParameters(secret, CURVE));
@@ -39,7 +39,7 @@ final class Es256 {
         return Bytes.wrap(bytes);
     }
 
-    /** False also for a key that is no point of the curve. */
+    /** Also returns false if the key is not a point on the curve. */
     static boolean verify(Bytes publicKey, Bytes message, Bytes signature) {
         Optional<ECPoint> point = point(publicKey);
         if (point.isEmpty() || signature.size() != SIGNATURE_BYTES) {
@@ -54,7 +54,7 @@ final class Es256 {
                 new BigInteger(1, bytes, NUMBER_BYTES, NUMBER_BYTES));
     }
 
-    /** Reads a point in either form of SEC 1; empty for infinity, and for what is not on the curve. */
+    /** Decodes a compressed or uncompressed SEC 1 point. Returns empty for infinity or a point not on the curve. */
     static Optional<ECPoint> point(Bytes encoded) {
         if (encoded.size() < POINT_BYTES) {
             return Optional.empty();
@@ -87,7 +87,7 @@ final class Es256 {
                 .orElseThrow(() -> jwk.error("x and y are not a P-256 point"));
     }
 
-    /** The compressed form of a point in either form. */
+    /** Converts a point in either encoding to the compressed encoding. */
     static Optional<Bytes> compressed(Bytes encoded) {
         return point(encoded).map(point -> Bytes.wrap(point.getEncoded(true)));
     }

@@ -40,7 +40,7 @@ final class FieldValues {
         };
     }
 
-    /** Empty if the claim is no value of this type. */
+    /** Returns empty if the claim is not a value of this type. */
     static Optional<String> fromJson(ValueType type, Object claim) {
         String value = claim.toString();
         return fits(type, value) && toJson(type, value).equals(claim) ? Optional.of(value) : Optional.empty();
@@ -67,7 +67,7 @@ final class FieldValues {
                 .toList();
     }
 
-    /** A person born on 29 February has a birthday on 1 March in other years. */
+    /** A 29 February birthday falls on 1 March in non-leap years. */
     private static String deriveAgeClaim(Age age, Map<String, String> given, LocalDate today) {
         LocalDate date = LocalDate.parse(given.get(age.field()));
         return Boolean.toString(Period.between(date, today).getYears() >= age.years());

@@ -7,11 +7,11 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Turns the serial numbers 0, 1, 2, … into indexes of a status list. Without the secret they look random, so an index tells
- * neither when a certificate was issued nor how many there are; and no two serial numbers get the same one.
+ * Keyed permutation from the serial numbers 0, 1, 2, … to unique status list indexes. Without the secret the indexes look
+ * random, so they reveal neither when a certificate was issued nor how many exist.
  *
- * <p>It is a Feistel network on 18 bits, which is a permutation whatever its round function is. The list has only half as many
- * entries, so the network is applied again until the result is among them (cycle walking, Black and Rogaway 2002).
+ * <p>Implemented as an 18-bit Feistel network, which is a permutation for any round function. The list covers only half of that
+ * domain, so the network is reapplied until the result is in range (cycle walking, Black and Rogaway 2002).
  */
 record IndexPermutation(Bytes secret) {
     private static final int HALF_BITS = 9;

@@ -15,7 +15,7 @@ import org.tallystick.model.Hash;
  * @param sdJwt the SD-JWT VC, for a wallet
  */
 public record IssuedCertificate(int key, int index, Instant validUntil, Hash fingerprint, String paper, String sdJwt) {
-    /** Has no personal data. */
+    /** Omits personal data. */
     @Override
     public String toString() {
         return "IssuedCertificate[key=" + key + ", validUntil=" + validUntil + "]";

@@ -18,7 +18,7 @@ import org.tallystick.model.SafeText;
  * @param signature not verified yet
  */
 record Jws(JsonNode header, JsonNode payload, Bytes signed, Bytes signature) {
-    /** Signs a payload; the header gets {@code alg} and {@code typ} before its other members. */
+    /** Signs a payload. The header starts with {@code alg} and {@code typ}. */
     static String sign(P256Key key, String type, Map<String, Object> moreHeader, Map<String, Object> payload) {
         Map<String, Object> header = JsonText.object("alg", "ES256", "typ", type);
         header.putAll(moreHeader);
@@ -45,7 +45,7 @@ record Jws(JsonNode header, JsonNode payload, Bytes signed, Bytes signature) {
         return Es256.verify(publicKey, signed, signature);
     }
 
-    /** A claim that is a time, from 1970 on. */
+    /** Reads a timestamp claim, which must not be before 1970. */
     Instant time(String name) throws MalformedException {
         return Instant.ofEpochSecond(member(payload, name).number(0, PaperCode.MAX_SECOND));
     }
@@ -77,7 +77,7 @@ record Jws(JsonNode header, JsonNode payload, Bytes signed, Bytes signature) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.toArray());
     }
 
-    /** Accepts only what {@link #base64} writes; the JDK's decoder also takes padding and spare bits. */
+    /** Accepts only the canonical output of {@link #base64}. The JDK's decoder also accepts padding and stray trailing bits. */
     static Bytes fromBase64(String text) throws MalformedException {
         try {
             Bytes bytes = Bytes.wrap(Base64.getUrlDecoder().decode(text));

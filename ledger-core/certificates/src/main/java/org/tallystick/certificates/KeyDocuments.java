@@ -84,7 +84,7 @@ final class KeyDocuments {
         }
     }
 
-    /** Whether the bytes are an X.509 certificate of this key. */
+    /** Whether the bytes are an X.509 certificate for this key. */
     static boolean isOf(X509 certificate, Bytes publicKey) {
         try {
             SubjectPublicKeyInfo info =
@@ -138,7 +138,7 @@ final class KeyDocuments {
         return new Time(Date.from(instant), Locale.ROOT);
     }
 
-    /** X.509 wants the two numbers of a signature as a sequence. */
+    /** X.509 requires a signature's two integers to be encoded as a DER sequence. */
     private static final class DerSigner implements ContentSigner {
         private final P256Key key;
         private final ByteArrayOutputStream content = new ByteArrayOutputStream();

@@ -19,7 +19,7 @@ import org.tallystick.model.Bytes;
 public final class P256Key {
     private static final int MIN_SEED_BYTES = 32;
 
-    /** Half again as many bytes as the curve's order has, so that the remainder has no bias that matters (FIPS 186-5, A.2.1). */
+    /** 1.5 times the length of the curve order, so that the modulo bias is negligible (FIPS 186-5, A.2.1). */
     private static final int DERIVED_BYTES = 48;
 
     private final Bytes seed;
@@ -36,10 +36,10 @@ public final class P256Key {
     }
 
     /**
-     * The key of a seed; the same seed gives the same key. Keep the seed as the secret.
+     * Derives a key deterministically from a seed. Store the seed as the secret.
      *
      * @param seed at least 32 random bytes
-     * @throws IllegalArgumentException when it is shorter
+     * @throws IllegalArgumentException if the seed is too short
      */
     public static P256Key fromSeed(Bytes seed) {
         if (seed.size() < MIN_SEED_BYTES) {
@@ -48,14 +48,14 @@ public final class P256Key {
         return new P256Key(seed);
     }
 
-    /** A new random key, which lives only as long as this object. */
+    /** Generates a random ephemeral key, which exists only in this object. */
     public static P256Key generate() {
         byte[] seed = new byte[MIN_SEED_BYTES];
         JdkProvider.random().nextBytes(seed);
         return new P256Key(Bytes.wrap(seed));
     }
 
-    /** The compressed point, of 33 bytes. */
+    /** Returns the 33-byte compressed point. */
     public Bytes publicKey() {
         return publicKey;
     }
@@ -77,11 +77,11 @@ public final class P256Key {
     }
 
     /**
-     * The same terms with a chain of one X.509 certificate, which this key signs as an authority. It names the issuer and its
-     * address, and ends when the key expires.
+     * Returns a copy of the terms with a single X.509 certificate, signed by this key as the CA. The certificate identifies the
+     * issuer and its address, and expires with the certified key.
      *
-     * @param name as in this key's {@link #rootCertificate}
-     * @throws IllegalArgumentException when the terms have no point of the curve, or no URL
+     * @param name the name in this key's {@link #rootCertificate}
+     * @throws IllegalArgumentException if the terms lack a valid curve point or URL
      */
     public KeyTerms certify(String name, KeyTerms terms) {
         List<X509> chain = List.of(new X509(KeyDocuments.leaf(this, name, terms)));
@@ -109,7 +109,7 @@ public final class P256Key {
         return Bytes.wrap(derived);
     }
 
-    /** Has the public key only. */
+    /** Includes only the public key. */
     @Override
     public String toString() {
         return "P256Key[" + publicKey.toHex() + "]";

@@ -41,7 +41,7 @@ record PaperCode(CertificateHeader header, List<Part> parts, Bytes signature, Op
     private static final Bytes ISSUER_TAG = Bytes.utf8("tallystick/cert1");
     private static final Bytes HOLDER_TAG = Bytes.utf8("tallystick/show1");
 
-    /** A field as the code has it. */
+    /** A field as represented in the code. */
     sealed interface Part {
         Hash digest(int position);
     }
@@ -138,7 +138,7 @@ record PaperCode(CertificateHeader header, List<Part> parts, Bytes signature, Op
         out.u8(parts.size());
     }
 
-    /** All bytes but the holder's signature. */
+    /** Encodes everything except the holder's signature. */
     private Bytes body() {
         CanonicalWriter out = new CanonicalWriter(512);
         writeHeader(out);

@@ -14,12 +14,12 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 
 /**
- * A JWT with selective disclosure, as RFC 9901 has it, whatever its claims mean.
+ * A selective disclosure JWT (RFC 9901), independent of the meaning of its claims.
  *
- * @param token the issuer's JWT, as it was received
- * @param jws the same, read
- * @param disclosures as they were received, since their digests are over that text
- * @param keyBinding the holder's JWT, if there is one
+ * @param token the issuer's JWT, as received
+ * @param jws the parsed token
+ * @param disclosures the disclosures as received, since their digests cover the exact text
+ * @param keyBinding the holder's JWT, if any
  */
 record SdJwt(String token, Jws jws, List<String> disclosures, Optional<Jws> keyBinding) {
     /** The maximum skew between the phone's and the verifier's clock. Freshness comes from the nonce. */
@@ -32,7 +32,7 @@ record SdJwt(String token, Jws jws, List<String> disclosures, Optional<Jws> keyB
         if (parts.size() < 2) {
             throw new MalformedException("an SD-JWT has a ~ after its JWT and after each disclosure");
         }
-        String last = parts.get(parts.size() - 1); // without its ~, a disclosure stands here, and is no JWT
+        String last = parts.get(parts.size() - 1); // without a trailing ~, this is a disclosure rather than a JWT
         Optional<Jws> keyBinding = last.isEmpty() ? Optional.empty() : Optional.of(Jws.read(last));
         return new SdJwt(parts.get(0), Jws.read(parts.get(0)), parts.subList(1, parts.size() - 1), keyBinding);
     }
@@ -46,23 +46,23 @@ record SdJwt(String token, Jws jws, List<String> disclosures, Optional<Jws> keyB
                 + disclosures.stream().map(disclosure -> disclosure + "~").collect(Collectors.joining());
     }
 
-    /** The text without key binding. */
+    /** Serialises the token without key binding. */
     String presentation() {
         return join(token, disclosures);
     }
 
-    /** The payload with the disclosed claims in their places. */
+    /** Returns the payload with the disclosed claims substituted. */
     Map<String, Object> claims() throws MalformedException {
         return DisclosedClaims.of(jws.payload(), disclosures);
     }
 
-    /** The key that the issuer has signed in plain. A disclosure cannot bring one. */
+    /** Returns the holder key from the issuer-signed plaintext claims. A disclosure cannot supply it. */
     Optional<Bytes> holder() throws MalformedException {
         JsonNode confirmation = jws.payload().members().get("cnf");
         return confirmation == null ? Optional.empty() : Optional.of(Es256.fromJwk(Jws.member(confirmation, "jwk")));
     }
 
-    /** The text with key binding. */
+    /** Serialises the token with key binding. */
     String withKeyBinding(P256Key key, Challenge challenge, Instant now) {
         Map<String, Object> payload = JsonText.object(
                 "iat", now.getEpochSecond(),

@@ -19,10 +19,10 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 
 /**
- * A status list as wallets fetch it (Token Status List, draft 20).
+ * A status list in the format that wallets fetch (Token Status List, draft 20).
  *
- * @param bits of each entry: 1, 2, 4 or 8
- * @param bytes the entries, from the lowest bit of the first byte on
+ * @param bits bits per entry: 1, 2, 4 or 8
+ * @param bytes the entries, starting at the least significant bit of the first byte
  */
 record TokenStatusList(int bits, Bytes bytes) {
     static final String TYPE = "statuslist+jwt";
@@ -30,7 +30,7 @@ record TokenStatusList(int bits, Bytes bytes) {
     /** The maximum decompressed size, against decompression bombs. */
     static final int MAX_BYTES = 1 << 20;
 
-    /** The list of a key. One that is stolen or has expired has no valid certificate for a wallet, so every bit is set. */
+    /** Builds a key's list. All bits are set for a stolen or expired key, since none of its certificates is valid for wallets. */
     static TokenStatusList of(KeyStatus status) {
         byte[] list = new byte[Certificates.LIST_SIZE / 8];
         if (status.key().stolen().isPresent() || status.statusPages().isEmpty()) {
@@ -55,7 +55,7 @@ record TokenStatusList(int bits, Bytes bytes) {
         return JsonText.object("bits", bits, "lst", Jws.base64(deflate()));
     }
 
-    /** 0 is valid, and 1 revoked. */
+    /** Returns 0 for valid and 1 for revoked. */
     int statusAt(int index) throws MalformedException {
         long bit = (long) index * bits;
         if (index < 0 || bit >= bytes.size() * 8L) {
@@ -64,7 +64,7 @@ record TokenStatusList(int bits, Bytes bytes) {
         return ((bytes.get((int) (bit / 8)) & 0xff) >> (bit % 8)) & ((1 << bits) - 1);
     }
 
-    /** At level 9, since some wallets read no other. */
+    /** Compresses at level 9, the only level that some wallets accept. */
     private Bytes deflate() {
         Deflater deflater = new Deflater(Deflater.BEST_COMPRESSION);
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();

@@ -35,7 +35,7 @@ record WalletCode(CertificateHeader header, Addresses addresses, SdJwt sdJwt) im
     private static final String KINDS = "/kinds/";
     private static final String STATUS = "/status/";
 
-    /** The URLs in a certificate, all below the address of its key. */
+    /** The URLs in a certificate, all under its key's base address. */
     record Addresses(String issuer, String type, String statusList) {
         static Addresses of(String address, CertificateHeader header) {
             return new Addresses(address, typeUrl(address, header.kind()), statusUrl(address, header.key()));
@@ -50,7 +50,7 @@ record WalletCode(CertificateHeader header, Addresses addresses, SdJwt sdJwt) im
         return address + STATUS + key;
     }
 
-    /** What a JWT's header says of the key that signs it. Some wallets reject a header that has both members. */
+    /** Returns the JWT header member that identifies the signing key. Some wallets reject a header with both members. */
     static Map<String, Object> keyHeader(IssuerKey key) {
         List<String> chain = key.terms().chain().stream()
                 .map(certificate ->

@@ -87,7 +87,7 @@ class CertificateLedgerIT {
                                 all.stream().map(each -> each.toJson(knowledge)).toList())));
     }
 
-    /** Validators are replaced by a new epoch. Any change of the configuration begins one, and this needs no second node. */
+    /** Validator changes start a new epoch. So does any configuration change, which avoids the need for a second node. */
     @Test
     void aLongerBranchOfAnEpochThatHasEndedIsNoUpdateAndACheckpointEndsIt() throws Exception {
         decideAndProve(Delft.START, CheckCases.setupCalls());
@@ -155,7 +155,7 @@ class CertificateLedgerIT {
                     .join()
                     .resultOrThrow();
             if (calls[0] instanceof SetDelay) {
-                // The new epoch begins some blocks later, and would void a proposal that is made before it.
+                // The new epoch starts a few blocks later and would invalidate any earlier proposal.
                 await().atMost(Duration.ofMinutes(1))
                         .until(() -> ledger.config().epoch() == 1);
             }

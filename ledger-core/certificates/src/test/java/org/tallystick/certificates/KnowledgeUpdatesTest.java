@@ -178,7 +178,7 @@ class KnowledgeUpdatesTest {
         assertThat(misled.updatedBy(told, second.file(16)).height()).isEqualTo(16);
     }
 
-    /** As after a recovery, which goes on from a lower block. */
+    /** Simulates a recovery, which resumes from a lower block. */
     @Test
     void aCheckpointOfALaterEpochCountsAlsoBelowTheLastOne() throws MalformedException {
         CertificateRegistrySnapshot lost = CertificateRegistrySnapshot.verify(second.trustedAt(50), second.file(60));

@@ -43,7 +43,7 @@ record AnchorSettings(NodeSettings settings) {
         public void close() {}
     }
 
-    /** Adds the contract that anchoring needs, unless the list has it. */
+    /** Adds the contract required for anchoring, if not already in the list. */
     void addContractTo(List<Contract<?>> contracts) {
         if (hasWitness() && contracts.stream().noneMatch(Anchors.class::isInstance)) {
             contracts.add(new Anchors());
@@ -137,7 +137,7 @@ record AnchorSettings(NodeSettings settings) {
         return name.substring(Math.max(0, name.length() - Anchors.MAX_NAME));
     }
 
-    /** Unlike {@link URI#create}, it does not repeat a malformed address. */
+    /** Unlike {@link URI#create}, does not echo a malformed address in the error message. */
     static URI address(String text) {
         try {
             URI address = new URI(text);
@@ -147,7 +147,7 @@ record AnchorSettings(NodeSettings settings) {
             return address;
         } catch (URISyntaxException e) {
             throw new IllegalArgumentException(
-                    "expected addresses such as https://HOST/PATH"); // one may have a password
+                    "expected addresses such as https://HOST/PATH"); // a URL may contain a password
         }
     }
 

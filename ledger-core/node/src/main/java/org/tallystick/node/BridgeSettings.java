@@ -18,7 +18,7 @@ record BridgeSettings(NodeSettings settings) {
     /** A source tenant, optionally followed by the source contract and the target contract and call. */
     private static final Pattern ROUTE = Pattern.compile("([a-z][a-z0-9-]*)(?:/([^/:]+):([^/:]+)/([A-Z]\\w*))?");
 
-    /** One relay for each source; {@code tenants} gives a tenant's ledger while it is open. */
+    /** Creates one relay per source; {@code tenants} looks up the ledger of an open tenant. */
     List<EventRelay> relays(Function<String, Optional<Ledger>> tenants) {
         Map<String, EventRelay> bySource = new LinkedHashMap<>();
         settings.each(Setting.BRIDGES, text -> {

@@ -44,9 +44,9 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
     static final int MAX_MEMBERS = 10_000;
 
     /**
-     * An organisation, with the public keys of its card.
+     * An organisation and the public keys from its member card.
      *
-     * @param peers HOST:PORT at which the others reach its host
+     * @param peers the HOST:PORT addresses at which other members reach its host
      */
     public record Member(Validator validator, Governor governor, List<String> peers) {
         /** Checks that validator and governor have the same name, and that the addresses are well-formed. */
@@ -72,7 +72,7 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
      * @param upTo the maximum amount per use
      */
     public record Role(String role, Optional<String> member, Optional<String> scope, Amount upTo) {
-        /** Checks the names as the contract {@code access} does. */
+        /** Validates the names by the same rules as the {@code access} contract. */
         public Role {
             Objects.requireNonNull(member, "member");
             Objects.requireNonNull(upTo, "upTo");
@@ -91,7 +91,7 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
         }
     }
 
-    /** Checks the parts, and sorts the members by name. */
+    /** Validates the components and sorts the members by name. */
     public LedgerTemplate {
         members = members.stream().sorted(Comparator.comparing(Member::name)).toList();
         roles = List.copyOf(roles);
@@ -108,9 +108,9 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
     }
 
     /**
-     * Reads a template. Blocks on the disk.
+     * Reads a template. Blocks on disk I/O.
      *
-     * @throws LedgerException when the file cannot be read, or is no template
+     * @throws LedgerException if the file cannot be read or is not a template
      */
     public static LedgerTemplate load(Path file) {
         try (InputStream in = DurableFile.openFileOrPipe(file)) {

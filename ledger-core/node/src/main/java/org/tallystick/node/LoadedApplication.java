@@ -28,7 +28,7 @@ final class LoadedApplication implements NodeApplication.Values {
     private final boolean createsMissingKeys;
     private final Map<String, Signer> signers = new ConcurrentHashMap<>(); // a key file is slow to open
 
-    /** Takes values by their names after the prefix, written as in a file or as in the environment. */
+    /** Takes values keyed by their unprefixed names, in either property or environment variable style. */
     LoadedApplication(NodeApplication application, NodeSettings settings, Map<String, String> given) {
         this.application = application;
         this.settings = settings;
@@ -95,7 +95,7 @@ final class LoadedApplication implements NodeApplication.Values {
         return application;
     }
 
-    /** The declared options, and then those of the signers. */
+    /** Returns the declared options, followed by the signer options. */
     List<Option> options() {
         return List.copyOf(optionsByVariable.values());
     }

@@ -17,7 +17,7 @@ import org.tallystick.schema.ValueJson;
 
 /** Builds transports, gateways and shared host ports from the settings, without opening them. */
 record NetworkSettings(NodeSettings settings) {
-    /** HOST:PORT; the brackets around an IPv6 address are no part of the first group. */
+    /** Matches HOST:PORT; the first group excludes the brackets around an IPv6 address. */
     private static final Pattern HOST_AND_PORT = Pattern.compile("\\[?([^\\s/\\]]+)]?:([0-9]{1,5})");
 
     private static final Pattern LOOPBACK_HOST = Pattern.compile("localhost|127\\..*|::1");
@@ -30,17 +30,17 @@ record NetworkSettings(NodeSettings settings) {
         return InetSocketAddress.createUnresolved(parts.group(1), Integer.parseInt(parts.group(2)));
     }
 
-    /** The transport of a single node. */
+    /** Creates the transport for a single node. */
     NettyTransport transport() {
         return listener().bootstrap(peers());
     }
 
-    /** The transport of a tenant. */
+    /** Creates the transport for a tenant. */
     NettyTransport transportOn(PeerPort port) {
         return NettyTransport.on(port).bootstrap(peers());
     }
 
-    /** A transport that listens, and dials no peer. */
+    /** Creates a listening transport without bootstrap peers. */
     NettyTransport listener() {
         NettyTransport transport = NettyTransport.listen(settings.read(Setting.LISTEN, NetworkSettings::address));
         if (settings.text(Setting.ANNOUNCE).isEmpty()) {
@@ -66,7 +66,7 @@ record NetworkSettings(NodeSettings settings) {
         });
     }
 
-    /** The gateway of a tenant. */
+    /** Creates the gateway for a tenant. */
     HttpGateway gatewayOn(HttpPort port, String name) {
         return withReaders(HttpGateway.on(port, name));
     }
@@ -98,7 +98,7 @@ record NetworkSettings(NodeSettings settings) {
                 : Optional.of(settings.read(Setting.GATEWAY_LISTEN, NetworkSettings::address));
     }
 
-    /** The accounts that may read everything. */
+    /** Returns the accounts with full read access. */
     private List<AccountId> readers() {
         return settings.each(
                 Setting.GATEWAY_READERS, text -> (AccountId) ValueJson.parse(FieldType.Basic.ACCOUNT, text));
@@ -112,7 +112,7 @@ record NetworkSettings(NodeSettings settings) {
         return gateway;
     }
 
-    /** Has {@link GatewayLimits} check one setting at a time, so that a message names the wrong one. */
+    /** Validates one setting at a time through {@link GatewayLimits}, so that an error names the invalid setting. */
     private GatewayLimits limits() {
         GatewayLimits preset = GatewayLimits.DEFAULT;
         GatewayLimits withConnections = settings.read(

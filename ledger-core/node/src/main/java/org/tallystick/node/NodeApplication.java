@@ -26,7 +26,7 @@ import org.tallystick.projection.SqlProjection;
  * {@link #mandate} are called on the thread that starts the node, and of those only {@link #configure} may block.
  */
 public interface NodeApplication {
-    /** The value of the setting {@code application} that selects this one. */
+    /** Returns the value of the {@code application} setting that selects this application. */
     String name();
 
     /** Returns the smart contracts to include in a new genesis. The node registers their typed clients and consents to their code. */
@@ -34,7 +34,7 @@ public interface NodeApplication {
         return List.of();
     }
 
-    /** Adds to the genesis of a new ledger what {@link #contracts()} cannot, such as a built-in contract. */
+    /** Customises a new ledger's genesis beyond what {@link #contracts()} allows, for example to add a built-in contract. */
     default void amendGenesis(Genesis.Builder genesis) {}
 
     /**
@@ -61,10 +61,10 @@ public interface NodeApplication {
     }
 
     /**
-     * Adds the application's services, pages and listeners to a node that is not open yet. Called once. Services that it adds
-     * start after the projection and before the gateway.
+     * Registers the application's services, web pages and listeners before the node opens. Called once. These services start
+     * after the projection and before the gateway.
      *
-     * @throws SettingException for a value that cannot be used
+     * @throws SettingException if a value is invalid
      */
     void configure(Setup setup);
 
@@ -125,11 +125,11 @@ public interface NodeApplication {
     }
 
     /**
-     * The parts of a node before it starts.
+     * A node's components before startup.
      *
-     * @param settings of the node, with its directory, its genesis and its organisation's account
-     * @param values of the application
-     * @param builder has the contracts and the projection already, and gets the gateway afterwards
+     * @param settings the node's settings, including its directory, genesis and organisation account
+     * @param values the application's settings
+     * @param builder already has the contracts and the projection; the gateway is added afterwards
      * @param gateway empty unless {@code gateway.listen} is set
      * @param projection empty if {@code projection} is false
      */

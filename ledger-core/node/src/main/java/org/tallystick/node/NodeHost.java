@@ -80,7 +80,7 @@ public final class NodeHost implements AutoCloseable {
                             || health.filter(Health::isRunning).isPresent());
         }
 
-        /** One line for operators. */
+        /** Returns a one-line summary for operators. */
         public String describe() {
             String doing =
                     health.map(Health::describe).orElse("It is " + state.name().toLowerCase(Locale.ROOT) + ".");
@@ -99,7 +99,7 @@ public final class NodeHost implements AutoCloseable {
             this.settings = Objects.requireNonNull(settings, "settings");
         }
 
-        /** Gives every tenant the typed client of a contract, and consent to its code; see {@link LedgerBuilder#contract}. */
+        /** Registers a contract's typed client and consents to its code for every tenant; see {@link LedgerBuilder#contract}. */
         public Builder contract(Contract<?> value) {
             contracts.add(Objects.requireNonNull(value, "contract"));
             return this;
@@ -124,9 +124,10 @@ public final class NodeHost implements AutoCloseable {
         }
 
         /**
-         * Opens the ports, and all tenants in parallel. Returns when each has opened or failed, or after a minute.
+         * Binds the ports and opens all tenants in parallel. Returns once every tenant has opened or failed, or after one
+         * minute.
          *
-         * @throws LedgerException for a wrong setting or key of the host, or when its directory or a port is in use
+         * @throws LedgerException if a host setting or key is invalid, or the host's directory or a port is in use
          */
         public NodeHost open() {
             Deque<AutoCloseable> opened = new ArrayDeque<>();
@@ -269,12 +270,12 @@ public final class NodeHost implements AutoCloseable {
         return tenants.open(name).map(TenantSlot.Open::settings);
     }
 
-    /** All tenants of this host, by name. Does not block. */
+    /** Returns all tenants on this host, sorted by name. Does not block. */
     public List<Tenant> tenants() {
         return registry.tenants().stream().map(this::statusOf).toList();
     }
 
-    /** One tenant of this host. Does not block. */
+    /** Looks up a tenant on this host. Does not block. */
     public Optional<Tenant> tenant(String name) {
         return registry.named(name).map(this::statusOf);
     }
@@ -306,7 +307,7 @@ public final class NodeHost implements AutoCloseable {
         return tenants.settingsOf(name).ownValues();
     }
 
-    /** Replaces a tenant's own settings, and reopens it with them. One that was open keeps its settings if the new ones are wrong. */
+    /** Replaces a tenant's own settings and reopens it. An open tenant keeps its old settings if the new ones are invalid. */
     public void configure(String name, Map<String, String> own) {
         admission.check(name, own);
         tenants.change(name, slot -> {
@@ -320,7 +321,7 @@ public final class NodeHost implements AutoCloseable {
                 }
                 throw wrong;
             }
-            slot.retryNow(); // a move may have waited for a declared loss
+            slot.retryNow(); // a migration may be waiting for a loss declaration
         });
     }
 
@@ -330,7 +331,7 @@ public final class NodeHost implements AutoCloseable {
         tenants.runAndRecordOutcome(slot, tenants::reconcile);
     }
 
-    /** Closes a tenant, and keeps it closed across restarts and moves. Its files stay. */
+    /** Closes a tenant and keeps it closed across restarts and migrations. Its files are retained. */
     public void suspend(String name) {
         tenants.change(name, slot -> record(slot, recordHere(name).withSuspended(true)));
     }
@@ -341,8 +342,9 @@ public final class NodeHost implements AutoCloseable {
     }
 
     /**
-     * Replaces a tenant's blocks and state by a backup of {@code ledger.operations().backup}, and reopens it. A backup that cannot
-     * be used changes nothing. Attachments stay, and so do the votes unless the ledger has always had one validator.
+     * Restores a tenant's blocks and state from a backup created by {@code ledger.operations().backup}, and reopens it. Nothing
+     * changes if the backup is unusable. Attachments are retained, as are the votes unless the ledger has always had a single
+     * validator.
      */
     public void restore(String name, Path backup) {
         tenants.change(name, slot -> {
@@ -351,7 +353,7 @@ public final class NodeHost implements AutoCloseable {
             try (NodeSettings tenant = settings.ofTenant(name)) {
                 TenantFiles.prepareRestore(tenants.files().of(name), backup, tenant.genesis());
             } finally {
-                if (tenants.files().hasPreparedRestore(name)) { // also after a failure, or later blocks would be lost
+                if (tenants.files().hasPreparedRestore(name)) { // even after a failure, or later blocks would be lost
                     slot.close();
                 }
             }
@@ -449,7 +451,7 @@ public final class NodeHost implements AutoCloseable {
         return new Metrics.Series(family, Metrics.MetricType.GAUGE, help, "", labels, (double) value);
     }
 
-    /** HOST:PORT on which the peers of all tenants connect. */
+    /** Returns the peer-to-peer HOST:PORT shared by all tenants. */
     public String listenAddress() {
         return resources.listenAddress();
     }

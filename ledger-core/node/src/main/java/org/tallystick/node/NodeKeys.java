@@ -34,7 +34,7 @@ final class NodeKeys {
     private static final int PASSPHRASE_BYTES = 24;
     private static final int MAX_CACHED_FILE_BYTES = 64 << 10;
 
-    /** A key, and the hash of the file and passphrase that gave it. */
+    /** A key, with the hash of the file and passphrase it was loaded from. */
     private record Unlocked(Hash source, Object key) {}
 
     private final NodeSettings settings;
@@ -58,7 +58,7 @@ final class NodeKeys {
                 : unlocked(fileOf(place), name, Signer.class, secret -> KeyFile.open(fileOf(place), name, secret));
     }
 
-    /** The node's keys, from a file that exists. */
+    /** Loads the node's keys from an existing file. */
     Identity identity() {
         Path file = settings.path(Setting.KEYS);
         return unlocked(file, NODE_KEY, Identity.class, secret -> Identity.openOrCreate(file, secret));
@@ -97,7 +97,7 @@ final class NodeKeys {
         return settings.file(place);
     }
 
-    /** The voting key in a device, if the settings name one. */
+    /** Returns the voting key in an HSM or Vault, if configured. */
     Optional<Signer> votingDevice() {
         return settings.read(
                 Setting.VALIDATOR_KEY,

@@ -79,7 +79,7 @@ public final class NodeSettings implements AutoCloseable {
     private final String prefix;
     private final Map<Setting, String> given;
     private final Map<String, String> applicationProperties;
-    private final Optional<NodeSettings> host; // present for a tenant, which uses its keys
+    private final Optional<NodeSettings> host; // present for a tenant, which uses the host's keys
     private final NodeKeys keys = new NodeKeys(this);
     private LoadedApplication application; // guarded by this
 
@@ -118,7 +118,7 @@ public final class NodeSettings implements AutoCloseable {
         return new SettingsFile(given, applicationProperties);
     }
 
-    /** The settings that own the organisation's keys. */
+    /** Returns the settings that define the organisation's keys. */
     private NodeSettings organisation() {
         return host.orElse(this);
     }
@@ -132,7 +132,7 @@ public final class NodeSettings implements AutoCloseable {
         return prefix;
     }
 
-    /** The application that {@link Setting#APPLICATION} names. The first call loads it, and checks the names of its settings. */
+    /** Returns the application selected by {@link Setting#APPLICATION}. The first call loads it and validates its setting names. */
     public Optional<NodeApplication> application() {
         return loadedApplication().map(LoadedApplication::application);
     }
@@ -142,7 +142,7 @@ public final class NodeSettings implements AutoCloseable {
         return loadedApplication().map(Function.identity());
     }
 
-    /** All settings of {@link #application()}, with those of its signers; none without one. */
+    /** Returns all settings of {@link #application()}, including signer settings; empty if there is no application. */
     public List<NodeApplication.Option> applicationOptions() {
         return loadedApplication().map(LoadedApplication::options).orElse(List.of());
     }
@@ -201,7 +201,7 @@ public final class NodeSettings implements AutoCloseable {
                 : file(text(setting));
     }
 
-    /** A file in the node's directory. */
+    /** Resolves a file name against the node's directory. */
     public Path file(String name) {
         return path(Setting.DIRECTORY).resolve(name);
     }
@@ -235,9 +235,9 @@ public final class NodeSettings implements AutoCloseable {
         }
     }
 
-    /** As {@link #read}, for each item of a list. Callers also use it to hand the items to a builder that checks them. */
+    /** Like {@link #read}, for each list item. Also used to pass the items to a builder that validates them. */
     <T> List<T> each(Setting setting, Function<String, T> reader) {
-        String separator = setting == Setting.HOLD_FOR ? "\\s*,\\s*" : "[,\\s]+"; // a name can have spaces
+        String separator = setting == Setting.HOLD_FOR ? "\\s*,\\s*" : "[,\\s]+"; // names can contain spaces
         return read(
                 setting,
                 text -> Stream.of(text.split(separator))
@@ -246,7 +246,7 @@ public final class NodeSettings implements AutoCloseable {
                         .toList());
     }
 
-    /** A setting in megabytes, as bytes. */
+    /** Reads a setting given in megabytes and converts it to bytes. */
     <T> T bytes(Setting setting, LongFunction<T> user) {
         return read(setting, text -> user.apply(Integer.parseUnsignedInt(text) * MEGABYTE));
     }
@@ -271,12 +271,12 @@ public final class NodeSettings implements AutoCloseable {
         return organisation().keys.identity();
     }
 
-    /** The entry that makes this node a validator: with the key of {@link Setting#VALIDATOR_KEY}, or else that of its file. */
+    /** Returns this node's validator entry, using {@link Setting#VALIDATOR_KEY} if set, otherwise the key from its key file. */
     public Validator validator(String name) {
         return new Validator(name, votingKey().publicKey(), identity().nodeId());
     }
 
-    /** Opens the key with which this node votes; see {@link #validator}. */
+    /** Opens this node's voting key; see {@link #validator}. */
     public Signer votingKey() {
         Identity identity = identity();
         return organisation()
@@ -286,7 +286,7 @@ public final class NodeSettings implements AutoCloseable {
                 .orElseThrow(() -> wrong(Setting.VALIDATOR_KEY, path(Setting.KEYS) + " has no voting key"));
     }
 
-    /** Opens the key of the organisation's account, which must exist: a key file's, or one in a device. */
+    /** Opens the organisation's account key from a key file, an HSM or Vault. The key must exist. */
     public Signer account() {
         return read(Setting.ACCOUNT, place -> organisation().keys.open(Setting.ACCOUNT.key(), place, ACCOUNT_KEY));
     }
@@ -303,8 +303,8 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /**
-     * A client that signs with {@link #account()}, for the account of {@link Setting#ACCOUNT_ID} or else that of the
-     * key.
+     * Returns a client that signs with {@link #account()}, on behalf of {@link Setting#ACCOUNT_ID} if set, otherwise the key's
+     * own account.
      */
     public AccountClient client(Ledger ledger) {
         Signer key = account();
@@ -433,7 +433,7 @@ public final class NodeSettings implements AutoCloseable {
             node.checkpoint(checkpoint());
         }
         each(Setting.TRUSTING_DAYS, days -> node.trustingPeriod(Duration.ofDays(Integer.parseInt(days))));
-        feeLimit(); // a wrong value would otherwise show only at the first call
+        feeLimit(); // fail now on an invalid value, not at the first call
         if (flag(Setting.KEEPER)) {
             node.keeper(this::client);
         }
@@ -453,7 +453,7 @@ public final class NodeSettings implements AutoCloseable {
         return BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new);
     }
 
-    /** The account whose approval of a release is this node's consent; empty for a host that has no account. */
+    /** Returns the account whose release approvals count as this node's consent; empty for a host without an account. */
     Optional<AccountId> governor() {
         for (Setting setting : List.of(Setting.GOVERNOR, Setting.ACCOUNT_ID)) {
             if (!text(setting).isEmpty()) {
@@ -478,7 +478,7 @@ public final class NodeSettings implements AutoCloseable {
         return Files.exists(file(TenantFiles.STORE)) || Files.exists(file(STORE_MARKER));
     }
 
-    /** A store counts too: if only its genesis file is missing, a new genesis would not fit it. */
+    /** An existing store also counts: if only the genesis file is missing, a new genesis would not match the store. */
     private boolean hasLedger() {
         return Files.exists(path(Setting.GENESIS)) || Files.exists(storage().directory());
     }

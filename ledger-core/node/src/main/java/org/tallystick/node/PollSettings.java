@@ -12,7 +12,7 @@ import org.tallystick.contracts.poll.Poll;
 record PollSettings(NodeSettings settings) {
     private static final String SEEDS = "seeds";
 
-    /** Adds the contract that these services need, unless the list has it. */
+    /** Adds the contract these services require, if not already in the list. */
     void addContractTo(List<Contract<?>> contracts) {
         boolean isNeeded = settings.flag(Setting.TRUSTEE) || settings.flag(Setting.RELAY);
         if (isNeeded && contracts.stream().noneMatch(Poll.class::isInstance)) {

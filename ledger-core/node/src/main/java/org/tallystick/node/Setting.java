@@ -80,7 +80,7 @@ public enum Setting {
         this.meaning = meaning;
     }
 
-    /** The name in a file, such as {@code gateway.key-store}. */
+    /** Returns the key used in a settings file, such as {@code gateway.key-store}. */
     public String key() {
         return name().toLowerCase(Locale.ROOT)
                 .replaceFirst("^(gateway|database|anchor|host)_", "$1.")
@@ -102,7 +102,7 @@ public enum Setting {
         return name().startsWith("DATABASE") || this == RECOVERY_KEY;
     }
 
-    /** Whether it is the same for all tenants of a {@link NodeHost}, so that no tenant can set it. */
+    /** Returns whether this setting applies to a whole {@link NodeHost} and cannot be set per tenant. */
     public boolean isHostLevel() {
         return switch (this) {
             case DIRECTORY, DEVELOPMENT, GENESIS, TENANTS -> true;

@@ -11,13 +11,13 @@ public final class SettingException extends LedgerException {
     private static final long serialVersionUID = 1L;
     private static final int WEIGHT_OF_SHARED_PAIR = 4;
 
-    /** Takes one sentence that names the setting and says what to do. */
+    /** Creates the exception. The message is one sentence that names the setting and the remedy. */
     public SettingException(String message) {
         super(message);
     }
 
     /**
-     * The exception for a misspelt name, which suggests the most similar known one.
+     * Creates an exception for a misspelt setting name, suggesting the closest match.
      *
      * @param known the names of all settings; not empty
      */

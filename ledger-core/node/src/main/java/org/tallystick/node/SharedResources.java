@@ -36,7 +36,7 @@ final class SharedResources implements AutoCloseable {
     private final PeerPort peers;
     private volatile Optional<HttpPort> http = Optional.empty();
 
-    /** Opens the port for peers. */
+    /** Opens the peer-to-peer port. */
     SharedResources(NodeSettings settings, Additions additions) {
         this.additions = additions;
         this.database = additions.database().map(SqlProjection::into);
@@ -61,7 +61,7 @@ final class SharedResources implements AutoCloseable {
                 Setting.HOST_MEMORY_MB, bytes -> bytes == 0 ? withThreads : withThreads.withMemory(bytes));
     }
 
-    /** Opens the port for HTTP, before the first tenant. */
+    /** Opens the HTTP port. Call before opening the first tenant. */
     void openHttp(HttpPort.Builder port) {
         http = Optional.of(port.open());
     }
@@ -85,7 +85,7 @@ final class SharedResources implements AutoCloseable {
         new BridgeSettings(tenant).relays(other -> Optional.empty());
     }
 
-    /** Opens the ledger of a tenant; {@code others} gives those of the host that are open, by name. */
+    /** Opens a tenant's ledger; {@code others} looks up the host's open ledgers by name. */
     Ledger open(String name, NodeSettings tenant, Function<String, Optional<Ledger>> others) {
         NetworkSettings network = new NetworkSettings(tenant);
         Optional<SqlProjection> lists = projection(name, tenant);

@@ -19,7 +19,7 @@ final class SoleValidatorMonitor implements LedgerService {
     private static final Logger LOG = LoggerFactory.getLogger(SoleValidatorMonitor.class);
 
     private final Path directory;
-    private Ledger ledger; // guarded by this, as is the next
+    private Ledger ledger; // guarded by this, as is the next field
     private Subscription blocks; // null while there is nothing to watch
 
     SoleValidatorMonitor(Path directory) {

@@ -17,7 +17,7 @@ import org.tallystick.node.LedgerTemplate.Member;
 import org.tallystick.node.LedgerTemplate.Role;
 import org.tallystick.node.internal.MemberCard;
 
-/** The file of a template; {@code ledger-core/docs/reference/formats.md} has its layout. */
+/** The template file format, specified in {@code ledger-core/docs/reference/formats.md}. */
 final class TemplateJson {
     private static final int FORMAT = 1;
     private static final int MAX_PEERS = 64;

@@ -200,7 +200,7 @@ record TenantAdmission(
         Map<String, String> present = tenants.settingsOf(name).ownValues();
         Map<String, String> all = new HashMap<>(settings);
         all.putAll(present);
-        if (all.size() > present.size()) { // else the file keeps its comments
+        if (all.size() > present.size()) { // avoid a needless rewrite, which drops the file's comments
             SettingsFile.write(tenants.files().of(name), all);
         }
     }

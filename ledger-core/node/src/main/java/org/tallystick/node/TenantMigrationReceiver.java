@@ -64,7 +64,7 @@ final class TenantMigrationReceiver implements HostLink.Handler {
     }
 
     private Response evaluateOffer(Request offer) {
-        // While pods disagree on their number, they would send a tenant back and forth.
+        // Pods that disagree on the pod count would otherwise send a tenant back and forth.
         if (pods.get().filter(set -> !set.isHomeOf(offer.tenant().name())).isPresent()) {
             return Response.of(Verdict.LATER, register().self() + " is not the assigned pod of this tenant");
         }
@@ -151,7 +151,7 @@ final class TenantMigrationReceiver implements HostLink.Handler {
         }
     }
 
-    /** The tenant is this host's now, whether it opens or not. */
+    /** This host now owns the tenant, even if it fails to open. */
     private void open(TenantSlot slot) {
         try {
             tenants.runAndRecordOutcome(slot, tenants::reconcile);

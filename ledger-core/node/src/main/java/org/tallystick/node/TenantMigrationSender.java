@@ -98,7 +98,7 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
         tenants.files().requireAllVolumes(leaving);
         String lossCode = leaving.holder().lossCode(leaving.chain(), leaving.generation());
         if (declaredLosses(slot.name).contains(lossCode)) {
-            tenants.files().deleteVoteJournal(leaving); // the receiver may have cast later ones
+            tenants.files().deleteVoteJournal(leaving); // the receiver may have voted since
             tenants.files().declareCopyLost(leaving);
             reclaim(slot, leaving);
             return;

@@ -56,7 +56,7 @@ final class TenantReconciler {
         this.migrationExecutor = threads.pool("move", PARALLEL_MOVES);
     }
 
-    /** The set of pods, as it was last read. */
+    /** Returns the most recently read pod set. */
     Optional<PodSet> pods() {
         return pods;
     }

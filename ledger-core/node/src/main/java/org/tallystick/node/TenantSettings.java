@@ -67,7 +67,7 @@ record TenantSettings(NodeSettings host, String name) {
             ofApplication.putAll(host.values().ofApplication());
         }
         own.ofApplication().forEach((key, value) -> {
-            ofApplication.remove(LoadedApplication.variableOf(key)); // the host's environment would win
+            ofApplication.remove(LoadedApplication.variableOf(key)); // the host's environment would take precedence
             ofApplication.put(key, value);
         });
         return new NodeSettings(name + "'s setting ", new SettingsFile(given, ofApplication), Optional.of(host));

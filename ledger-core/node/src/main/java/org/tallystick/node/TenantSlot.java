@@ -22,7 +22,7 @@ final class TenantSlot {
     /** An open ledger with its settings. */
     record Open(Ledger ledger, NodeSettings settings, ReadinessAnnouncer announcer) {}
 
-    /** A change of a tenant. */
+    /** An operation that modifies a tenant. */
     interface Step {
         void run(TenantSlot slot) throws IOException;
     }
@@ -69,7 +69,7 @@ final class TenantSlot {
         open = Optional.of(new Open(ledger, settings, new ReadinessAnnouncer(ledger, settings)));
     }
 
-    /** Returns when the ledger has stopped, and so has cast its last vote. */
+    /** Blocks until the ledger has stopped and can no longer vote. */
     void close() {
         open.ifPresent(tenant -> {
             tenant.ledger().close();

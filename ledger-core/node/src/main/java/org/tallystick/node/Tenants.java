@@ -80,7 +80,7 @@ final class Tenants {
         }
     }
 
-    /** Writes the first record of a tenant whose draft is complete. The caller holds the lock. */
+    /** Writes the initial record of a fully staged tenant. The caller must hold the lock. */
     void admit(TenantRecord tenant) throws IOException {
         try {
             registry.admit(tenant);
@@ -88,7 +88,8 @@ final class Tenants {
             files.discardStagingDirectory(tenant);
             throw rejection;
         } catch (IOException e) {
-            // The record may exist all the same. If that cannot be known, this throws, and the draft stays.
+            // The record may have been written anyway. If that is in doubt, this throws and the staging directory is
+            // kept.
             if (registry.of(tenant.chain()).filter(tenant::equals).isEmpty()) {
                 files.discardStagingDirectory(tenant);
             }
@@ -111,7 +112,7 @@ final class Tenants {
                 .isPresent();
     }
 
-    /** A restore must know of other validators also when the store can no longer be read. The caller holds the lock. */
+    /** A restore must know about other validators even if the store is unreadable. The caller must hold the lock. */
     void recordValidators(TenantSlot slot) throws IOException {
         if (hasUnrecordedValidators(slot)) {
             TenantFiles.markNotAlone(files.of(slot.name));

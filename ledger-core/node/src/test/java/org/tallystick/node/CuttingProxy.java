@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 final class CuttingProxy implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
 
-    /** Asked before each piece is passed on, with the bytes that have gone in its direction. */
+    /** Evaluated before each chunk is forwarded, with the byte count so far in that direction. */
     volatile LongPredicate cuts = bytes -> false;
 
     /** The target gives HOST:PORT for each connection. */

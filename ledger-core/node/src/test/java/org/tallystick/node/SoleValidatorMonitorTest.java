@@ -47,7 +47,7 @@ class SoleValidatorMonitorTest {
         return PrivateKey.fromSeed(seed).publicKey();
     }
 
-    /** Answers by the name of the method and its arguments. */
+    /** Creates a stub that responds based on the method name and arguments. */
     private static <T> T fake(Class<T> type, BiFunction<String, Object[], Object> responses) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),

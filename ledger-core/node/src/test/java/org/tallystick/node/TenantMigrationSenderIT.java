@@ -231,7 +231,7 @@ class TenantMigrationSenderIT {
         try (CuttingProxy proxy = new CuttingProxy(() -> addressOf(two))) {
             long there = moveAndLoseTheResponse("back", proxy);
 
-            // The sender may be busy with an attempt of its own, and is then asked again.
+            // Retry, since the sender may be busy with its own attempt.
             awaitWithTimeout().ignoreExceptions().until(() -> {
                 if (state(two, "back").isPresent()) {
                     two.host.move("back", addressOf(one));

@@ -172,7 +172,7 @@ class TenantReconcilerTest {
         awaitWithTimeout().until(() -> !slot.isQueued.get());
         record("last", Stage.DESTROYING);
 
-        // Services are asked only while the node runs, and on a busy machine it may report a stall for a moment.
+        // Services are polled only while the node is running, and on a busy machine it may briefly report a stall.
         awaitWithTimeout().pollInSameThread().untilAsserted(() -> {
             maintenance.round(System.nanoTime() + Duration.ofHours(1).toNanos());
 

@@ -44,7 +44,7 @@ public final class DeviceSigner implements Signer, AutoCloseable {
         return ADDRESS.matcher(text).matches();
     }
 
-    /** As {@link #open(String, Path, Duration)} with {@link #DEFAULT_TIMEOUT}. */
+    /** Calls {@link #open(String, Path, Duration)} with {@link #DEFAULT_TIMEOUT}. */
     public static DeviceSigner open(String address, Path directory) {
         return open(address, directory, DEFAULT_TIMEOUT);
     }
@@ -74,7 +74,7 @@ public final class DeviceSigner implements Signer, AutoCloseable {
         throw new IllegalArgumentException("the address of a key begins with pkcs11: or vault:");
     }
 
-    /** The key that the device had when it was opened. Never blocks, and never changes. */
+    /** Returns the public key read when the device was opened. Never blocks, and the key never changes. */
     @Override
     public PublicKey publicKey() {
         return worker.publicKey();
@@ -90,7 +90,7 @@ public final class DeviceSigner implements Signer, AutoCloseable {
         return worker.sign(message.clone());
     }
 
-    /** Why the key cannot sign now, for operators; empty while it can. Never blocks. */
+    /** Returns an operator-facing reason why signing is unavailable, or empty if it is available. Never blocks. */
     public Optional<String> problem() {
         return worker.problem();
     }
@@ -101,7 +101,7 @@ public final class DeviceSigner implements Signer, AutoCloseable {
         worker.close();
     }
 
-    /** Names the key and its device, and no secret. */
+    /** Describes the key and its device without revealing secrets. */
     @Override
     public String toString() {
         return worker.toString();

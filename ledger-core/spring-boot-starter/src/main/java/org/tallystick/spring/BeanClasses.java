@@ -28,7 +28,7 @@ final class BeanClasses implements BeanPostProcessor, PriorityOrdered {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        if (name == null) { // an object of the host that Spring only initialises
+        if (name == null) { // an application object that Spring only initialises
             return bean;
         }
         if (bean instanceof FactoryBean) {
@@ -44,12 +44,12 @@ final class BeanClasses implements BeanPostProcessor, PriorityOrdered {
         return LOWEST_PRECEDENCE;
     }
 
-    /** The class that a bean had before any wrapper; empty until it is created. */
+    /** Returns a bean's class before any wrapping; empty until the bean is created. */
     Optional<Class<?>> unwrappedClassOf(String name) {
         return Optional.ofNullable(unwrappedClasses.get(name));
     }
 
-    /** Empty unless the bean with a name is a factory that has made its product. */
+    /** Empty unless the named bean is a factory that has created its object. */
     Optional<Class<?>> productClassOf(String name) {
         return Optional.ofNullable(productClasses.get(name));
     }

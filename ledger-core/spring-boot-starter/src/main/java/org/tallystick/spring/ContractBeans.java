@@ -10,7 +10,7 @@ import org.tallystick.node.SettingException;
 
 /** Prevents contract beans from being proxied, because contract code is read from the bean's class. */
 final class ContractBeans implements BeanPostProcessor, PriorityOrdered {
-    /** Null keeps the bean as it is and skips the post-processors that follow, among them all that make proxies. */
+    /** Returning null leaves the bean unchanged and skips the remaining post-processors, including all that create proxies. */
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         return bean instanceof Contract ? null : bean;

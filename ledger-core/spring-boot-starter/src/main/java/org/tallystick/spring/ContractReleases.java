@@ -46,7 +46,7 @@ final class ContractReleases implements SmartLifecycle {
     private static final Duration ACTIVATION_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-    /** Below the phases of listeners and of the web server, which use the contracts. */
+    /** Lower than the listener and web server phases, since both use the contracts. */
     private static final int PHASE = DEFAULT_PHASE - 8_192;
 
     private final Ledger ledger;
@@ -56,7 +56,7 @@ final class ContractReleases implements SmartLifecycle {
     private final boolean proposes;
     private volatile Optional<Run> run = Optional.empty();
 
-    /** The thread that proposes, from a start to a stop. */
+    /** The proposer thread for one start/stop cycle. */
     private record Run(CountDownLatch stopping, NodeRuntime threads) {}
 
     ContractReleases(
@@ -117,7 +117,7 @@ final class ContractReleases implements SmartLifecycle {
         }
     }
 
-    /** Else the application would run with a ledger that executes the class as it was before the edit. */
+    /** Without a version bump, the ledger would keep executing the class as it was before the edit. */
     private void requireVersionBumpIfEdited(ContractCode code) {
         for (Versions.InForce active : versions().inForce()) {
             boolean needsNumber = active.name().equals(code.id().name())

@@ -14,7 +14,7 @@ final class HostBeans {
 
     private HostBeans() {}
 
-    /** Whether a bean's class or one of its superclasses has a name. */
+    /** Whether a bean's class or any of its superclasses has the given name. */
     static boolean isA(Object bean, String className) {
         for (Class<?> type = bean.getClass(); type != null; type = type.getSuperclass()) {
             if (type.getName().equals(className)) {
@@ -29,7 +29,7 @@ final class HostBeans {
         return property(bean, "getDataSource", DataSource.class);
     }
 
-    /** The result of a bean's {@code getDefaultSchema()}, as Liquibase has it. */
+    /** Returns the result of a bean's {@code getDefaultSchema()}, as declared by Liquibase. */
     static Optional<String> defaultSchemaOf(Object bean) {
         return property(bean, "getDefaultSchema", String.class).filter(name -> !name.isBlank());
     }
@@ -51,19 +51,19 @@ final class HostBeans {
                 .orElse(source);
     }
 
-    /** The data source of a class that a source is or wraps. */
+    /** Unwraps a data source to the named class, if it is or wraps an instance of it. */
     static Optional<DataSource> unwrap(DataSource source, String className) {
         try {
             Class<?> type = ClassUtils.forName(className, HostBeans.class.getClassLoader());
             return source.isWrapperFor(type) ? Optional.of((DataSource) source.unwrap(type)) : Optional.empty();
         } catch (ClassNotFoundException | SQLException | RuntimeException e) {
-            return Optional.empty(); // the host lacks that class, or its data source cannot tell, as one that routes
+            return Optional.empty(); // class not present, or the data source (e.g. a routing one) cannot tell
         }
     }
 
-    /** The result of a bean's getter, if it has that method and the result has a type. */
+    /** Returns the result of a bean's getter, if the getter exists and the result is of the given type. */
     static <T> Optional<T> property(Object bean, String getterName, Class<T> type) {
-        Method getter = ReflectionUtils.findMethod(bean.getClass(), getterName); // also a protected one
+        Method getter = ReflectionUtils.findMethod(bean.getClass(), getterName); // includes protected methods
         if (getter == null) {
             return Optional.empty();
         }

@@ -72,7 +72,7 @@ final class JdbcListenerPositions implements ListenerPositions {
         this.chain = chain.toHex();
     }
 
-    /** In the only or primary data source; empty without one. */
+    /** Stores positions in the unique or primary data source; empty if there is none. */
     static Optional<ListenerPositions> of(BeanFactory beans, Hash chain) {
         return Optional.ofNullable(beans.getBeanProvider(DataSource.class).getIfUnique())
                 .map(HostBeans::withoutTransactionProxy)
@@ -120,7 +120,7 @@ final class JdbcListenerPositions implements ListenerPositions {
             transactions.get().executeWithoutResult(status -> sql.execute(PROBE));
         } catch (
                 BadSqlGrammarException
-                        e) { // created only when missing, as the user may lack the right to create tables
+                        e) { // create only if missing, as the user may lack the privilege to create tables
             transactions.get().executeWithoutResult(status -> sql.execute(CREATE));
         }
         hasTable = true;
@@ -140,7 +140,7 @@ final class JdbcListenerPositions implements ListenerPositions {
         if (outcome != Outcome.ABORTED) {
             return outcome != Outcome.OVERTAKEN;
         } else if (needSavepoints.add(listener)) {
-            return advance(listener, from, next, work); // once more, now with savepoints
+            return advance(listener, from, next, work); // retry with savepoints
         }
         throw new ListenerException("it continued after a failed SQL statement, which aborted its transaction");
     }
@@ -156,8 +156,7 @@ final class JdbcListenerPositions implements ListenerPositions {
             } else {
                 work.run();
             }
-            // Saving comes last because it fails if the work has aborted the transaction. A commit would not report
-            // that.
+            // Save last, because saving fails if the work aborted the transaction. A commit would not report that.
             save(listener, next);
             if (!hasCallbacks()) {
                 return Outcome.SAVED;
@@ -193,11 +192,11 @@ final class JdbcListenerPositions implements ListenerPositions {
                 && !TransactionSynchronizationManager.getSynchronizations().isEmpty();
     }
 
-    /** Callbacks that the work has registered run between the saving and the commit, and can abort the transaction too. */
+    /** Callbacks registered by the work run between the save and the commit, and can also abort the transaction. */
     private void checkAfterCallbacks() {
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
-            public void beforeCommit(boolean readOnly) { // the last: none has a later order, or was registered later
+            public void beforeCommit(boolean readOnly) { // runs last, by both order value and registration order
                 sql.execute(PROBE);
             }
         });
@@ -213,7 +212,7 @@ final class JdbcListenerPositions implements ListenerPositions {
         try {
             work.run();
         } finally {
-            TransactionSynchronizationManager.registerSynchronization(ending); // after the callbacks of the work
+            TransactionSynchronizationManager.registerSynchronization(ending); // after the work's own callbacks
         }
     }
 
@@ -222,7 +221,7 @@ final class JdbcListenerPositions implements ListenerPositions {
         return Optional.ofNullable(TransactionSynchronizationManager.getResource(database));
     }
 
-    /** Locks the row of a listener until the transaction ends, and returns whether it is still at a cursor. */
+    /** Locks a listener's row until the transaction ends, and returns whether it still has the expected cursor. */
     private boolean lockAt(String listener, Cursor expected) {
         try {
             return isAt(expected, select(SELECT + " for update", listener));

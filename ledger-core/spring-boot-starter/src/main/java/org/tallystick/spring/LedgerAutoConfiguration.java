@@ -90,7 +90,7 @@ public final class LedgerAutoConfiguration {
         return new NodeSettings(PREFIX, given, ofApplication);
     }
 
-    /** As Spring does, this leaves out the process's environment and system properties, which other programs write too. */
+    /** Like Spring, ignores environment variables and system properties, which other programs also set. */
     private static void rejectUnknownProperties(Environment environment, List<String> known) {
         ConfigurationPropertyName root = ConfigurationPropertyName.of("tallystick");
         for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {

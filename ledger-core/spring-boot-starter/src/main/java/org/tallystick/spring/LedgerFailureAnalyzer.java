@@ -33,7 +33,7 @@ final class LedgerFailureAnalyzer extends AbstractFailureAnalyzer<LedgerExceptio
         } else if (cause instanceof StorageException) {
             action = "Check tallystick.directory and tallystick.genesis.";
         } else if (cause.getClass() != LedgerException.class) {
-            return null; // no failure to open, but for example a reverted call: Spring shows its stack trace
+            return null; // not a failure to open (e.g. a reverted call), so let Spring show the stack trace
         } else if (message.contains("contract")) {
             action = "Do not change the fields of a released record, and raise the version of an edited contract."
                     + " With tallystick.development you can start an empty ledger instead:"

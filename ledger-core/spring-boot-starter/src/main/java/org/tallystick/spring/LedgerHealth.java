@@ -37,7 +37,7 @@ record LedgerHealth(String status, Map<String, Object> details) {
         return new LedgerHealth(health.needsRestart() ? "DOWN" : "UP", Map.of("state", health.code()));
     }
 
-    /** A host stays up while single tenants fail: taking it out of service would harm the others. */
+    /** A host stays up when individual tenants fail: taking it out of service would affect the others. */
     static LedgerHealth ofHost(NodeHost host) {
         List<NodeHost.Tenant> all = host.tenants();
         List<NodeHost.Tenant> troubled =

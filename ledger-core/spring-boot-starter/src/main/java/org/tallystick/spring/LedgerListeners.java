@@ -27,7 +27,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 final class LedgerListeners implements SmartLifecycle {
     private static final int MAX_NAME_LENGTH = 100; // the column width
 
-    /** Below the phases of the web server, so listeners start before it and stop after it. */
+    /** Lower than the web server's phases, so listeners start before it and stop after it. */
     private static final int PHASE = DEFAULT_PHASE - 4_096;
 
     private final ConfigurableListableBeanFactory beans;
@@ -35,14 +35,14 @@ final class LedgerListeners implements SmartLifecycle {
     private final ListenerWarnings warnings;
     private final BeanClasses classes;
     private final Map<Class<?>, Boolean> hasListenersCache =
-            new ConcurrentHashMap<>(); // a bean may be made for each request
+            new ConcurrentHashMap<>(); // a bean may be created per request
     private volatile Run run;
 
-    /** The listeners between a start and a stop. */
+    /** The listeners for one start/stop cycle. */
     private final class Run {
         final CountDownLatch stopping = new CountDownLatch(1);
         final NodeRuntime threads = new SystemRuntime("tallystick-listener", (thread, thrown) -> {});
-        private final Set<String> beanNames = new HashSet<>(); // guarded by this, as what follows
+        private final Set<String> beanNames = new HashSet<>(); // guarded by this, as are the fields below
         private final Set<String> names = new HashSet<>();
         private ListenerPositions positions;
 
@@ -52,7 +52,7 @@ final class LedgerListeners implements SmartLifecycle {
             if (beanNames.contains(beanName)) {
                 return runners;
             }
-            if (positions == null) { // only now: an application without listeners needs no database
+            if (positions == null) { // resolved lazily: an application without listeners needs no database
                 positions = findPositions();
             }
             ListenerRunner.ListenerContext surroundings =
@@ -89,7 +89,7 @@ final class LedgerListeners implements SmartLifecycle {
         beans.addBeanPostProcessor(new LateListeners());
     }
 
-    /** A lazy bean whose declared type hides its listeners starts them when it is created; they miss no event. */
+    /** Starts listeners hidden by a lazy bean's declared type once that bean is created. No events are missed. */
     private final class LateListeners implements BeanPostProcessor {
         @Override
         public Object postProcessAfterInitialization(Object bean, String name) {
@@ -163,7 +163,7 @@ final class LedgerListeners implements SmartLifecycle {
         return !isOfSpring(type) && !listenersOf(type).isEmpty();
     }
 
-    /** Spring's samples, and applications that began as one, have components in its packages. */
+    /** Spring's samples, and applications derived from them, have components in Spring's packages. */
     private static boolean isOfSpring(Class<?> type) {
         return type.getName().startsWith("org.springframework.")
                 && !type.getName().startsWith("org.springframework.samples.");
@@ -174,11 +174,14 @@ final class LedgerListeners implements SmartLifecycle {
             return MethodIntrospector.selectMethods(type, (MethodIntrospector.MetadataLookup<LedgerEventListener>)
                     method -> AnnotatedElementUtils.findMergedAnnotation(method, LedgerEventListener.class));
         } catch (IllegalStateException | LinkageError e) {
-            return Map.of(); // its methods name a library that the host has left out
+            return Map.of(); // its methods reference a library that is not on the class path
         }
     }
 
-    /** The host's database if it has Spring JDBC and a data source; else the bean that {@link InMemoryLedger} provides. */
+    /**
+     * Uses the application's database if Spring JDBC and a data source are present; otherwise the bean from
+     * {@link InMemoryLedger}.
+     */
     private ListenerPositions findPositions() {
         boolean hasJdbc = ClassUtils.isPresent(
                 "org.springframework.jdbc.core.JdbcTemplate", getClass().getClassLoader());

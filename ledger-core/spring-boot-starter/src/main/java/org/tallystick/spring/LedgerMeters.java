@@ -112,7 +112,8 @@ abstract class LedgerMeters implements SmartLifecycle {
         registry = registries.getIfUnique();
         if (registry != null) {
             timer = new SystemRuntime("tallystick-meters", (thread, thrown) -> {});
-            // A thread that has read the store keeps RocksDB loaded, and the one that deploys outlives the application.
+            // A thread that has read the store keeps RocksDB loaded, and the deployment thread outlives the
+            // application.
             DedicatedThread.call("meters", () -> {
                 read();
                 return null;
@@ -136,7 +137,7 @@ abstract class LedgerMeters implements SmartLifecycle {
         snapshot.forEach((key, sample) -> meters.computeIfAbsent(key, unused -> register(key, sample)));
     }
 
-    /** Micrometer cannot take a histogram that was counted elsewhere, so its parts are gauges. */
+    /** Micrometer cannot import a pre-aggregated histogram, so its components are exposed as gauges. */
     private Meter register(SeriesKey key, Metrics.Series first) {
         String name = (first.family().replaceFirst("_total$", "") + first.suffix()).replace('_', '.');
         Tags tags = Tags.of(first.labels().entrySet().stream()

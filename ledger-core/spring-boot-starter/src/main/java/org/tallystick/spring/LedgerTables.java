@@ -35,7 +35,7 @@ final class LedgerTables {
         this.contracts = contracts;
     }
 
-    /** The host's own bean, or else a projection into its database; not started. */
+    /** Returns the application's own projection bean, or else a projection into its database; not yet started. */
     Optional<SqlProjection> projection() {
         if (!settings.flag(Setting.PROJECTION)) {
             return Optional.empty();
@@ -47,7 +47,7 @@ final class LedgerTables {
             return Optional.of(bean);
         }
         boolean hasDatabase = databases.stream().findAny().isPresent();
-        boolean isExplicit = settings.given().containsKey(Setting.PROJECTION); // and not just on by default
+        boolean isExplicit = settings.given().containsKey(Setting.PROJECTION); // rather than enabled by default
         if (!hasDatabase && !isExplicit) {
             return Optional.empty();
         }
@@ -89,7 +89,7 @@ final class LedgerTables {
         }
     }
 
-    /** Adds the triggers of {@link SqlProjection#erasing} to tables that migrations have made; only their user may be able to. */
+    /** Adds the {@link SqlProjection#erasing} triggers to tables created by migrations, which may require the migration user. */
     void afterMigrations(Optional<MigrationTarget> migrations) {
         if (settings.flag(Setting.PROJECTION) && own.getIfAvailable() != null) {
             create(migrations);

@@ -42,7 +42,7 @@ final class ListenerMethod {
         }
     }
 
-    /** Throws {@link SettingException} for a method that can never work as part of the listener with a name. */
+    /** Throws {@link SettingException} if the method can never work as part of the named listener. */
     ListenerMethod(String name, Object bean, Method declared, ListenerPositions positions) {
         requireSynchronous(name, declared, AopProxyUtils.ultimateTargetClass(bean));
         if (AopUtils.isAopProxy(bean) && !(bean instanceof Advised)) {
@@ -60,7 +60,7 @@ final class ListenerMethod {
         ReflectionUtils.makeAccessible(method);
     }
 
-    /** A proxy passes on no private method, and one that is a subclass no final method either. */
+    /** Proxies do not delegate private methods, and subclass proxies do not delegate final methods either. */
     private static boolean isReachable(Method declared, Object bean) {
         int modifiers = declared.getModifiers();
         boolean bypassesProxy =
@@ -68,7 +68,7 @@ final class ListenerMethod {
         return !Modifier.isStatic(modifiers) && !(bean instanceof Advised && bypassesProxy);
     }
 
-    /** A proxy of interfaces has the method of a generic interface, such as {@code Consumer}, only with erased types. */
+    /** A JDK proxy exposes methods of generic interfaces, such as {@code Consumer}, only with erased types. */
     private static Method invocable(Method declared, Object bean) {
         if (AopUtils.isJdkDynamicProxy(bean)) {
             for (Class<?> type : bean.getClass().getInterfaces()) {
@@ -135,7 +135,7 @@ final class ListenerMethod {
         return copy.getProxy(original.getClass().getClassLoader());
     }
 
-    /** Records what the method throws, or an inner aspect after it, as when a commit to another database fails. */
+    /** Records an exception from the method or, afterwards, from an inner aspect, such as a failed commit to another database. */
     private Object recordFailure(MethodInvocation invocation) throws Throwable {
         try {
             return invocation.proceed();
@@ -155,12 +155,12 @@ final class ListenerMethod {
         return Optional.ofNullable(current).filter(call -> call.thread.equals(Thread.currentThread()));
     }
 
-    /** The innermost advice: checks that the call has arrived on its own thread and transaction, and records its return. */
+    /** The innermost advice: checks that the call is still on the original thread and transaction, and records that it returned. */
     private Object verifyInvocation(MethodInvocation invocation) throws Throwable {
         if (!isOfMethod(invocation)) {
             return invocation.proceed(); // an aspect is calling another method of the bean
         }
-        if (invocation.getThis() instanceof Advised inner) { // behind a scope it can differ from call to call
+        if (invocation.getThis() instanceof Advised inner) { // a scoped proxy's target can change between calls
             Object proxy = withVerification(inner);
             Method ofProxy = invocable(invocation.getMethod(), proxy);
             return AopUtils.invokeJoinpointUsingReflection(proxy, ofProxy, invocation.getArguments());
@@ -178,7 +178,7 @@ final class ListenerMethod {
                 "an aspect skips it, or moves it to another thread or transaction; exclude it from that aspect");
     }
 
-    /** Throws what the method or an aspect has thrown, even if another aspect has swallowed that or has tried again. */
+    /** Rethrows any exception from the method or an aspect, even if another aspect swallowed it or retried. */
     void invoke(Object... arguments) {
         Call call = new Call(positions.transaction());
         current = call;

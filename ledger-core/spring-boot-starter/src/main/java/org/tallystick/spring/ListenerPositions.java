@@ -20,7 +20,7 @@ interface ListenerPositions {
         }
     }
 
-    /** The cursor of a listener; a new one gets {@code first}. */
+    /** Loads a listener's cursor; a new listener starts at {@code first}. */
     Cursor load(String listener, Cursor first);
 
     /**

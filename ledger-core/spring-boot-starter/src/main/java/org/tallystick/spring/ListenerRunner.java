@@ -35,9 +35,9 @@ import org.tallystick.spring.ListenerPositions.Cursor;
  */
 final class ListenerRunner implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ListenerRunner.class);
-    private static final int BLOCKS_BETWEEN_MARKS = 64; // so that the position of a rare event is never pruned
+    private static final int BLOCKS_BETWEEN_MARKS = 64; // keeps the cursor ahead of pruning when events are rare
     private static final long POLL_MS = 20;
-    private static final int POLLS_WHILE_AHEAD = 100; // another instance may be this far ahead without a fault
+    private static final int POLLS_WHILE_AHEAD = 100; // another instance may legitimately be this far ahead
     private static final int POLLS_BETWEEN_CHECKS = 250;
     private static final long MAX_BACKOFF_SECONDS = 30;
 
@@ -98,7 +98,7 @@ final class ListenerRunner implements Runnable {
                         follow(from.get());
                     }
                 }
-            } catch (Exception | Error e) { // a callback of a transaction can throw what it does not declare
+            } catch (Exception | Error e) { // a transaction callback can throw undeclared checked exceptions
                 context.warnings().report(name, describe(e));
                 LOG.warn("the listener {} failed; retrying in {} s", name, backoffSeconds, SafeText.thrown(e));
                 pause(TimeUnit.SECONDS.toMillis(backoffSeconds));
@@ -116,7 +116,7 @@ final class ListenerRunner implements Runnable {
         return Cursor.startOf(ledger.chain().firstRetained());
     }
 
-    /** The text for the node's health, which must not show the message of a listener's own exception. */
+    /** Returns the text for the health report, which must not expose the message of an exception thrown by a listener. */
     private static String describe(Throwable fault) {
         if (fault instanceof UndeclaredThrowableException && fault.getCause() != null) {
             return describe(fault.getCause());
@@ -145,7 +145,8 @@ final class ListenerRunner implements Runnable {
         awaitBriefly(furthest.height());
         Position handled = cursor.handled();
         if (handled.block().isEmpty() && handled.height() > ledger.head().height() + 1) {
-            // It began after pruned blocks that the ledger has lost, and has handled nothing that must be undone.
+            // The listener started after pruned blocks that the ledger has since lost, and has handled nothing that
+            // needs undoing.
             advance(firstCursor(), () -> {});
             return Optional.empty();
         }
@@ -153,7 +154,7 @@ final class ListenerRunner implements Runnable {
             return Optional.of(furthest);
         }
         if (isOnChain(handled)) {
-            // The blocks that were scanned beyond it had no event for it, so their loss would undo nothing.
+            // Blocks scanned past this position had no events for the listener, so losing them would undo nothing.
             boolean mustWait = handled.nextHeight() < ledger.chain().firstRetained()
                     && furthest.height() > ledger.head().height();
             return mustWait ? reportAhead(furthest) : Optional.of(handled);
@@ -161,14 +162,14 @@ final class ListenerRunner implements Runnable {
         return resumeFromUnknownBlock(handled);
     }
 
-    /** Gives this node a moment to reach a block that another instance has seen. */
+    /** Waits briefly for this node to reach a block that another instance has seen. */
     private void awaitBriefly(long height) {
         for (int polls = 0; polls < POLLS_WHILE_AHEAD && height > ledger.head().height(); polls++) {
             pause(POLL_MS);
         }
     }
 
-    /** The block of the last handled event is not in this node's chain: it is still to come, was skipped, or is lost. */
+    /** The last handled event's block is not in this node's chain: it has not arrived yet, was skipped, or was lost. */
     private Optional<Position> resumeFromUnknownBlock(Position handled) {
         BlockRef head = ledger.head();
         if (handled.height() > head.height()) {
@@ -178,7 +179,7 @@ final class ListenerRunner implements Runnable {
             }
         } else {
             Optional<Hash> here = ledger.chain().blockHash(handled.height()).join();
-            if (here.isEmpty() || here.equals(handled.block())) { // skipped with a snapshot, or has just arrived
+            if (here.isEmpty() || here.equals(handled.block())) { // skipped by a snapshot, or just arrived
                 return Optional.of(handled);
             }
         }
@@ -216,7 +217,7 @@ final class ListenerRunner implements Runnable {
         advance(firstCursor(), () -> reset.get().invoke());
     }
 
-    /** Returns when the stored cursor or the node's chain is no longer the one that it follows. */
+    /** Follows the chain until the stored cursor or the node's chain diverges from the one being followed. */
     private void follow(Position from) throws MalformedException {
         Position seen = from;
         int idlePolls = 0;
@@ -241,7 +242,7 @@ final class ListenerRunner implements Runnable {
         }
     }
 
-    /** Whether a block is that of a position, or its child. A position without a block fits any chain. */
+    /** Whether a block is the position's block or its child. A position without a block matches any chain. */
     private static boolean continues(FinalBlock block, Position seen) {
         Hash atHeightOfPosition = block.height() == seen.height()
                 ? block.hash()
@@ -268,7 +269,7 @@ final class ListenerRunner implements Runnable {
                         + " without the events in between"));
     }
 
-    /** Calls the listener for its events in a block, from a position on. Returns false if the round must end. */
+    /** Delivers a block's matching events to the listener, starting at a position. Returns false if the round must end. */
     private boolean deliver(FinalBlock block, Position from) throws MalformedException {
         int index = 0;
         for (Receipt receipt : block.receipts()) {
@@ -301,7 +302,7 @@ final class ListenerRunner implements Runnable {
         return event.contract().equals(codec.id()) && event.name().equals(type.getSimpleName());
     }
 
-    /** Does work and moves the cursor in one transaction. Returns false, with nothing done, if the round must end. */
+    /** Runs the work and advances the cursor in one transaction. Does nothing and returns false if the round must end. */
     private boolean advance(Cursor next, Runnable work) {
         if (isStopping() || !context.warnings().watch(name, () -> positions.advance(name, cursor, next, work))) {
             return false;

@@ -46,7 +46,7 @@ final class ListenerWarnings implements LedgerService {
         problems.remove(listener);
     }
 
-    /** The problems by the listener's name. */
+    /** Returns the problems, keyed by listener name. */
     Map<String, String> byListener() {
         Map<String, String> all = new TreeMap<>(problems);
         long now = nanoTime.getAsLong();

@@ -77,7 +77,7 @@ final class MigrationHooks {
                         .isBound();
     }
 
-    /** Flyway rejects a schema that has tables before its first run, so they are made just after that check. */
+    /** Flyway rejects a non-empty schema on its first run, so the tables are created just after that check. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.flywaydb.core.api.callback.Callback")
     @ConditionalOnMissingBean(Ledger.class)
@@ -89,8 +89,8 @@ final class MigrationHooks {
     }
 
     /**
-     * Flyway's callback. It is bound by the names of its methods: the Flyway of Spring Boot 4 declares them with a type variable for
-     * the event, so no compiled class fits both versions.
+     * The Flyway callback, dispatched by method name. Spring Boot 4's Flyway declares the event parameter as a type variable,
+     * so no compiled class is compatible with both versions.
      */
     record AroundMigrate(LedgerTables tables) implements InvocationHandler {
         <T> T as(Class<T> callbackType) {

@@ -31,7 +31,7 @@ final class ReleaseProposer {
     private final AccountClient governor;
     private final List<ContractCode> codes;
 
-    /** The proposals that it has seen approved by its governor; a person who retracts such an approval is not overruled. */
+    /** Proposals this governor is known to have approved, so that a manually retracted approval is not submitted again. */
     private final Set<Hash> approved = new HashSet<>();
 
     ReleaseProposer(Ledger ledger, AccountClient governor, List<ContractCode> codes) {
@@ -84,7 +84,7 @@ final class ReleaseProposer {
                         .noneMatch(release -> release.name().equals(name) && release.version() >= code.version());
     }
 
-    /** Organisations that start together each make a proposal. All then choose the first of the ledger's list. */
+    /** Organisations that start concurrently each create a proposal. All of them then pick the first in the ledger's list. */
     private void approveOne(List<OpenProposal> matching) {
         if (matching.stream().anyMatch(open -> open.objections().contains(governor.id()))) {
             throw new IllegalStateException("this organisation's governor opposes it");
@@ -98,7 +98,7 @@ final class ReleaseProposer {
         approved.add(first.id());
     }
 
-    /** A new proposal would replace the governor's open one, which may be a person's, or a newer replica's. */
+    /** A new proposal would replace the governor's open one, which may have been created manually or by a newer replica. */
     private void requireNoOtherOwnProposal(List<OpenProposal> alive, Versions versions) {
         for (OpenProposal open : alive) {
             boolean isOutdated = releasesOf(open)

@@ -26,7 +26,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
 
-/** With {@code tallystick.tenants=true}, opens a {@link NodeHost} in place of the beans of a single ledger. */
+/** With {@code tallystick.tenants=true}, opens a {@link NodeHost} instead of the single-ledger beans. */
 @AutoConfiguration
 @ConditionalOnProperty(name = "tallystick.enabled", matchIfMissing = true)
 @Conditional(TenantsAutoConfiguration.HasTenants.class)
@@ -78,7 +78,7 @@ final class TenantsAutoConfiguration {
         };
     }
 
-    /** Depends on all databases through its settings, so Spring closes them after it. Never lazy: no other bean need ask for it. */
+    /** Depends on all databases through its settings, so Spring closes them after it. Never lazy, as it might have no dependants. */
     @Bean
     @Lazy(false)
     @ConditionalOnMissingBean
@@ -99,7 +99,7 @@ final class TenantsAutoConfiguration {
         return host.open();
     }
 
-    /** A listener names no tenant, so it would never be called. */
+    /** A listener does not specify a tenant, so it would never be called. */
     @Bean
     static BeanPostProcessor noLedgerEventListeners() {
         return new BeanPostProcessor() {

@@ -16,7 +16,10 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.tallystick.node.SettingException;
 
-/** Finds the manager under which the host writes to a database. A manager of another resource would not roll a position back. */
+/**
+ * Finds the application's transaction manager for a database. A manager for another resource would not roll back a listener
+ * position.
+ */
 final class TransactionManagers {
     private static final String JTA = "org.springframework.transaction.jta.JtaTransactionManager";
 
@@ -40,7 +43,7 @@ final class TransactionManagers {
         try {
             isGlobal = global(projectionSource, allOf(beans)).isPresent();
         } catch (RuntimeException e) {
-            return; // health reports a database that cannot be used
+            return; // the health check reports an unusable database
         }
         if (isGlobal) {
             throw new SettingException(remedy
@@ -53,7 +56,7 @@ final class TransactionManagers {
         return beans.getBeanProvider(PlatformTransactionManager.class).stream().toList();
     }
 
-    /** One for JPA is preferred, as it serves JDBC too; false sorts first. */
+    /** Prefers a JPA manager, which also covers JDBC; false sorts first. */
     private static Optional<PlatformTransactionManager> local(
             DataSource database, List<PlatformTransactionManager> all) {
         return all.stream()
@@ -68,7 +71,7 @@ final class TransactionManagers {
                 .findFirst();
     }
 
-    /** A proxy of interfaces, as an aspect makes one, hides the class of a manager and its data source. */
+    /** A JDK proxy, such as one created for an aspect, hides the manager's class and data source. */
     private static Object targetOf(Object manager) {
         Object target = AopProxyUtils.getSingletonTarget(manager);
         return target == null ? manager : targetOf(target);
@@ -80,10 +83,10 @@ final class TransactionManagers {
                 new TransactionTemplate(manager).execute(status -> new JdbcTemplate(database).execute(question)));
     }
 
-    /** JDBC forbids a commit, and turning auto-commit on, for a connection that takes part in a global transaction. */
+    /** JDBC forbids committing or enabling auto-commit on a connection enlisted in a global transaction. */
     private static boolean isEnlisted(Connection connection) throws SQLException {
-        connection.createStatement().close(); // some pools enlist a connection only now
-        // PostgreSQL's driver also reports auto-commit in a global transaction.
+        connection.createStatement().close(); // some pools enlist a connection only on first use
+        // The PostgreSQL driver reports auto-commit even in a global transaction.
         boolean isAutoCommit = connection.getAutoCommit();
         try {
             if (isAutoCommit) {

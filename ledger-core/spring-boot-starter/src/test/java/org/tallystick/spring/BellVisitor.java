@@ -3,7 +3,7 @@ package org.tallystick.spring;
 import java.util.concurrent.Callable;
 import org.tallystick.api.AccountClient;
 
-/** Rings the {@link Bell} once, and waits until that is heard. */
+/** Rings the {@link Bell} once and waits until the listener receives the event. */
 public record BellVisitor(AccountClient account, BellEar ear) implements Callable<Object> {
     @Override
     public Object call() throws InterruptedException {

@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 
-/** Applications with a {@link Bell}, whose listeners write the numbers that they hear into the table {@code notes}. */
+/** Test applications with a {@link Bell}, whose listeners write the numbers they receive to the {@code notes} table. */
 final class Hosts {
     static final Duration TIMEOUT = Duration.ofSeconds(90);
 

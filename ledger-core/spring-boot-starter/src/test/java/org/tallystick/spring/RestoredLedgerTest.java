@@ -98,7 +98,7 @@ class RestoredLedgerTest {
         });
         JdbcTemplate sql = new JdbcTemplate(database);
         sql.update("delete from notes");
-        // As it stands after a first start on a node that had pruned 999 blocks.
+        // The state after a first start on a node that had pruned 999 blocks.
         sql.update("update listener_positions set block_height = 1000, event_index = 0, block_hash = null");
 
         host().run(context -> {

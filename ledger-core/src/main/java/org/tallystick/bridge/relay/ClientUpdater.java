@@ -21,7 +21,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.Proof;
 
-/** Keeps the target's light client of the source current, and watches it for a fork. Methods block. */
+/** Keeps the target's light client for the source ledger up to date and monitors it for forks. Methods are blocking. */
 record ClientUpdater(RelayTarget target) {
     /** Advances the client after a validator set change, or when a third of its trusting period has elapsed. */
     Client update(RelaySource source) {
@@ -49,7 +49,7 @@ record ClientUpdater(RelayTarget target) {
         return target.client();
     }
 
-    /** Cuts a proof into files that lead from epoch to epoch. Each but the last ends with the block that the next begins with. */
+    /** Splits a proof at epoch boundaries. Each file ends with the block that starts the next. */
     static List<Bytes> splitProof(Proof fullProof, int maxBytes) {
         List<Bytes> pieces = new ArrayList<>();
         int steps = fullProof.steps().size();
@@ -80,7 +80,7 @@ record ClientUpdater(RelayTarget target) {
         return new Proof(steps, next.last(), next.certificate(), Optional.empty(), List.of()).toBytes();
     }
 
-    /** Whether the source's chain cannot have a block of an epoch. One above its head is judged by its epoch and by the head. */
+    /** Whether a block conflicts with the source chain. A block above the head is checked against its epoch and the head. */
     private static boolean contradicts(RelaySource source, long epoch, BlockMark trusted) {
         boolean hasEpochEnded =
                 source.ledger().config().epoch() > epoch; // read first, so its end is not above the head
@@ -116,7 +116,7 @@ record ClientUpdater(RelayTarget target) {
         }
     }
 
-    /** If the true epoch has ended below the false block, its last block is the evidence. Later steps might not fit a call. */
+    /** If the real epoch ended below the forged block, its last block is the evidence. Later steps might not fit in a call. */
     private static Bytes evidenceIn(Proof own) {
         if (own.steps().isEmpty()) {
             return own.toBytes();

@@ -29,11 +29,11 @@ record DeliveryOutcome(Kind kind, String problem) {
 
     enum Kind {
         DELIVERED,
-        /** The contract had accepted it already, or it is for another ledger. */
+        /** The event was already accepted, or is addressed to another ledger. */
         REDUNDANT,
         /** The failure is specific to this event, so it is parked and the others continue. */
         REJECTED,
-        /** The source's node no longer has its block. */
+        /** The source node has pruned the event's block. */
         PRUNED,
         /** The failure blocks all events, or the outcome is unknown. */
         BLOCKED

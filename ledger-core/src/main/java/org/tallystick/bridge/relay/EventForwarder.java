@@ -59,7 +59,7 @@ final class EventForwarder {
     private Position position = START;
     private int window = 1; // probe with one call at startup, and after a failure that affects all events
 
-    /** The last block that is handled; its hash is zero where none is known. */
+    /** The last processed block. The hash is zero if unknown. */
     private record Position(long height, Hash block) {}
 
     EventForwarder(RelayTarget target, RelayStatus status) {
@@ -68,10 +68,10 @@ final class EventForwarder {
     }
 
     /**
-     * Delivers the parked events that are due, and those of some new blocks.
+     * Delivers the parked events that are due, and the events from a batch of new blocks.
      *
-     * @param prepare makes sure that the target knows the form of a route's event
-     * @return how long until there is more to do, if no block comes
+     * @param prepare ensures that the target knows the schema of a route's event
+     * @return the delay until more work is due, unless a block arrives first
      */
     Duration forward(RelaySource source, List<RelayRoute> routes, Consumer<RelayRoute> prepare) {
         resume(source, routes);
@@ -87,7 +87,7 @@ final class EventForwarder {
                         .orElseThrow(() -> new LedgerException("block " + next + " of that ledger is not here"));
                 if (!reached.block().equals(Hash.ZERO)
                         && !reached.block().equals(block.block().header().parent())) {
-                    position = START; // the source has only now reached that height, and on another branch
+                    position = START; // the source has just reached that height, on a different fork
                     return Duration.ZERO;
                 }
                 collect(block, routes, events);
@@ -204,7 +204,7 @@ final class EventForwarder {
         } else if (event.index() < 0
                 || event.index() >= emitted.size()
                 || !route.matches(emitted.get(event.index()), target.ledger().chainId())) {
-            return settled(Kind.REDUNDANT, ""); // a later version of the target reads that it is for another ledger
+            return settled(Kind.REDUNDANT, ""); // a newer target version detects that it is addressed to another ledger
         }
         Bytes call = route.encode(target.sourceName(), emitted.get(event.index()), event.index(), file);
         return target.send(route.names().acceptor(), call)
@@ -234,7 +234,7 @@ final class EventForwarder {
         }
     }
 
-    /** Blocks without events are cheap to read again, so they get a bookmark only now and then. */
+    /** Blocks without events are cheap to re-read, so the cursor is saved only periodically for them. */
     private void save(boolean hasHandledEvents, boolean sourcePrunes) {
         long interval = sourcePrunes ? MAX_BLOCKS_WHILE_PRUNING : MAX_BLOCKS;
         Bookmark bookmark = new Bookmark(position.height(), position.block(), parked.all());

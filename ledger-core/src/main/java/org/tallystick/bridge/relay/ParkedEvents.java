@@ -62,7 +62,7 @@ final class ParkedEvents {
         return retries.values().stream().map(Retry::at).min(Comparator.naturalOrder());
     }
 
-    /** Why the last attempt at a parked event failed. */
+    /** Returns why a parked event's last delivery attempt failed. */
     String problemOf(Delivery event) {
         return retries.get(event).problem();
     }

@@ -36,7 +36,7 @@ final class RelayLoop implements AutoCloseable {
     private final Ledger target;
     private final AtomicBoolean isQueued = new AtomicBoolean();
     private final AtomicBoolean isQueuedSoon = new AtomicBoolean();
-    private volatile boolean isBackingOff; // after a failure that has cost transactions; only the timer ends it
+    private volatile boolean isBackingOff; // set after a failure that cost transactions; cleared only by the timer
     private volatile boolean isClosed;
     private NodeRuntime.Scheduled timer = () -> {};
     private int failures;
@@ -121,7 +121,7 @@ final class RelayLoop implements AutoCloseable {
         runtime.close();
     }
 
-    /** Reports new blocks. A subscription ends with its node, so this subscribes again when it is asked to. */
+    /** Reports new blocks. Resubscribes on demand, because a subscription ends when its node stops. */
     private static final class BlockWatch {
         private final Runnable onBlock;
         private final Runnable onEnd;

@@ -22,7 +22,7 @@ import org.tallystick.schema.SchemaDecoder;
  * @param formHash of the event, as the target's contract has it
  */
 record RelayRoute(Names names, EventFormat form, Hash formHash) {
-    /** A route as its operator has given it. */
+    /** A route as configured by the operator. */
     record Names(ContractId emitter, ContractId acceptor, String call) {}
 
     /** Throws {@link LedgerException} unless the target has the call, with a {@link Proven} record as its only field. */
@@ -52,14 +52,14 @@ record RelayRoute(Names names, EventFormat form, Hash formHash) {
         return Optional.empty();
     }
 
-    /** Whether an event takes this route to the ledger with a chain id. */
+    /** Whether an event matches this route for the given target chain id. */
     boolean matches(ContractEvent event, Hash target) {
         return event.contract().equals(names.emitter())
                 && event.name().equals(form.name())
                 && form.isFor(target, event.data());
     }
 
-    /** The call: its name, and the fields of its {@link Proven}. */
+    /** Encodes the call: its name, followed by the fields of its {@link Proven}. */
     Bytes encode(String ledger, ContractEvent event, int index, Bytes proof) {
         return new CanonicalWriter(256 + event.data().size() + proof.size())
                 .string("call", names.call(), RecordType.MAX_NAME)

@@ -17,9 +17,9 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.Proof;
 
-/** The ledger that a relay reads. Methods block, and throw {@link LedgerException}. */
+/** The ledger that a relay reads from. Methods are blocking and may throw {@link LedgerException}. */
 record RelaySource(Ledger ledger) {
-    /** Twice the validity of a call, after which its future has an outcome. */
+    /** Twice a call's validity period, by which time its future has completed. */
     private static final long MAX_WAIT_SECONDS = 120;
 
     /** Waits for a response from either ledger. */
@@ -48,12 +48,15 @@ record RelaySource(Ledger ledger) {
         return await(ledger.chain().block(height));
     }
 
-    /** A proof that begins in an epoch. */
+    /** Builds a proof that starts in the given epoch. */
     ProofResult prove(ProofRequest request, long epoch) {
         return await(ledger.prove(request.since(epoch)));
     }
 
-    /** A proof that a client accepts. Once it knows the last block of its epoch, only that block can vouch for earlier ones. */
+    /**
+     * Builds a proof that the client accepts. Once the client knows its epoch's last block, only that block can attest earlier
+     * ones.
+     */
     ProofResult prove(ProofRequest request, Client client) {
         ProofResult result = prove(request, client.epoch());
         long end = client.latest()

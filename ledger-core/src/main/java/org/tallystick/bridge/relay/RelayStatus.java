@@ -36,7 +36,7 @@ final class RelayStatus {
         this.source = source;
     }
 
-    /** Sets a warning, and logs it if it is new and no stall. {@code text} continues the words "The relay from NAME". */
+    /** Sets a warning, and logs it if it is new and not a stall. {@code text} is appended to "The relay from NAME". */
     synchronized void warn(Concern concern, String text) {
         String warning = SafeText.line("The relay from " + source + " " + text);
         if (warnings.put(concern, warning) == null && concern != Concern.STALLED) {
@@ -57,7 +57,7 @@ final class RelayStatus {
         delivered++;
     }
 
-    /** Every such event is logged, as health names only the last. */
+    /** Logs every dropped event, because the health report shows only the last. */
     synchronized void countDropped(String event, String why) {
         dropped++;
         warnings.remove(Concern.GIVEN_UP);

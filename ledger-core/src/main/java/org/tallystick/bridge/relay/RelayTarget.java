@@ -38,7 +38,7 @@ final class RelayTarget {
         return account.id();
     }
 
-    /** The name by which this ledger knows the source. */
+    /** The name under which the source is registered on this ledger. */
     String sourceName() {
         return sourceName;
     }
@@ -52,7 +52,7 @@ final class RelayTarget {
         return Math.min(Proven.MAX_PROOF, ledger.config().parameters().maxTransactionBytes() - TRANSACTION_OVERHEAD);
     }
 
-    /** The light client of the source, which is neither frozen nor expired. */
+    /** Returns the source's light client, which must not be frozen or expired. */
     Client client() {
         if (!ledger.state().schemas().containsKey(BridgeContract.ID.name())) {
             throw new LedgerException("this ledger lacks the contract bridge; its governors can release it");
@@ -78,7 +78,7 @@ final class RelayTarget {
         RelaySource.await(account.call(call)).resultOrThrow();
     }
 
-    /** Sends a call, and does not wait for it. */
+    /** Submits a call asynchronously. */
     CompletableFuture<SubmitResult> send(ContractId contract, Bytes call) {
         sent++;
         return account.call(contract, call);

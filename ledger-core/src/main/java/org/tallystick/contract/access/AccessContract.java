@@ -126,7 +126,7 @@ public final class AccessContract extends RecordContract {
     @Label(in = "nl", value = "Trek de rol {holder.role} in \"{holder.scope}\" van {holder.account} in.")
     public record Revoke(Holder holder) implements Call<Void> {}
 
-    /** The sender gives up a role. */
+    /** Renounces one of the sender's roles. */
     public record Renounce(
             @MaxBytes(32) String role, @MaxBytes(64) String scope) implements Call<Void> {}
 
@@ -154,7 +154,7 @@ public final class AccessContract extends RecordContract {
             @MaxBytes(64) String scope,
             Amount amount,
             Instant at) implements Query<Void> {
-        /** As for {@link Holder}. */
+        /** Applies the same validation as {@link Holder}. */
         public RequireRole {
             RoleNames.requireRoleName(role);
             RoleNames.requireScope(scope);
@@ -234,12 +234,12 @@ public final class AccessContract extends RecordContract {
     @Label(in = "nl", value = "Een stop eindigt binnen 30 dagen, en bestuurscontracten kunnen niet stoppen.")
     public record CannotStop() implements Reason {}
 
-    /** An organisation has 8 requests for one contract, or all together have 128. */
+    /** The contract has reached its limit of emergency stop requests: 8 per organisation, or 128 in total. */
     @Label(in = "en", value = "There are too many requests to stop this contract. Take some back first.")
     @Label(in = "nl", value = "Er zijn te veel stopverzoeken voor dit contract. Trek er eerst enkele in.")
     public record TooManyRequests() implements Reason {}
 
-    /** Only a proposal grants {@link #ROOT} or {@link #STOPPER}, or names an admin role. */
+    /** Granting {@link #ROOT} or {@link #STOPPER}, or setting an admin role, requires a governance proposal. */
     @Label(in = "en", value = "The governors must decide on this together.")
     @Label(in = "nl", value = "De bestuurders moeten hier samen over beslissen.")
     public record GovernorsOnly() implements Reason {}
@@ -250,7 +250,7 @@ public final class AccessContract extends RecordContract {
     public record NotOfOrganisation(
             AccountId account, @MaxBytes(64) String organisation) implements Reason {}
 
-    /** In a closed or hybrid network {@link Grant} is for admitted accounts. */
+    /** On a closed or hybrid network, {@link Grant} requires an admitted account. */
     @Label(in = "en", value = "{account} is not admitted. Admit it first, or use GrantToGuest.")
     @Label(in = "nl", value = "{account} is niet toegelaten. Laat het eerst toe, of gebruik GrantToGuest.")
     public record HolderNotAdmitted(AccountId account) implements Reason {}
@@ -261,7 +261,7 @@ public final class AccessContract extends RecordContract {
     public record UnknownCall(
             @MaxBytes(64) String contract, @MaxBytes(64) String call) implements Reason {}
 
-    /** The governors are the last admin of {@link #ROOT}, and keep it. */
+    /** The governors are the ultimate admin of {@link #ROOT} and cannot lose that role. */
     @Label(in = "en", value = "The governors cannot lose the role root.")
     @Label(in = "nl", value = "De bestuurders kunnen de rol root niet verliezen.")
     public record LastAdmin() implements Reason {}
@@ -289,10 +289,10 @@ public final class AccessContract extends RecordContract {
             @MaxBytes(64) String scope,
             Amount amount) implements Reason {}
 
-    /** The key of a role's admin role. */
+    /** Table key for looking up a role's admin role. */
     public record Role(@MaxBytes(32) String name) {}
 
-    /** The key of the stops of a contract. */
+    /** Table key for a contract's emergency stops. */
     public record Target(@MaxBytes(64) String contract) {}
 
     private final StateMap<Holder, Terms> holders = table("holders", Holder.class, Terms.class);
@@ -396,7 +396,7 @@ public final class AccessContract extends RecordContract {
                 .toList();
     }
 
-    /** Whether an account has a role in exactly this scope, for an amount and at a time. */
+    /** Whether an account holds a role in exactly this scope, for the given amount and time. */
     boolean hasRole(StateReader state, Holder holder, Amount amount, Instant now) {
         Optional<Terms> terms = holders.get(state, holder);
         return terms.isPresent() && terms.get().cover(amount, now) && !isInvalidated(state, holder);
@@ -410,7 +410,8 @@ public final class AccessContract extends RecordContract {
                 .reduce((narrower, wider) -> wider)
                 .flatMap(holder -> bases.get(state, holder))
                 .map(RoleBasis::account)
-                .filter(account -> !account.equals(request.account())); // a member's role has the holder as its basis
+                // for a member's role, the basis is the role holder itself
+                .filter(account -> !account.equals(request.account()));
     }
 
     private boolean isInvalidated(StateReader state, Holder holder) {
@@ -446,7 +447,7 @@ public final class AccessContract extends RecordContract {
         }
     }
 
-    /** Reverts unless an account has a role in a scope, or in a wider one. */
+    /** Reverts unless the account holds the role in the given scope or an enclosing one. */
     private void requireRole(
             StateReader state, AccountId account, String role, String scope, Amount amount, Instant now)
             throws ContractRevert {

@@ -112,7 +112,7 @@ final class EmergencyStopRules {
                 && request.halt().until().isAfter(by.halt().until());
     }
 
-    /** The names of contracts and calls have no slash. */
+    /** Unambiguous, because contract and call names cannot contain a slash. */
     private static Bytes subjectOf(String contract, StopRequest request) {
         return Bytes.utf8(contract + "/" + request.halt().call() + "/" + request.organisation());
     }
@@ -121,7 +121,7 @@ final class EmergencyStopRules {
         return requests.get(state, new Target(contract)).map(StopRequests::all).orElse(List.of());
     }
 
-    /** Stores the requests about a contract, and the stops that follow from them. */
+    /** Stores a contract's stop requests and the resulting emergency stops. */
     private void setRequests(CallContext context, String contract, List<StopRequest> all) {
         Target target = new Target(contract);
         requests.put(context, target, new StopRequests(all));

@@ -21,7 +21,10 @@ import org.tallystick.model.AccountId;
  * @param removals the account's removal count when the role was granted
  */
 record RoleBasis(AccountId account, long removals) {
-    /** The basis of a member's role; reverts unless the holder is admitted, and a stopper for its own organisation. */
+    /**
+     * Returns the basis of a member's role. Reverts unless the holder is admitted and, if a stopper, scoped to its own
+     * organisation.
+     */
     static RoleBasis ofMember(CallContext context, Holder holder) throws ContractRevert {
         Membership membership = context.membership(holder.account());
         if (holder.role().equals(AccessContract.STOPPER)
@@ -31,7 +34,7 @@ record RoleBasis(AccountId account, long removals) {
         if (membership.organisation().isEmpty()) {
             throw new ContractRevert(new HolderNotAdmitted(holder.account()));
         }
-        if (membership.removals() > 0) { // a gatekeeper can admit the account again, but must not get its roles back
+        if (membership.removals() > 0) { // re-admission by a gatekeeper must not restore the account's roles
             MembersState.requireNoLaterRemoval(context, holder.account());
         }
         return new RoleBasis(holder.account(), membership.removals());

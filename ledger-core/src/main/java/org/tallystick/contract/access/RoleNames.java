@@ -13,7 +13,7 @@ final class RoleNames {
         }
     }
 
-    /** A scope and all that cover it, from the narrowest to the empty one. */
+    /** Returns a scope and all enclosing scopes, from the narrowest to the empty scope. */
     static List<String> scopesCovering(String scope) {
         List<String> scopes = new ArrayList<>(List.of(scope));
         String covering = scope;

@@ -64,7 +64,7 @@ record Stops(List<Halt> halts, Instant since, long millisBefore) {
         return parts;
     }
 
-    /** The requests with a new one, which replaces those of its organisation for the same call. */
+    /** Returns the list with a request added, replacing any from the same organisation for the same call. */
     static List<StopRequest> with(List<StopRequest> requests, StopRequest added) throws ContractRevert {
         Predicate<StopRequest> isOwn = request -> request.organisation().equals(added.organisation());
         List<StopRequest> all = new ArrayList<>(requests);
@@ -106,7 +106,7 @@ record Stops(List<Halt> halts, Instant since, long millisBefore) {
         return new Stops(seconded, now, millisUntil(now));
     }
 
-    /** Whether another request supports this one. Only a request of the governors supports itself. */
+    /** Whether another request seconds this one. Only a governance request can second itself. */
     private static boolean supports(StopRequest other, StopRequest request) {
         boolean independent = !other.organisation().equals(request.organisation())
                 && !other.account().equals(request.account());

@@ -39,11 +39,11 @@ public final class AccountsContract extends RecordContract {
     public static final Duration RECOVERY_DELAY = Duration.ofDays(7);
 
     /**
-     * Keys of an account.
+     * An account's key configuration.
      *
-     * @param keys ascending, none twice; empty for an account that still has its first key alone
-     * @param threshold how many of them must sign
-     * @param delegates accounts that may together set new keys; ascending, none twice
+     * @param keys sorted ascending, without duplicates; empty if the account still has only its initial key
+     * @param threshold the number of signatures required
+     * @param delegates accounts that may jointly set new keys; sorted ascending, without duplicates
      */
     public record Keys(
             @MaxItems(16) List<PublicKey> keys,
@@ -68,31 +68,31 @@ public final class AccountsContract extends RecordContract {
     /** Replaces the sender's keys, which invalidates everything signed with the old keys that is not yet final. */
     public record ChangeKeys(Keys keys) implements Call<Void> {}
 
-    /** Publishes the key with which others encrypt for the sender. */
+    /** Publishes the sender's public encryption key. */
     public record PublishEncryptionKey(@MaxBytes(200) Bytes key) implements Call<Void> {}
 
     /** A delegate requests new keys for an account. Returns the earliest time at which they can be set. */
     public record Recover(AccountId account, Keys keys) implements Call<Instant> {}
 
-    /** The account objects to all requests of its delegates. */
+    /** Vetoes all recovery requests from the sender's delegates. */
     public record StopRecovery() implements Call<Void> {}
 
     /** Sets the keys that more than half of the delegates have requested, once the delay has passed. Any account may send it. */
     public record Complete(AccountId account, Keys keys) implements Call<Void> {}
 
-    /** The keys that an account has. */
+    /** Returns an account's current keys. */
     public record KeysOf(AccountId account) implements Query<Keys> {}
 
-    /** The keys that an account had when a block began. Its calls there were signed with these, or those of the next. */
+    /** Returns an account's keys at the start of a block. Its calls in that block were signed with these or the next block's keys. */
     public record KeysAt(AccountId account, long height) implements Query<Keys> {}
 
-    /** The key with which others encrypt for an account. */
+    /** Returns an account's public encryption key. */
     public record EncryptionKeyOf(AccountId account) implements Query<Optional<Bytes>> {}
 
     /** Lists the recovery requests for an account. */
     public record RequestsFor(AccountId account) implements Query<List<Request>> {}
 
-    /** An account has new keys. */
+    /** An account's keys were changed. */
     @Label(in = "en", value = "{account} has new keys.")
     @Label(in = "nl", value = "{account} heeft nieuwe sleutels.")
     public record KeysChanged(AccountId account) implements Event {}
@@ -100,10 +100,10 @@ public final class AccountsContract extends RecordContract {
     /** A delegate has requested new keys; the account can object until the given time. */
     public record RecoveryRequested(AccountId account, AccountId delegate, Instant until) implements Event {}
 
-    /** An account has objected. */
+    /** An account vetoed its recovery. */
     public record RecoveryStopped(AccountId account) implements Event {}
 
-    /** The keys, their order, the threshold or the delegates are out of bounds. */
+    /** The keys, key order, threshold or delegates are invalid. */
     @Label(in = "en", value = "An account has 1 to 16 keys in ascending order, and at most as many must sign.")
     @Label(
             in = "nl",
@@ -115,12 +115,12 @@ public final class AccountsContract extends RecordContract {
     @Label(in = "nl", value = "De sleutels zijn zojuist gewijzigd. Probeer het opnieuw.")
     public record JustChanged() implements Reason {}
 
-    /** The sender is no delegate of the account. */
+    /** The sender is not a delegate of the account. */
     @Label(in = "en", value = "Only a delegate of the account can do this.")
     @Label(in = "nl", value = "Alleen een gevolmachtigde van het account kan dit doen.")
     public record NotADelegate(AccountId account) implements Reason {}
 
-    /** No recovery can be completed now. */
+    /** No recovery is ready to be completed. */
     @Label(in = "en", value = "There is no recovery that enough delegates approve and whose time has come.")
     @Label(in = "nl", value = "Er is geen herstel dat genoeg gevolmachtigden steunen en waarvan de tijd gekomen is.")
     public record NothingToComplete(AccountId account) implements Reason {}
@@ -132,7 +132,7 @@ public final class AccountsContract extends RecordContract {
      */
     public record Request(AccountId delegate, Keys keys, Instant from, long removals) {}
 
-    /** The key of a request. */
+    /** Table key for a recovery request. */
     public record Delegate(AccountId account, AccountId delegate) {}
 
     /** Key of the history table: an account, and the height until which its keys were valid. */
@@ -179,7 +179,7 @@ public final class AccountsContract extends RecordContract {
         Until now = new Until(account, context.height());
         require(
                 history.get(context, now).isEmpty(),
-                new JustChanged()); // else the history would miss the keys in between
+                new JustChanged()); // otherwise the history would omit the intermediate keys
         history.put(context, now, Keys.of(context.account(account)));
         clearRequests(context, account);
         ((SystemContext) context).setAccount(account, next);
@@ -210,7 +210,7 @@ public final class AccountsContract extends RecordContract {
             throw new ContractRevert(new NothingToComplete(call.account()));
         }
         setKeys(context, call.account(), call.keys());
-        encryptionKeys.remove(context, call.account()); // it may be lost or stolen too
+        encryptionKeys.remove(context, call.account()); // it may also have been lost or stolen
     }
 
     /** Returns whether a transaction objects to a pending recovery, which an account may do without being admitted. */

@@ -1,2 +1,2 @@
-/** The built-in contract for the keys of accounts: change, history, recovery by delegates, encryption keys. */
+/** The built-in contract for account keys: rotation, history, recovery by delegates, and encryption keys. */
 package org.tallystick.contract.accounts;

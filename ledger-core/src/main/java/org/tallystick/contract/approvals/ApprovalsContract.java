@@ -74,12 +74,12 @@ public final class ApprovalsContract extends DeviceRecords {
             OrderValidation.requireRole(approverRole, scope);
         }
 
-        /** An office whose orders any two holders of one role sign. */
+        /** Creates an office whose orders can be signed by any two holders of the same role. */
         public Office(String role, String scope) {
             this(role, scope, role);
         }
 
-        /** The sender of the office's calls; the same on every ledger. No key belongs to it. */
+        /** Returns the keyless account that sends the office's calls. It is the same on every ledger. */
         public AccountId account() {
             return OrderHashes.accountOf(this);
         }
@@ -97,7 +97,7 @@ public final class ApprovalsContract extends DeviceRecords {
             OrderValidation.requireStep(calls);
         }
 
-        /** Encodes calls that are records; {@code codecs} gives the codec of the contract that a record belongs to. */
+        /** Encodes call records; {@code codecs} maps each record class to its contract's codec. */
         public static Step of(List<? extends Call<?>> calls, Function<Class<?>, ContractCodec> codecs) {
             return new Step(BatchContract.Batch.of(calls, codecs).calls());
         }
@@ -130,7 +130,7 @@ public final class ApprovalsContract extends DeviceRecords {
             OrderValidation.requireStepCount(steps);
         }
 
-        /** The id that the order gets on a ledger when an account signs this. */
+        /** Computes the order id for the given ledger and preparer. */
         public Hash id(Hash chainId, AccountId preparer) {
             return OrderHashes.idOf(chainId, preparer, this);
         }
@@ -215,15 +215,15 @@ public final class ApprovalsContract extends DeviceRecords {
 
     /** The lifecycle state of an order. Expiry is not a state: see {@link Order#isOpenAt}. */
     public enum OrderState {
-        /** It waits for a second person. */
+        /** Awaiting approval by a second person. */
         @Label(in = "en", value = "waits for approval")
         @Label(in = "nl", value = "wacht op goedkeuring")
         PREPARED,
-        /** It has steps left to run. */
+        /** Approved, with steps left to run. */
         @Label(in = "en", value = "approved")
         @Label(in = "nl", value = "goedgekeurd")
         APPROVED,
-        /** All its steps have run; some may have failed. */
+        /** All steps have run; some may have failed. */
         @Label(in = "en", value = "carried out")
         @Label(in = "nl", value = "uitgevoerd")
         DONE,
@@ -263,31 +263,31 @@ public final class ApprovalsContract extends DeviceRecords {
             Optional<Signatory> approver,
             Optional<Signatory> rejecter,
             Progress progress) {
-        /** Whether it has neither ended nor expired. */
+        /** Whether the order is neither closed nor expired at the given time. */
         public boolean isOpenAt(Instant time) {
             return (state == OrderState.PREPARED || state == OrderState.APPROVED) && time.isBefore(expiresAt);
         }
     }
 
-    /** The key of the tables {@code enrolments} and {@code devices}. */
+    /** Key of the {@code enrolments} and {@code devices} tables. */
     public record Enrolment(@MaxBytes(64) String scope, AccountId account) {}
 
     /** An account's enrolment: the person, the registrar and the time. */
     public record EnrolledAs(Hash person, AccountId registrar, Instant since) {}
 
-    /** The key of the table {@code failures}. */
+    /** Key of the {@code failures} table. */
     public record StepOfOrder(Hash order, int index) {}
 
-    /** The order with an id. */
+    /** Looks up an order by id. */
     public record OrderOf(Hash order) implements Query<Optional<Order>> {}
 
-    /** Why a step has failed; empty unless it has. */
+    /** Returns the reason a step failed, or empty if it has not failed. */
     public record FailureOf(Hash order, int index) implements Query<Optional<StepFailure>> {}
 
-    /** The person as whom an account is enrolled in exactly this scope. */
+    /** Returns the person an account is enrolled as in exactly this scope. */
     public record PersonOf(@MaxBytes(64) String scope, AccountId account) implements Query<Optional<Hash>> {}
 
-    /** The office of an account, from its first order on. */
+    /** Looks up an office by its account; available once the office has its first order. */
     public record OfficeOf(AccountId account) implements Query<Optional<Office>> {}
 
     /** An account was bound to a person. */
@@ -295,13 +295,13 @@ public final class ApprovalsContract extends DeviceRecords {
     @Label(in = "nl", value = "{sender} schreef {account} in als de persoon {person}.")
     public record Enrolled(@MaxBytes(64) String scope, AccountId account, Hash person) implements Event {}
 
-    /** An order waits for approval. */
+    /** An order was prepared and is awaiting approval. */
     @Label(in = "en", value = "The person {person} prepared the order {order} (\"{kind}\").")
     @Label(in = "nl", value = "De persoon {person} bereidde de opdracht {order} (\"{kind}\") voor.")
     public record OrderPrepared(
             Hash order, Office office, @MaxBytes(48) String kind, Hash person) implements Event {}
 
-    /** An order may run. */
+    /** An order was approved and may run. */
     @Label(in = "en", value = "The person {person} approved the order {order}.")
     @Label(in = "nl", value = "De persoon {person} keurde de opdracht {order} goed.")
     public record OrderApproved(Hash order, Hash person) implements Event {}
@@ -336,7 +336,7 @@ public final class ApprovalsContract extends DeviceRecords {
     @Label(in = "nl", value = "{account} is ingeschreven als een andere persoon.")
     public record AlreadyEnrolled(AccountId account) implements Reason {}
 
-    /** The approver is the person who has prepared the order. */
+    /** The approver and the preparer are the same person. */
     @Label(in = "en", value = "Another person than the preparer must approve.")
     @Label(in = "nl", value = "Een ander dan de voorbereider moet goedkeuren.")
     public record SamePerson() implements Reason {}
@@ -346,12 +346,12 @@ public final class ApprovalsContract extends DeviceRecords {
     @Label(in = "nl", value = "Er is geen opdracht {order}.")
     public record UnknownOrder(Hash order) implements Reason {}
 
-    /** The approval names another office or hash than the order has, or the step is not the one that was approved. */
+    /** The approval's office or hash does not match the order, or the step differs from the approved one. */
     @Label(in = "en", value = "This differs from what was prepared.")
     @Label(in = "nl", value = "Dit wijkt af van wat is voorbereid.")
     public record NotAsPrepared() implements Reason {}
 
-    /** The order is not in the state that the call needs. */
+    /** The order's state does not allow this call. */
     @Label(in = "en", value = "This is not possible now; the state of the order is: {state}.")
     @Label(in = "nl", value = "Dit kan nu niet; de status van de opdracht is: {state}.")
     public record WrongOrderState(OrderState state) implements Reason {}
@@ -371,12 +371,12 @@ public final class ApprovalsContract extends DeviceRecords {
     @Label(in = "nl", value = "Er staan al {limit} opdrachten open. Rond er eerst enkele af, of wijs ze af.")
     public record TooManyOrders(int limit) implements Reason {}
 
-    /** The step has run already, or an earlier one has not. */
+    /** The step has already run, or an earlier step is still pending. */
     @Label(in = "en", value = "It is not this step's turn; {next} steps have run.")
     @Label(in = "nl", value = "Deze stap is niet aan de beurt; er zijn {next} stappen geweest.")
     public record NotNextStep(int next) implements Reason {}
 
-    /** On a ledger with members, an office acts only while its account is admitted. */
+    /** On a permissioned ledger, an office can act only while its account is admitted. */
     @Label(in = "en", value = "The office's account {account} is not admitted.")
     @Label(in = "nl", value = "Het account {account} van het bureau is niet toegelaten.")
     public record OfficeNotAdmitted(AccountId account) implements Reason {}
@@ -424,12 +424,15 @@ public final class ApprovalsContract extends DeviceRecords {
         query(OfficeOf.class, (of, state) -> offices.get(state, of.account()));
     }
 
-    /** The hash that both persons sign. Throws {@link IllegalArgumentException} unless there are 1 to {@link #MAX_STEPS}. */
+    /**
+     * Computes the hash that preparer and approver sign. Throws {@link IllegalArgumentException} unless there are 1 to
+     * {@link #MAX_STEPS} steps.
+     */
     public static Hash hashOf(List<Step> steps) {
         return OrderHashes.chainOf(steps).get(0);
     }
 
-    /** The calls that carry out an order, for {@code AccountClient.callInOrder}. Throws as {@link #hashOf}. */
+    /** Builds the calls that execute an order, for {@code AccountClient.callInOrder}. Throws like {@link #hashOf}. */
     public static List<Run> runsOf(Hash order, List<Step> steps) {
         return OrderHashes.runsOf(order, steps);
     }
@@ -452,7 +455,7 @@ public final class ApprovalsContract extends DeviceRecords {
             return body.contract().equals(ID) && CODEC.call(body.call()) instanceof Run run
                     ? Optional.of(run)
                     : Optional.empty();
-        } catch (MalformedException e) { // a block may have any bytes as a call
+        } catch (MalformedException e) { // call data in a block can be arbitrary bytes
             return Optional.empty();
         }
     }

@@ -94,7 +94,7 @@ public abstract sealed class DeviceRecords extends RecordContract permits Approv
         }
     }
 
-    /** Whether an account is a confirmed device, or has one that vouches for it. */
+    /** Whether an account is a confirmed device or is vouched for by one. */
     public record IsConfirmed(@MaxBytes(64) String scope, AccountId account) implements Query<Boolean> {}
 
     /** The confirmation state of a device. */
@@ -118,14 +118,14 @@ public abstract sealed class DeviceRecords extends RecordContract permits Approv
     }
 
     /**
-     * A row of the table {@code devices}.
+     * A row of the {@code devices} table.
      *
-     * @param confirmers the devices of those who have confirmed it; none if the governors have. While it is half confirmed, the key that signed
-     * @param since when it got this state
+     * @param confirmers the confirmers' devices; empty if confirmed by governance. For a half-confirmed device, the signing key
+     * @param since when the device entered this state
      */
     public record Device(DeviceState state, @MaxItems(2) List<AccountId> confirmers, Instant since) {}
 
-    /** A device is new, or has been confirmed or withdrawn. */
+    /** A device was added, confirmed or withdrawn. */
     @Label(in = "en", value = "The device {device} in \"{scope}\": {state}.")
     @Label(in = "nl", value = "Het apparaat {device} in \"{scope}\": {state}.")
     public record DeviceChanged(@MaxBytes(64) String scope, AccountId device, DeviceState state) implements Event {}

@@ -114,7 +114,8 @@ record DeviceRules(
     void withdraw(WithdrawDevice call, CallContext context) throws ContractRevert {
         Enrolment key = new Enrolment(call.scope(), call.device());
         if (context.sender().equals(GovernanceContract.ACCOUNT)) {
-            context.noteAct(WITHDRAWAL, devices.stateKey(key)); // not a registrar's, or it could veto a proposal
+            // excludes registrars, who could otherwise veto a proposal
+            context.noteAct(WITHDRAWAL, devices.stateKey(key));
         } else {
             Enrolments.requireRegistrar(context, call.scope());
         }
@@ -126,7 +127,7 @@ record DeviceRules(
         }
     }
 
-    /** The confirmed device that an account is, or that vouches for it. */
+    /** Returns the account itself if it is a confirmed device, otherwise the confirmed device that vouches for it. */
     Optional<AccountId> deviceOf(StateReader state, String scope, AccountId account) {
         return isConfirmed(state, scope, account)
                 ? Optional.of(account)

@@ -13,7 +13,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The hashes of offices, orders and steps, as {@code formats.md} specifies them. */
+/** Computes the hashes of offices, orders and steps, as specified in {@code formats.md}. */
 final class OrderHashes {
     private static final Bytes OFFICE_TAG = Bytes.utf8("tallystick/offic");
     private static final Bytes ORDER_TAG = Bytes.utf8("tallystick/order");
@@ -29,7 +29,7 @@ final class OrderHashes {
         return new AccountId(Sha256.hash(out.toArray()));
     }
 
-    /** An account uses each number once, so no two orders of a ledger have the same id. */
+    /** Order ids are unique within a ledger, because an account can use each number only once. */
     static Hash idOf(Hash chainId, AccountId preparer, PrepareOrder order) {
         CanonicalWriter out = new CanonicalWriter(224)
                 .raw(ORDER_TAG)
@@ -62,7 +62,7 @@ final class OrderHashes {
         return Sha256.hash(out.toArray());
     }
 
-    /** For each step the hash of the steps from it on, and then the hash of none. */
+    /** Returns the hash chain: one hash for each suffix of the steps, ending with the empty suffix. */
     static List<Hash> chainOf(List<Step> steps) {
         OrderValidation.requireStepCount(steps.size());
         Hash[] chain = new Hash[steps.size() + 1];

@@ -35,7 +35,7 @@ record OrderRepository(StateMap<Hash, Order> orders, StateMap<Slot, Hash> open) 
         }
     }
 
-    /** Reverts unless the order is in one of some states, and has not expired. */
+    /** Reverts unless the order is in one of the given states and has not expired. */
     Order require(CallContext context, Hash id, OrderState... states) throws ContractRevert {
         Order order = orders.get(context, id).orElseThrow(() -> new ContractRevert(new UnknownOrder(id)));
         if (!List.of(states).contains(order.state())) {
@@ -97,7 +97,7 @@ record OrderRepository(StateMap<Hash, Order> orders, StateMap<Slot, Hash> open) 
         store(context, id, signed, OrderState.REJECTED, touched(order.progress(), context));
     }
 
-    /** Counts a step as run. */
+    /** Records a step as executed. */
     void advance(CallContext context, Run run, Order order, boolean hasFailed) {
         Progress before = order.progress();
         Progress after = hasFailed

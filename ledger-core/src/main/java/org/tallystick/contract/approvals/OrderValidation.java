@@ -9,7 +9,7 @@ import org.tallystick.contract.batch.BatchContract.Part;
 final class OrderValidation {
     private static final Pattern KIND = Pattern.compile("[A-Za-z0-9._-]{1,48}");
 
-    /** With {@code accounts} an office could give itself keys, and then act without any order. */
+    /** By calling {@code accounts}, an office could assign itself keys and then act without an order. */
     private static final List<String> FORBIDDEN_CONTRACTS = List.of("accounts", "approvals");
 
     private OrderValidation() {}

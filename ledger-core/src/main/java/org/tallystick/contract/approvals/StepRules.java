@@ -45,7 +45,7 @@ record StepRules(OrderRepository book, DeviceRules devices, StateMap<StepOfOrder
 
     StepResult run(Run run, CallContext context) throws ContractRevert {
         SystemContext system = (SystemContext) context;
-        // The called contracts would see the transaction's attachments, which nobody has approved.
+        // Called contracts would see the transaction's attachments, which are not covered by the approval.
         if (!system.isOutermost() || !context.attachments().isEmpty()) {
             throw new ContractRevert(new NeedsOwnTransaction());
         }
@@ -74,7 +74,7 @@ record StepRules(OrderRepository book, DeviceRules devices, StateMap<StepOfOrder
         return result;
     }
 
-    /** Reverts unless this is the step that is due, byte for byte. Returns how many follow it. */
+    /** Reverts unless this matches the next step byte for byte. Returns the number of steps after it. */
     private static int requireNext(Run run, Order order) throws ContractRevert {
         Progress progress = order.progress();
         if (run.index() != progress.next()) {

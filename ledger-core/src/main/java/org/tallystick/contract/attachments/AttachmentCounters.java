@@ -11,14 +11,14 @@ record AttachmentCounters(StateValue<Totals> value) {
         return value.get(state).orElse(new Totals(0, 0, 0));
     }
 
-    /** Returns the new entry's number, counted from 0. */
+    /** Returns the new entry's number (0-based). */
     long countEntry(CallContext context) {
         Totals old = get(context);
         value.set(context, new Totals(old.entries() + 1, old.orders(), old.turns()));
         return old.entries();
     }
 
-    /** Returns the new order's number, counted from 1. */
+    /** Returns the new order's number (1-based). */
     long countOrder(CallContext context) {
         Totals old = get(context);
         value.set(context, new Totals(old.entries(), old.orders() + 1, old.turns()));

@@ -35,7 +35,7 @@ record AttachmentEntries(StateMap<Hash, Registration> entries, StateMap<Deadline
         return entry;
     }
 
-    /** Adds or replaces an entry, and its deadline with it. */
+    /** Adds or replaces an entry together with its deadline. */
     void put(CallContext context, Registration entry) {
         Optional<Deadline> before = find(context, entry.commitment()).flatMap(AttachmentEntries::deadline);
         Optional<Deadline> after = deadline(entry);

@@ -163,10 +163,10 @@ public abstract class AttachmentRecords extends RecordContract {
     /** Returns the entries about a data subject, ordered by commitment. */
     public record EntriesAbout(AccountId subject, Optional<Hash> after) implements Query<List<Registration>> {}
 
-    /** The rules of a class. */
+    /** Queries the rules of a data class. */
     public record RulesOf(DataClass dataClass) implements Query<ClassRules> {}
 
-    /** The entry, if an account may read the attachment for a purpose; otherwise it reverts. */
+    /** Returns the entry if the account may read the attachment for the given purpose; reverts otherwise. */
     public record RequireReader(
             Hash commitment, AccountId reader, @MaxBytes(32) String purpose, Instant at)
             implements Query<Registration> {}
@@ -437,7 +437,7 @@ public abstract class AttachmentRecords extends RecordContract {
     @Label(in = "nl", value = "De intrektermijn van {dataClass.name} is verkort tot {hours} uur.")
     public record CallOffShortened(DataClass dataClass, int hours) implements Event {}
 
-    /** The sender's operator has declared its store of attachments lost. */
+    /** The sender's operator has declared its attachment store lost. */
     @Label(in = "en", value = "The node with the account {node} has lost its store of attachments.")
     @Label(in = "nl", value = "De node met het account {node} is zijn opslag van bijlagen kwijt.")
     public record LossDeclared(AccountId node) implements Event {}
@@ -457,12 +457,12 @@ public abstract class AttachmentRecords extends RecordContract {
     @Label(in = "nl", value = "Hiervoor zijn twee nodes van leden nodig, een van de verantwoordelijke organisatie.")
     public record NoCustody() implements Reason {}
 
-    /** The terms do not fit the call. */
+    /** The deposit terms do not match the call. */
     @Label(in = "en", value = "The attachment is too old, or of another sender or kind.")
     @Label(in = "nl", value = "De bijlage is te oud, of van een andere afzender of soort.")
     public record WrongDeposit() implements Reason {}
 
-    /** The old version is already replaced, or has another record, class or subject. */
+    /** The old version has already been replaced, or has a different record type, data class or subject. */
     @Label(in = "en", value = "Only the newest version of the same kind, class and person can be replaced.")
     @Label(in = "nl", value = "Alleen de nieuwste versie van dezelfde soort, klasse en persoon is te vervangen.")
     public record CannotReplace() implements Reason {}
@@ -497,7 +497,7 @@ public abstract class AttachmentRecords extends RecordContract {
     @Label(in = "nl", value = "Door de intrektermijn kan deze bewaartermijn niet eindigen voor {earliest}.")
     public record TooSoon(Instant earliest) implements Reason {}
 
-    /** A {@link CheckIn} shows another or an older store, and declares no loss. */
+    /** A {@link CheckIn} reports a different or older store without declaring a loss. */
     @Label(
             in = "en",
             value = "This node had another or a newer store of attachments. Its operator must declare the loss.")

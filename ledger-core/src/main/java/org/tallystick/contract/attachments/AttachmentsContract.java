@@ -52,7 +52,7 @@ public final class AttachmentsContract extends AttachmentRecords {
     /** The contract's id. It requires the {@code access} contract. */
     public static final ContractId ID = new ContractId("attachments");
 
-    /** The role that acts for a responsible organisation, whose name is its scope. */
+    /** The role that acts for a responsible organisation, scoped by the organisation's name. */
     public static final String CONTROLLER = "controller";
 
     /** The role that places legal holds on an organisation's attachments. */
@@ -79,13 +79,13 @@ public final class AttachmentsContract extends AttachmentRecords {
     /** Returns the withdrawals after a sequence number, in order. Those of expired deposits may be missing. */
     public record WithdrawalsAfter(long number) implements Query<List<Withdrawal>> {}
 
-    /** A withdrawn deposit. Numbers count from 1. */
+    /** A withdrawn deposit. Numbering starts at 1. */
     public record Withdrawal(long number, Hash commitment, Instant validUntil) {}
 
-    /** The key of an organisation that has a class. */
+    /** The state key for an organisation responsible for a data class. */
     private record Responsible(@MaxBytes(64) String organisation) {}
 
-    /** The key of the index from a person to the attachments about that person. */
+    /** The key of the index of attachments by data subject. */
     private record OfSubject(AccountId subject, Hash commitment) {}
 
     private final StateMap<DataClass, StoredClass> classes = lookup("classes", DataClass.class, StoredClass.class);
@@ -167,7 +167,7 @@ public final class AttachmentsContract extends AttachmentRecords {
         return counts;
     }
 
-    /** The day of a time, as {@link AnchorLog} counts it. */
+    /** Returns the day number of an instant, as used by {@link AnchorLog}. */
     public static long dayOf(Instant time) {
         return Math.floorDiv(time.getEpochSecond(), SECONDS_PER_DAY);
     }
@@ -229,7 +229,7 @@ public final class AttachmentsContract extends AttachmentRecords {
         }
     }
 
-    /** The organisation of a node: by the members if the ledger has them, else its name as a validator. */
+    /** Returns a node's organisation from the member directory if the ledger has one, otherwise its validator name. */
     public static Optional<String> organisationOf(NodeId node, Optional<Directory> members, ValidatorSet validators) {
         if (members.isPresent()) {
             return members.get().organisationOf(node);
@@ -271,7 +271,8 @@ public final class AttachmentsContract extends AttachmentRecords {
         requireCustodyIsPossible(named, dataClass, context);
         List<Custodian> former = new ArrayList<>(old.nodesLeftOutBy(call.nodes(), context.timestamp()));
         if (named.size() + former.size() > CustodianRegistry.MAX_CUSTODIANS) {
-            // Otherwise one controller could fill a class with idle keys, and no later one could name a node.
+            // Otherwise one controller could fill a class with unused keys and prevent later controllers from assigning
+            // nodes.
             former.removeIf(
                     node -> custodians().consentOf(context, node, dataClass).isEmpty());
         }
@@ -295,7 +296,7 @@ public final class AttachmentsContract extends AttachmentRecords {
         organisations.put(context, new Responsible(dataClass.organisation()), true);
     }
 
-    /** Lets the nodes that a call names check in, and returns each with its organisation. */
+    /** Allows the nodes listed in the call to check in, and returns each with its organisation. */
     private List<Custodian> inviteNodes(
             SetClass call, StoredClass old, Optional<Directory> members, CallContext context) throws ContractRevert {
         boolean mayHaveEntries = !old.equals(StoredClass.NONE);
@@ -352,7 +353,7 @@ public final class AttachmentsContract extends AttachmentRecords {
                 && terms.dataClass().name().equals(call.className());
         require(fitsTheCall, new WrongDeposit());
         if (entries().find(context, commitment).isPresent()) {
-            entries().live(context, commitment); // a later call may name it again, unless it is erased
+            entries().live(context, commitment); // a later call may reference it again, unless it is erased
             return;
         }
         require(!now.isAfter(terms.validUntil()) && !withdrawn().contains(context, commitment), new WrongDeposit());

@@ -74,7 +74,7 @@ record CustodianRegistry(
                     .toList();
         }
 
-        /** The consent that covers an organisation longest. */
+        /** Returns the longest-lasting consent for an organisation. */
         Optional<Consent> consentFor(String organisation) {
             return consents.stream()
                     .filter(consent -> consent.organisation().equals(organisation)
@@ -110,7 +110,7 @@ record CustodianRegistry(
         return classes.get(state, dataClass).orElseThrow(() -> new ContractRevert(new UnknownClass(dataClass)));
     }
 
-    /** Combines the nodes that a class names with the consents that they have signed. */
+    /** Combines a data class's assigned nodes with their signed consents. */
     ClassRules rules(StateReader state, DataClass dataClass) throws ContractRevert {
         StoredClass stored = stored(state, dataClass);
         List<Custodian> custodians = new ArrayList<>();
@@ -155,7 +155,7 @@ record CustodianRegistry(
         if (!call.store().continues(old.store()) && !call.lossDeclared()) {
             throw new ContractRevert(new StoreLost());
         }
-        // An operator may leave the declaration in the settings; it counts only for the check-in that changes the
+        // An operator may leave the declaration in the settings; it applies only to the check-in that changes the
         // store.
         boolean isRepeated =
                 call.store().id().equals(old.store().id()) && call.store().continues(old.store());
@@ -174,7 +174,7 @@ record CustodianRegistry(
         nodes.put(context, context.sender(), consentsChanged ? next.revised() : next);
     }
 
-    /** The consents that a check-in names, followed by the earlier ones that it ends or that had ended. */
+    /** Returns the consents listed in a check-in, followed by earlier ones that it terminates or that have already ended. */
     private static List<Consent> consents(HolderStatus old, List<String> holdsFor, Instant now) throws ContractRevert {
         List<Consent> consents = new ArrayList<>();
         for (String organisation : holdsFor.stream().distinct().toList()) {

@@ -59,7 +59,7 @@ record ErasureOrders(
     /** Maximum number of entries that one {@link Expire} examines. */
     private static final int MAX_EXPIRED = AttachmentRecords.MAX_BATCH / 2;
 
-    /** The key of a pending order. Its fields make a queue for each organisation and cause, by the end of the period. */
+    /** The key of a pending order. Its fields form one queue per organisation and cause, sorted by due time. */
     record PendingOrder(@MaxBytes(64) String organisation, ErasureCause cause, Instant dueAt, long number) {}
 
     /** An order's activation sequence number, and the hash chain up to it. */
@@ -239,7 +239,7 @@ record ErasureOrders(
         context.emit(new ErasureCalledOff(number));
     }
 
-    /** Takes an order off the list of pending ones, and returns its entries. */
+    /** Removes an order from the pending list and returns its entries. */
     private List<Registration> removePending(CallContext context, ErasureOrder order) {
         List<Registration> named = order.commitments().stream()
                 .map(commitment -> entries.find(context, commitment).orElseThrow())
@@ -253,7 +253,7 @@ record ErasureOrders(
                 || !entries.due(state, organisation, now, 1).isEmpty();
     }
 
-    /** The governors' orders come first: else a controller could put any number of its own before them. */
+    /** Governance orders take priority; otherwise a controller could queue any number of its own orders ahead of them. */
     private Optional<ErasureOrder> dueOrder(StateReader state, String organisation, Instant now) {
         return dueOrder(state, organisation, ErasureCause.MAJORITY, now)
                 .or(() -> dueOrder(state, organisation, ErasureCause.ORGANISATION, now));

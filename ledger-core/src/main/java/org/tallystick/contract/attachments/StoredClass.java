@@ -16,13 +16,13 @@ import org.tallystick.model.PublicKey;
 record StoredClass(int days, int callOffHours, Instant noOrderBefore, List<Custodian> nodes, List<ReadGrant> grants) {
     static final StoredClass NONE = new StoredClass(0, 0, Instant.EPOCH, List.of(), List.of());
 
-    /** The first moment at which a decision taken now can erase something. */
+    /** Returns the earliest time at which an erasure decided now can take effect. */
     Instant earliestErasure(Instant now) {
         Instant endOfPeriod = now.plus(Duration.ofHours(callOffHours));
         return endOfPeriod.isBefore(noOrderBefore) ? noOrderBefore : endOfPeriod;
     }
 
-    /** Whether the class names a node at present. */
+    /** Whether the node is currently assigned to this class. */
     boolean names(PublicKey node) {
         return nodes.stream()
                 .anyMatch(named -> named.node().equals(node) && named.until().isEmpty());

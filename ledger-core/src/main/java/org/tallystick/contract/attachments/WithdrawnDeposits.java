@@ -14,7 +14,7 @@ import org.tallystick.model.Hash;
  * withdrawals garbage-collect the rows of expired deposits.
  */
 record WithdrawnDeposits(StateMap<Long, Withdrawal> numbered, StateMap<Hash, Boolean> commitments) {
-    /** More than a withdrawal adds, so that the tables shrink after a burst. */
+    /** Exceeds the number of entries a withdrawal adds, so that the tables shrink after a burst. */
     private static final int REMOVALS_PER_WITHDRAWAL = 2;
 
     boolean contains(StateReader state, Hash commitment) {

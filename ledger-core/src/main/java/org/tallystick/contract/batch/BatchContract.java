@@ -53,15 +53,15 @@ public final class BatchContract extends RecordContract {
     private static final ContractCodec CODEC = new BatchContract().codec();
 
     /**
-     * A call of another contract.
+     * A call to another contract.
      *
-     * @param contract the contract's id
-     * @param call as the contract encodes it
+     * @param contract the contract id
+     * @param call the call data in the contract's encoding
      */
     public record Part(
             @MaxBytes(64) String contract,
             @MaxBytes(MAX_CALL_BYTES) Bytes call) {
-        /** Rejects a wrong id, and a call that needs a transaction of its own. */
+        /** Rejects invalid contract ids and calls that cannot be batched. */
         public Part {
             Objects.requireNonNull(call, "call");
             UnbatchableCalls.requireBatchable(new ContractId(contract), call);
@@ -101,7 +101,7 @@ public final class BatchContract extends RecordContract {
             return new Batch(parts);
         }
 
-        /** The call bytes of a transaction for the contract {@link #ID}. */
+        /** Encodes this as call data for a transaction to contract {@link #ID}. */
         public Bytes encode() {
             return CODEC.encode(this);
         }
@@ -127,12 +127,12 @@ public final class BatchContract extends RecordContract {
     public record RunDue(
             @MaxBytes(64) String contract,
             @MaxBytes(MAX_DUE_BYTES) Bytes call) implements Call<Void> {
-        /** Rejects what a {@link Part} rejects. */
+        /** Applies the same validation as {@link Part}. */
         public RunDue {
             UnbatchableCalls.requireBatchable(new ContractId(contract), call);
         }
 
-        /** The call bytes of a transaction for the contract {@link #ID}. */
+        /** Encodes this as call data for a transaction to contract {@link #ID}. */
         public Bytes encode() {
             return CODEC.encode(this);
         }
@@ -150,7 +150,7 @@ public final class BatchContract extends RecordContract {
             value = "De opdrachten geven samen meer dan 64 meldingen of 4096 bytes antwoord; stuur er minder.")
     public record ReceiptFull() implements Reason {}
 
-    /** An earlier call of the batch has ended or moved the sender's membership. */
+    /** An earlier call in the batch revoked or transferred the sender's membership. */
     @Label(in = "en", value = "An earlier call has removed the sender from its organisation.")
     @Label(in = "nl", value = "Een eerdere opdracht heeft de afzender uit zijn organisatie verwijderd.")
     public record SenderRemoved() implements Reason {}
@@ -166,9 +166,9 @@ public final class BatchContract extends RecordContract {
         private final List<Object> results = new ArrayList<>(); // null for a call without a result
 
         /**
-         * Reads the result in the receipt of a batch.
+         * Decodes the result from a batch receipt.
          *
-         * @param codecs as for {@link Batch#of}
+         * @param codecs see {@link Batch#of}
          */
         public Results(List<? extends Call<?>> calls, Function<Class<?>, ContractCodec> codecs, Bytes result)
                 throws MalformedException {
@@ -235,7 +235,7 @@ public final class BatchContract extends RecordContract {
         return call instanceof Batch batch ? batch.calls() : List.of();
     }
 
-    /** Whether a transaction is a {@link RunDue}, whose one part has another sender than the transaction. */
+    /** Whether a transaction is a {@link RunDue}, whose single call runs under a different sender. */
     public static boolean isRunDue(Transaction body) {
         return callOrNull(body) instanceof RunDue;
     }
@@ -254,7 +254,7 @@ public final class BatchContract extends RecordContract {
     private static Call<?> callOrNull(Transaction body) {
         try {
             return body.contract().equals(ID) ? CODEC.call(body.call()) : null;
-        } catch (MalformedException e) { // a block may have any bytes as a call
+        } catch (MalformedException e) { // call data in a block can be arbitrary bytes
             return null;
         }
     }
@@ -268,7 +268,7 @@ public final class BatchContract extends RecordContract {
         for (Part part : batch.calls()) {
             int index = results.size();
             try {
-                // Admission has checked the sender for the state before the first call only.
+                // The admission check only validated the sender against the state before the first call.
                 require(
                         index == 0 || !hasMembers || admitted.equals(context.membership(context.sender())),
                         new SenderRemoved());

@@ -29,7 +29,7 @@ final class UnbatchableCalls {
             throw notBatchable("a call of " + contract);
         }
         for (String name : namesIn(contract.name())) {
-            Bytes prefix = Bytes.utf8(name + '\0'); // with which an encoded call begins
+            Bytes prefix = Bytes.utf8(name + '\0'); // prefix of the encoded call
             if (call.size() >= prefix.size() && call.slice(0, prefix.size()).equals(prefix)) {
                 throw notBatchable(name + " of " + contract);
             }

@@ -27,7 +27,7 @@ import org.tallystick.model.Hash;
  * price. The ledger itself charges the fees, and credits them to {@link #ACCOUNT} at the end of each block.
  */
 public final class FeesContract extends RecordContract {
-    /** The name under which a genesis lists it. */
+    /** The contract's id in the genesis. */
     public static final ContractId ID = Genesis.FEES_CONTRACT;
 
     /** The contract version. */
@@ -44,7 +44,7 @@ public final class FeesContract extends RecordContract {
     /** Returns the token, the fee parameters and the load after the last block with any usage. */
     public record CurrentTariff() implements Query<Tariff> {}
 
-    /** The base price of one unit in a block with a timestamp, if no other block comes first. */
+    /** The base price per unit in a block with the given timestamp, assuming it is the next block. */
     public record BasePrice(Instant at) implements Query<Long> {}
 
     /** Governance has changed the fee parameters. */
@@ -70,7 +70,7 @@ public final class FeesContract extends RecordContract {
             return PriceCurve.price(terms, backlogAt(time));
         }
 
-        /** The tariff after a block that has used some units. */
+        /** Returns the tariff after a block that used the given number of units. */
         public Tariff after(Instant time, long units) {
             return new Tariff(asset, terms, time, PriceCurve.add(terms, backlogAt(time), units));
         }
@@ -112,7 +112,7 @@ public final class FeesContract extends RecordContract {
         query(BasePrice.class, (query, state) -> tariff.get(state).orElseThrow().priceAt(query.at()));
     }
 
-    /** The id of an economy's token in the contract {@code token}. */
+    /** Returns the asset id of an economy's token in the {@code token} contract. */
     public static Hash asset(Economy economy) {
         return TokenContract.assetId(ACCOUNT, economy.symbol());
     }
@@ -122,12 +122,12 @@ public final class FeesContract extends RecordContract {
         return tariff;
     }
 
-    /** The use of allowances, by account or by the hash of an organisation's name; for proofs. */
+    /** Allowance usage, keyed by account or by the hash of an organisation's name; for proofs. */
     public StateMap<Hash, AllowanceUse> allowances() {
         return allowances;
     }
 
-    /** The backlog starts afresh: under a shorter doubling time the old one would make the price jump. */
+    /** Resets the backlog: with a shorter doubling time, the old backlog would make the price jump. */
     private void setTerms(SetFeeTerms call, CallContext context) throws ContractRevert {
         require(context.sender().equals(GovernanceContract.ACCOUNT), new GovernorsOnly());
         ActionTracker.replace(context, "terms", tariff.stateKey());

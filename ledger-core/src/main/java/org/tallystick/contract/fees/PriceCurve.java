@@ -4,8 +4,8 @@ import java.math.BigInteger;
 import org.tallystick.model.Economy.FeeTerms;
 
 /**
- * The base price as a function of a backlog in microseconds. The backlog depends only on the units used and the time
- * passed. So a leader gains nothing by how it cuts the load into blocks, and no rounding of the price accumulates.
+ * The base price as a function of a backlog in microseconds. The backlog depends only on the units used and the elapsed time,
+ * so a leader gains nothing from how it splits the load into blocks, and rounding errors in the price do not accumulate.
  */
 final class PriceCurve {
     private static final long MICROS_PER_MS = 1_000;
@@ -35,7 +35,7 @@ final class PriceCurve {
         return sum.min(BigInteger.valueOf(maxBacklog(terms))).longValueExact();
     }
 
-    /** The backlog after some time; an earlier time counts as none. */
+    /** Returns the backlog after the elapsed time; a negative time counts as zero. */
     static long drain(long backlog, long elapsedMs) {
         return elapsedMs > backlog / MICROS_PER_MS ? 0 : backlog - Math.max(0, elapsedMs) * MICROS_PER_MS;
     }

@@ -33,10 +33,10 @@ public sealed interface Change extends Call<Void> {
     }
 
     /**
-     * Replaces a validator in its position; with the same node, this replaces its key only.
+     * Replaces a validator in place. If the node is unchanged, this only rotates its key.
      *
-     * @param key the voting key of the old validator
-     * @param by the new validator; must have another voting key
+     * @param key the old validator's voting key
+     * @param by the new validator; must have a different voting key
      */
     @Label(in = "en", value = "Replace the validator with the key {key} by {by.name}.")
     @Label(in = "nl", value = "Vervang de validator met de sleutel {key} door {by.name}.")
@@ -82,7 +82,7 @@ public sealed interface Change extends Call<Void> {
     }
 
     /**
-     * Replaces a governor; with the same account, this replaces its recovery key only.
+     * Replaces a governor. If the account is unchanged, this only rotates its recovery key.
      *
      * @param governor the account of the old governor
      * @param by the new governor

@@ -43,7 +43,7 @@ final class GatekeeperRevocations {
                     ? Optional.of(revoke.holder())
                     : Optional.empty();
         } catch (MalformedException e) {
-            return Optional.empty(); // it reverts when it runs
+            return Optional.empty(); // the call will revert when executed
         }
     }
 }

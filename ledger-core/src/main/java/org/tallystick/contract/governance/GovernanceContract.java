@@ -76,27 +76,27 @@ public final class GovernanceContract extends RecordContract {
     /** Votes against a proposal, replacing any approval. A proposal executes only if approvals outnumber objections. */
     public record Oppose(AccountId proposer, Hash proposal) implements Call<Void> {}
 
-    /** Withdraws the proposal of a governor. */
+    /** Withdraws the sending governor's proposal. */
     public record Withdraw() implements Call<Void> {}
 
-    /** States that a new validator has caught up; any account may send it. */
+    /** Reports that a new validator has caught up; any account may send it. */
     public record Ready(Readiness readiness) implements Call<Void> {}
 
-    /** Runs the calls of an approved proposal that was too early or reverted; any account may send it. */
+    /** Executes an approved proposal that previously was not yet due or reverted; any account may send it. */
     public record Execute(AccountId proposer, Hash proposal) implements Call<Void> {}
 
-    /** For a keeper: the proposals that wait only for {@link Execute}, in a block of this time and height. */
+    /** Keeper query: returns the proposals ready for {@link Execute} at the given block time and height. */
     public record Due(Instant now, long height) implements Query<List<Execute>> {}
 
-    /** The governors, the last change and the open proposals. Its configurations lack the voting powers. */
+    /** Returns the governors, the latest change and the open proposals. The configurations omit voting powers. */
     public record Status() implements Query<GovernanceStatus> {}
 
-    /** A proposal was made. */
+    /** A proposal was submitted. */
     @Label(in = "en", value = "{sender} made a proposal.")
     @Label(in = "nl", value = "{sender} deed een voorstel.")
     public record Proposed(Hash proposal) implements Event {}
 
-    /** A further governor approves a proposal. */
+    /** Another governor approved a proposal. */
     @Label(in = "en", value = "{sender} approved a proposal.")
     @Label(in = "nl", value = "{sender} keurde een voorstel goed.")
     public record Approved(Hash proposal) implements Event {}
@@ -120,12 +120,12 @@ public final class GovernanceContract extends RecordContract {
      */
     public record Scheduled(long boundary, Hash configuration) implements Event {}
 
-    /** The calls of a proposal have taken effect. */
+    /** A proposal was executed. */
     @Label(in = "en", value = "The proposal was carried out.")
     @Label(in = "nl", value = "Het voorstel is uitgevoerd.")
     public record Executed(Hash proposal) implements Event {}
 
-    /** A proposal is approved, but a contract reverted one of its calls; {@link Execute} tries again. */
+    /** A proposal was approved, but one of its calls reverted; retry with {@link Execute}. */
     @Label(in = "en", value = "The proposal could not be carried out yet: {code}.")
     @Label(in = "nl", value = "Het voorstel kon nog niet worden uitgevoerd: {code}.")
     public record Postponed(
@@ -168,17 +168,17 @@ public final class GovernanceContract extends RecordContract {
     @Label(in = "nl", value = "Geen open voorstel voegt deze validator toe.")
     public record NotExpected(PublicKey validator) implements Reason {}
 
-    /** The statement of readiness is too old or valid for too long, about another chain, or not signed by its key. */
+    /** The readiness statement is stale, valid for too long, for a different chain, or not signed by its key. */
     @Label(in = "en", value = "The statement does not show that the validator follows this ledger.")
     @Label(in = "nl", value = "De verklaring toont niet dat de validator dit grootboek volgt.")
     public record NotReady() implements Reason {}
 
-    /** Approvals, time or the readiness of a new validator are still missing for the proposal. */
+    /** The proposal is still waiting for approvals, its execution time, or a new validator to become ready. */
     @Label(in = "en", value = "The proposal lacks approvals, or waits for its time or a new validator.")
     @Label(in = "nl", value = "Het voorstel mist goedkeuringen, of wacht op zijn tijd of een nieuwe validator.")
     public record NotDecided(int approvals) implements Reason {}
 
-    /** The key of a statement of readiness. */
+    /** Table key for a readiness statement. */
     public record Candidate(PublicKey key, NodeId node) {
         static Candidate of(Validator validator) {
             return new Candidate(validator.key(), validator.node());
@@ -252,7 +252,7 @@ public final class GovernanceContract extends RecordContract {
         }
     }
 
-    /** All changes of one proposal lead to the same next epoch. */
+    /** All changes in a proposal take effect together in the next epoch. */
     private void change(Change change, CallContext context) throws ContractRevert {
         requireProposal(context);
         long epoch =
@@ -302,7 +302,7 @@ public final class GovernanceContract extends RecordContract {
         applyOrRevert(
                 GovernanceState.storedActiveConfig(context, context.height()),
                 proposal::changes,
-                context); // only to check them
+                context); // validation only
         drop(context, context.sender());
         Decision.recordProposal(context);
         OpenProposal open = new OpenProposal(
@@ -322,7 +322,7 @@ public final class GovernanceContract extends RecordContract {
         executeIfDecided(open, context);
     }
 
-    /** Records a vote other than approval. By the proposer, it withdraws the proposal. */
+    /** Records a retraction or opposing vote. If cast by the proposer, it withdraws the proposal. */
     private void retractOrOppose(AccountId proposer, Hash id, UnaryOperator<OpenProposal> vote, CallContext context)
             throws ContractRevert {
         requireGovernor(context);
@@ -374,7 +374,7 @@ public final class GovernanceContract extends RecordContract {
                 .anyMatch(newValidator -> Candidate.of(newValidator).equals(candidate));
     }
 
-    /** The validators that must state that they are ready before a proposal can run. */
+    /** Returns the validators that must report readiness before a proposal can execute. */
     private static List<Validator> newValidators(LedgerConfig active, Proposal proposal) {
         return ConfigChanges.newValidators(active, ConfigChanges.apply(active, proposal.changes()));
     }
@@ -400,7 +400,7 @@ public final class GovernanceContract extends RecordContract {
         return proposal.isValidAt(epoch, context.timestamp());
     }
 
-    /** The configuration after some changes; reverts if they are malformed, do not fit, or do not suit the engine. */
+    /** Applies changes to a configuration; reverts if they are malformed, inapplicable, or unsupported by the engine. */
     private LedgerConfig applyOrRevert(LedgerConfig from, Supplier<List<Change>> changes, CallContext context)
             throws ContractRevert {
         try {
@@ -427,7 +427,7 @@ public final class GovernanceContract extends RecordContract {
         }
     }
 
-    /** Whether a proposal can run in a block of this height and time. */
+    /** Whether a proposal can execute at the given block height and time. */
     private boolean isDecided(OpenProposal open, StateReader state, long height, Instant time) {
         Proposal proposal = open.proposal();
         LedgerConfig active = GovernanceState.storedActiveConfig(state, height);
@@ -468,7 +468,7 @@ public final class GovernanceContract extends RecordContract {
         }
     }
 
-    /** Governors that leave could not withdraw their proposals any more. */
+    /** Departing governors would no longer be able to withdraw their proposals. */
     private void replaceGovernors(Governance next, CallContext context) {
         for (Governor governor : GovernanceState.governance(context).governors()) {
             if (next.find(governor.account()).isEmpty()) {
@@ -478,7 +478,7 @@ public final class GovernanceContract extends RecordContract {
         governors.set(context, next);
     }
 
-    /** Removes a governor's proposal, and the readiness of its new validators unless another proposal names them too. */
+    /** Removes a governor's proposal, and its new validators' readiness records unless another proposal also adds them. */
     private void drop(CallContext context, AccountId governor) {
         Optional<OpenProposal> old = proposals.get(context, governor);
         if (old.isEmpty()) {

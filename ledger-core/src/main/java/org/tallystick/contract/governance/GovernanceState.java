@@ -21,22 +21,22 @@ import org.tallystick.model.ValidatorSet;
 public final class GovernanceState {
     private static final GovernanceContract TABLES = new GovernanceContract();
 
-    /** The key of the last change that was decided. */
+    /** State key of the most recently approved change. */
     public static final Bytes SCHEDULED = TABLES.scheduled.stateKey();
 
-    /** The key of the voting powers of the configurations. */
+    /** State key of the configurations' voting powers. */
     public static final Bytes POWERS = StoredPowers.KEY;
 
     /** The first byte of every key in the table of open proposals. */
     private static final int PROPOSALS_TABLE =
             TABLES.proposals.stateKey(GovernanceContract.ACCOUNT).get(0);
 
-    /** Here it holds only the time of each governor's last proposal. */
+    /** In this contract, the library table stores only the time of each governor's last proposal. */
     private static final int LIBRARY_TABLE = 0;
 
     private GovernanceState() {}
 
-    /** Whether a key of the contract is that of an open proposal or of its time, which one governor can change with every block. */
+    /** Whether a state key belongs to an open proposal or its timestamp, which a single governor can change in every block. */
     public static boolean isProposal(Bytes key) {
         return key.get(0) == PROPOSALS_TABLE || key.get(0) == LIBRARY_TABLE;
     }
@@ -84,7 +84,7 @@ public final class GovernanceState {
         }
     }
 
-    /** The state that holds a time zone, also in a ledger without governors. UTC needs none at the start. */
+    /** Returns the state entry for a time zone, also used on ledgers without governors. UTC needs no entry at genesis. */
     public static Map<Bytes, Bytes> ofTimeZone(String rule) {
         return Collections.singletonMap(TABLES.timeZone.stateKey(), TABLES.timeZone.encode(rule));
     }
@@ -112,12 +112,12 @@ public final class GovernanceState {
         return TABLES.decided.get(metered).map(config -> StoredPowers.restore(config, free));
     }
 
-    /** The governors of the configuration that was decided last. */
+    /** Returns the governors of the most recently approved configuration. */
     public static Governance governance(StateReader state) {
         return TABLES.governors.get(state).orElseThrow();
     }
 
-    /** The last change that was decided, in the future or in the past. */
+    /** Returns the most recently approved change, whether or not it has taken effect. */
     public static Optional<ScheduledChange> scheduled(StateReader state) {
         return TABLES.scheduled
                 .get(state)
@@ -147,7 +147,7 @@ public final class GovernanceState {
         return open;
     }
 
-    /** The governors, the last change and the open proposals together. */
+    /** Returns the governors, the latest change and the open proposals. */
     public static GovernanceStatus status(StateReader state) {
         LedgerConfig before = StoredPowers.restore(TABLES.before.get(state).orElseThrow(), state);
         return new GovernanceStatus(governance(state), before, scheduled(state), proposals(state));

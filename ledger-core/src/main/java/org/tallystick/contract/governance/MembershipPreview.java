@@ -27,9 +27,9 @@ public record MembershipPreview(
     /**
      * The fault tolerance of a validator set.
      *
-     * @param validators how many there are
-     * @param faulty how many of them may be faulty, in any way, even if they are the most powerful
-     * @param quorum how many make a quorum, even if they are the least powerful
+     * @param validators the number of validators
+     * @param faulty the number of Byzantine validators tolerated, even if they have the most voting power
+     * @param quorum the number of validators sufficient for a quorum, even if they have the least voting power
      */
     public record Tolerance(int validators, int faulty, int quorum) {
         static Tolerance of(ValidatorSet set) {
@@ -50,7 +50,7 @@ public record MembershipPreview(
             }
         }
 
-        /** With its changed validators the ledger would tolerate no faulty validator. */
+        /** The new validator set would not tolerate any faulty validators. */
         record ToleratesNone(int validators) implements Warning {
             @Override
             public String message() {
@@ -58,7 +58,7 @@ public record MembershipPreview(
             }
         }
 
-        /** The remaining validators are no quorum without the new ones. */
+        /** The remaining validators cannot form a quorum without the new ones. */
         record DependsOnNewcomers(int staying, int quorum) implements Warning {
             @Override
             public String message() {

@@ -37,7 +37,7 @@ public record OpenProposal(
         return approvals.get(0);
     }
 
-    /** Whether the threshold of governors approves, and more approve than oppose. */
+    /** Whether approvals reach the governance threshold and outnumber opposing votes. */
     public boolean isApproved(Governance governance) {
         long approving = countGovernors(approvals, governance);
         return approving >= governance.threshold() && approving > countGovernors(objections, governance);

@@ -83,9 +83,9 @@ public record Proposal(
     }
 
     /**
-     * The calls that change validators, parameters or governors.
+     * Returns the calls that change validators, parameters or governors.
      *
-     * @throws IllegalArgumentException when a call of the governance contract is malformed, or not one for proposals
+     * @throws IllegalArgumentException if a call to the governance contract is malformed or not allowed in a proposal
      */
     public List<Change> changes() {
         List<Change> changes = new ArrayList<>();

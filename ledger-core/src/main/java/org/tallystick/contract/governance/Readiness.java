@@ -32,7 +32,7 @@ public record Readiness(
         Hash block,
         Instant validUntil,
         @MaxBytes(64) Bytes signature) {
-    /** How far {@code validUntil} may lie after the block that has the statement. */
+    /** The maximum time from the block that includes the readiness statement to {@code validUntil}. */
     public static final Duration MAX_VALIDITY = Duration.ofHours(1);
 
     private static final int MESSAGE_VERSION = 1;
@@ -44,7 +44,7 @@ public record Readiness(
         }
     }
 
-    /** Signs a statement for the ledger with a chain id. The signer has the new validator's voting key. */
+    /** Signs a readiness statement for the given chain id. The signer must hold the new validator's voting key. */
     public static Readiness sign(
             Hash chainId, Signer signer, NodeId node, long height, Hash block, Instant validUntil) {
         Readiness unsigned = new Readiness(signer.publicKey(), node, height, block, validUntil, Bytes.EMPTY);
@@ -52,7 +52,7 @@ public record Readiness(
         return new Readiness(signer.publicKey(), node, height, block, validUntil, signature);
     }
 
-    /** The whole message that is signed: purpose, chain id, version, key, node, height, block, valid until. */
+    /** Returns the full signing message: purpose, chain id, version, key, node, height, block and expiry time. */
     public Bytes message(Hash chainId) {
         CanonicalWriter content = new CanonicalWriter(128)
                 .u8(MESSAGE_VERSION)

@@ -15,7 +15,7 @@ import org.tallystick.model.ValidatorSet;
  * row outside its tables. The row is absent if every power has always been 1.
  */
 final class StoredPowers {
-    /** In the library's own part of a contract's state, under a table number that no index has. */
+    /** Stored in the library's reserved area of contract state, under a table number that no index uses. */
     static final Bytes KEY = new CanonicalWriter(2).u8(0).u8(0).toBytes();
 
     private StoredPowers() {}

@@ -25,28 +25,28 @@ public final class Group {
     /** Size of an encoded element or scalar, in bytes. */
     public static final int SIZE = 32;
 
-    /** The price of {@link #element}. */
+    /** The cost of {@link #element}. */
     public static final int DECODE_UNITS = 800;
 
-    /** The price of a {@code combine}, or of the multiple of an element, without its terms. */
+    /** The base cost of {@code combine} or a scalar multiplication, excluding per-term costs. */
     public static final int COMBINE_UNITS = 150;
 
-    /** The price of a term whose element is the generator, or comes straight from {@link #element}. */
+    /** The cost of a term whose element is the generator or was returned directly by {@link #element}. */
     public static final int TERM_UNITS = 150;
 
-    /** The price of a term with any other element. */
+    /** The cost of a term with any other element. */
     public static final int COMPUTED_TERM_UNITS = 600;
 
-    /** The price of adding or subtracting elements, and of each element in {@code encode} and {@link #accumulate}. */
+    /** The cost of adding or subtracting elements, and the per-element cost of {@code encode} and {@link #accumulate}. */
     public static final int ADD_UNITS = 10;
 
-    /** The price of an {@code encode} or {@link #accumulate} without its elements, and of each sum in the latter. */
+    /** The base cost of {@code encode} and {@link #accumulate}, and the per-sum cost of the latter. */
     public static final int ENCODE_UNITS = 100;
 
-    /** The price of an operation on scalars, except {@link #invert}. */
+    /** The cost of any scalar operation except {@link #invert}. */
     public static final int SCALAR_UNITS = 10;
 
-    /** The price of {@link #invert}. */
+    /** The cost of {@link #invert}. */
     public static final int INVERT_UNITS = 300;
 
     private static final BigInteger ORDER =
@@ -60,8 +60,8 @@ public final class Group {
     }
 
     /**
-     * An element of the group. It comes from a checked decoding or from operations on elements, so it never has a part of
-     * small order. A decoded one holds 5 KB of tables; to keep very many, keep their encodings.
+     * A group element. Elements come only from validated decoding or group operations, so they never have a small-order
+     * component. A decoded element holds 5 KB of tables; to retain many, store their encodings instead.
      */
     public static final class Element {
         private final CurvePoint point;
@@ -70,7 +70,7 @@ public final class Group {
             this.point = point;
         }
 
-        /** Whether this is the neutral element, which is no safe public key. */
+        /** Whether this is the identity element, which is not a safe public key. */
         public boolean isIdentity() {
             return point.isSameAs(CurvePoint.IDENTITY);
         }
@@ -85,14 +85,14 @@ public final class Group {
             return (int) unmetered().encode(this).littleEndianAt(0);
         }
 
-        /** The encoding in hexadecimal. Not for contracts, which pay for {@link Group#encode(Element)}. */
+        /** Returns the hex encoding. Contracts must use the metered {@link Group#encode(Element)} instead. */
         @Override
         public String toString() {
             return unmetered().encode(this).toHex();
         }
     }
 
-    /** An integer from zero to the order of the group, exclusive. */
+    /** A non-negative integer less than the group order. */
     public static final class Scalar {
         private final BigInteger value;
         private final Bytes encoding;
@@ -105,7 +105,7 @@ public final class Group {
             encoding = Bytes.wrap(padded);
         }
 
-        /** The encoding, which {@link Group#scalar(Bytes)} reads. */
+        /** Returns the encoding accepted by {@link Group#scalar(Bytes)}. */
         public Bytes toBytes() {
             return encoding;
         }
@@ -120,7 +120,7 @@ public final class Group {
             return value.intValue();
         }
 
-        /** The decimal digits. Not for contracts, which pay for {@link Group#decimal}. */
+        /** Returns the decimal representation. Contracts must use the metered {@link Group#decimal} instead. */
         @Override
         public String toString() {
             return value.toString();
@@ -141,12 +141,12 @@ public final class Group {
         return new Group(Objects.requireNonNull(meter, "meter"));
     }
 
-    /** The base point of RFC 8032. Free. */
+    /** Returns the RFC 8032 base point. Not metered. */
     public Element generator() {
         return new Element(CurvePoint.BASE);
     }
 
-    /** The neutral element. Free. */
+    /** Returns the identity element. Not metered. */
     public Element identity() {
         return new Element(CurvePoint.IDENTITY);
     }
@@ -154,20 +154,20 @@ public final class Group {
     /**
      * Decodes an element.
      *
-     * @return empty unless the bytes are the canonical encoding of a point of the curve that lies in the subgroup. The
-     *     identity does: see {@link Element#isIdentity}
+     * @return empty unless the bytes are the canonical encoding of a curve point in the subgroup. The identity is accepted: see
+     *     {@link Element#isIdentity}
      */
     public Optional<Element> element(Bytes encoding) {
         meter.accept(DECODE_UNITS);
         return point(encoding).flatMap(CurvePoint::inSubgroup).map(Element::new);
     }
 
-    /** The encoding of an element. */
+    /** Encodes an element. */
     public Bytes encode(Element element) {
         return encode(List.of(element)).get(0);
     }
 
-    /** The encodings of several elements, in order, for little more than the price of one. */
+    /** Encodes several elements in order, at little more than the cost of encoding one. */
     public List<Bytes> encode(List<Element> elements) {
         meter.accept(ENCODE_UNITS + (long) ADD_UNITS * elements.size());
         return encodings(points(elements));
@@ -201,7 +201,7 @@ public final class Group {
     }
 
     /**
-     * The sum of each element times its scalar; the identity if there are none.
+     * Multi-scalar multiplication: returns the sum of each element times its scalar, or the identity for empty lists.
      *
      * @throws IllegalArgumentException if the lists differ in size
      */
@@ -240,22 +240,22 @@ public final class Group {
         return encodings(results);
     }
 
-    /** Decodes a scalar; empty unless there are {@value #SIZE} bytes, and their number is below the order. */
+    /** Decodes a scalar; empty unless the input is {@value #SIZE} bytes and its value is less than the group order. */
     public Optional<Scalar> scalar(Bytes encoding) {
         meter.accept(SCALAR_UNITS);
         return encoding.size() == SIZE ? canonical(new BigInteger(1, encoding.toArray())) : Optional.empty();
     }
 
-    /** A number modulo the order; it may be negative. */
+    /** Reduces a number, which may be negative, modulo the group order. */
     public Scalar scalar(long number) {
         meter.accept(SCALAR_UNITS);
         return new Scalar(BigInteger.valueOf(number));
     }
 
     /**
-     * An unsigned big-endian number modulo the order: how a hash becomes a scalar.
+     * Reduces an unsigned big-endian number modulo the group order. Use it to convert a hash to a scalar.
      *
-     * @throws IllegalArgumentException if it has more than 64 bytes
+     * @throws IllegalArgumentException if the input is longer than 64 bytes
      */
     public Scalar reduce(Bytes number) {
         meter.accept(SCALAR_UNITS);
@@ -271,7 +271,7 @@ public final class Group {
         return x.toString();
     }
 
-    /** Reads exactly the texts that {@link #decimal} writes; empty for all others. */
+    /** Parses the exact format produced by {@link #decimal}; returns empty for any other input. */
     public Optional<Scalar> parseDecimal(String digits) {
         meter.accept(SCALAR_UNITS);
         boolean isPlain = !digits.isEmpty()

@@ -15,11 +15,11 @@ public record Directory(long admissions, List<Organisation> organisations) {
     static final Directory EMPTY = new Directory(0, List.of());
 
     /**
-     * A member.
+     * A member organisation.
      *
-     * @param name the scope of its gatekeepers; empty for the observers and accounts of the genesis
-     * @param number of its admission, to which its accounts belong; so they do not come back with it after a removal
-     * @param nodes that may connect
+     * @param name the scope of its gatekeepers; empty for the genesis observers and accounts
+     * @param number the admission number. Accounts are tied to it, so re-admitting a removed organisation does not restore them
+     * @param nodes the nodes allowed to connect
      */
     public record Organisation(String name, long number, List<NodeId> nodes) {}
 
@@ -33,7 +33,7 @@ public record Directory(long admissions, List<Organisation> organisations) {
         return organisations.stream().flatMap(member -> member.nodes().stream()).toList();
     }
 
-    /** The organisation with a name. */
+    /** Looks up an organisation by name. */
     public Optional<Organisation> find(String name) {
         return organisations.stream()
                 .filter(member -> member.name().equals(name))

@@ -64,7 +64,7 @@ public final class MembersContract extends QuotaRecords {
     private static final String CHOICE = "choice";
     private static final String QUOTA = "quota";
 
-    /** Admits an organisation, without nodes and accounts. Nothing changes if it is a member. */
+    /** Admits an organisation, initially without nodes or accounts. No-op if it is already a member. */
     @Label(in = "en", value = "Admit the organisation {name}.")
     @Label(in = "nl", value = "Laat de organisatie {name} toe.")
     public record AdmitOrganisation(@Published @MaxBytes(64) String name) implements Call<Void> {
@@ -79,7 +79,7 @@ public final class MembersContract extends QuotaRecords {
     @Label(in = "nl", value = "Verwijder de organisatie {name}, met haar nodes en accounts.")
     public record RemoveOrganisation(@MaxBytes(64) String name) implements Call<Void> {}
 
-    /** Lets a node connect, and so read everything. In a proposal, it takes the node from any other organisation. */
+    /** Allows a node to connect, which gives it full read access. In a proposal, also moves it out of any other organisation. */
     @Label(in = "en", value = "Admit the node {node.key} of {organisation}.")
     @Label(in = "nl", value = "Laat de node {node.key} van {organisation} toe.")
     public record AdmitNode(@MaxBytes(64) String organisation, NodeId node) implements Call<Void> {}
@@ -89,7 +89,7 @@ public final class MembersContract extends QuotaRecords {
     @Label(in = "nl", value = "Verwijder de node {node.key} van {organisation}.")
     public record RemoveNode(@MaxBytes(64) String organisation, NodeId node) implements Call<Void> {}
 
-    /** Lets an account write. In a proposal, it first removes the account from any other organisation. */
+    /** Gives an account write access. In a proposal, first removes it from any other organisation. */
     @Label(in = "en", value = "Admit the account {account} of {organisation}.")
     @Label(in = "nl", value = "Laat het account {account} van {organisation} toe.")
     public record AdmitAccount(@MaxBytes(64) String organisation, AccountId account) implements Call<Void> {
@@ -124,13 +124,13 @@ public final class MembersContract extends QuotaRecords {
     @Label(in = "nl", value = "Dien in dat {signed.signer} de organisatie {signed.statement.organisation} kiest.")
     public record ChooseOrganisation(Signed<OrganisationChoice> signed) implements Call<Void> {}
 
-    /** The organisations with their nodes. */
+    /** Returns all organisations and their nodes. */
     public record AllMembers() implements Query<Directory> {}
 
     /** The organisation of an account; empty when the account is not admitted. */
     public record OrganisationOf(AccountId account) implements Query<Optional<String>> {}
 
-    /** Reverts with {@link QuorumLost} unless enough of some validators' nodes are admitted. */
+    /** Reverts with {@link QuorumLost} unless a quorum of the given validator nodes is admitted. */
     public record RequireQuorum(@MaxItems(400) List<NodeId> nodes, int quorum) implements Query<Void> {
         /** Creates the query for a validator set; with voting powers, it uses the worst-case quorum size. */
         public RequireQuorum(ValidatorSet validators) {
@@ -153,12 +153,12 @@ public final class MembersContract extends QuotaRecords {
     @Label(in = "nl", value = "De organisatie {name} is geen lid.")
     public record UnknownOrganisation(@MaxBytes(64) String name) implements Reason {}
 
-    /** The node or account is admitted for another organisation, or has chosen one. */
+    /** The node or account belongs to, or has chosen, a different organisation. */
     @Label(in = "en", value = "This belongs to the organisation \"{name}\".")
     @Label(in = "nl", value = "Dit hoort bij de organisatie \"{name}\".")
     public record OtherOrganisation(@MaxBytes(64) String name) implements Reason {}
 
-    /** The node or account that is to be removed is not admitted. */
+    /** The node or account to remove is not admitted. */
     @Label(in = "en", value = "This node or account is not admitted.")
     @Label(in = "nl", value = "Deze node of dit account is niet toegelaten.")
     public record NotAMember() implements Reason {}
@@ -193,18 +193,18 @@ public final class MembersContract extends QuotaRecords {
 
     final StateValue<Directory> directory = value("directory", Directory.class);
 
-    /** The name of each member by its {@linkplain Organisation#number number}, so that a call need not read the directory. */
+    /** Member names by {@linkplain Organisation#number number}, so that calls can avoid reading the directory. */
     final StateMap<Long, String> names = lookup("names", Long.class, String.class);
     /** The number of each account's organisation. The entry remains after that organisation is removed, but grants no access. */
     final StateMap<AccountId, Long> accounts = lookup("accounts", AccountId.class, Long.class);
-    /** How often each account has been removed. */
+    /** The removal count of each account. */
     final StateMap<AccountId, Long> removals = lookup("removals", AccountId.class, Long.class);
 
     final StateMap<Payer, Limits> quotas = lookup("quotas", Payer.class, Limits.class);
     final StateMap<Payer, Usage> usage = lookup("usage", Payer.class, Usage.class);
     final StateValue<Quota> defaultQuota = value("defaultQuota", Quota.class);
 
-    /** The number of the organisation that an account has chosen. A choice ends with that organisation's membership. */
+    /** The organisation number chosen by each account. The choice expires when that organisation is removed. */
     private final StateMap<AccountId, Long> choices = lookup("choices", AccountId.class, Long.class);
 
     /** Creates the contract. Instances are stateless. */
@@ -242,7 +242,7 @@ public final class MembersContract extends QuotaRecords {
         return context.sender().equals(GovernanceContract.ACCOUNT);
     }
 
-    /** The governors as decided last, which may be by an earlier call of the same proposal. */
+    /** Returns the most recently approved governors, including changes by earlier calls in the same proposal. */
     private static List<Governor> governors(SystemContext context) {
         return context.decidedConfig().governance().orElseThrow().governors();
     }
@@ -306,7 +306,7 @@ public final class MembersContract extends QuotaRecords {
         }
         Governance active = context.config().governance().orElseThrow();
         for (Governor governor : governors(context)) {
-            // The leaving organisation may have admitted the account of a coming governor, to make this call revert.
+            // The departing organisation may have admitted an incoming governor's account to force this call to revert.
             boolean belongs = active.find(governor.account()).isPresent()
                     && accounts.get(context, governor.account()).equals(Optional.of(leaving.number()));
             require(!belongs && !Names.lookAlike(governor.name(), leaving.name()), new HoldsSeat(governor.name()));
@@ -331,7 +331,7 @@ public final class MembersContract extends QuotaRecords {
         }
         ValidatorSet validators = ((SystemContext) context).decidedConfig().validators();
         if (owner.isEmpty() && validators.indexOf(node).isPresent()) {
-            // An organisation with a seat cannot be removed, so no member may claim a seat by itself.
+            // An organisation with a seat cannot be removed, so members must not be able to claim one unilaterally.
             requireGatekeeper(context, AccessContract.EVERYWHERE);
         }
         Directory next = all.withNode(name, node);
@@ -370,10 +370,10 @@ public final class MembersContract extends QuotaRecords {
             requireNoOtherOwner(choices.get(context, account).flatMap(number -> names.get(context, number)), name);
         }
         if (findGovernor(account, context).isPresent() && before.organisation().isEmpty()) {
-            requireGatekeeper(context, AccessContract.EVERYWHERE); // as for the node of a validator
+            requireGatekeeper(context, AccessContract.EVERYWHERE); // same rule as for a validator's node
         }
         if (before.removals() > 0) {
-            // A removal with its organisation shows only in the entry that is overwritten next, so it is stored now.
+            // Removal via the organisation is only implied by the entry about to be overwritten, so persist it now.
             removals.put(context, account, before.removals());
         }
         accounts.put(context, account, organisation.number());
@@ -406,7 +406,7 @@ public final class MembersContract extends QuotaRecords {
         if (seat.isPresent()) {
             require(byGovernors(context), new HoldsSeat(seat.get().name()));
         }
-        removals.put(context, account, before.removals() + 1); // this ends its roles
+        removals.put(context, account, before.removals() + 1); // invalidates the account's roles
         accounts.remove(context, account);
         ActionTracker.recordWithRank(context, ACCOUNT_REMOVED, accounts.stateKey(account));
         context.emit(new AccountChanged(name, account, false));
@@ -458,8 +458,8 @@ public final class MembersContract extends QuotaRecords {
     }
 
     /**
-     * Reverts unless a node or account belongs to an organisation. The governors may also name one that is not admitted: else a
-     * gatekeeper could make their proposal revert by removing it first.
+     * Reverts unless the node or account belongs to the organisation. A governance proposal may also target one that is not
+     * admitted; otherwise a gatekeeper could make the proposal revert by removing it first.
      */
     private static void requireOwn(CallContext context, Optional<String> owner, String name) throws ContractRevert {
         require(owner.isPresent() || byGovernors(context), new NotAMember());
@@ -477,13 +477,13 @@ public final class MembersContract extends QuotaRecords {
         for (ValidatorSet validators :
                 List.of(context.config().validators(), context.decidedConfig().validators())) {
             if (!MembersState.hasQuorum(next, validators)) {
-                requireQuorum(next, new RequireQuorum(validators)); // reverts, with the numbers
+                requireQuorum(next, new RequireQuorum(validators)); // reverts, reporting the counts
             }
         }
         Set<NodeId> removed = new TreeSet<>(MembersState.directory(context).nodes());
         next.nodes().forEach(removed::remove);
         for (Validator validator : context.decidedConfig().validators().validators()) {
-            // With another validator down this would stall the ledger, and no block could undo it.
+            // If another validator were down, this would stall the ledger, and no block could undo it.
             require(byGovernors(context) || !removed.contains(validator.node()), new NodeOfValidator(validator.name()));
         }
         directory.set(context, next);

@@ -32,14 +32,14 @@ public final class MembersState {
 
     private static final long NUMBER_OF_UNNAMED = 0;
 
-    /** The subject under which the removal of an organisation's accounts is noted. */
+    /** The subject used to record the removal of all of an organisation's accounts. */
     static final Bytes ANY_ACCOUNT = Bytes.EMPTY;
 
     private MembersState() {}
 
     /**
-     * The state that a genesis gives the contract. Each validator is an organisation of its name, to which the governor
-     * of that name belongs. Other nodes, governors and accounts belong to the organisation with the empty name.
+     * Builds the contract's genesis state. Each validator gets an organisation of the same name, which also includes the
+     * governor of that name. All other nodes, governors and accounts belong to the organisation with the empty name.
      */
     public static Map<Bytes, Bytes> of(Genesis genesis) {
         Directory founders = directoryOf(genesis);
@@ -75,7 +75,7 @@ public final class MembersState {
         state.put(TABLES.accounts.stateKey(account), TABLES.accounts.encode(organisation));
     }
 
-    /** The organisations with their nodes. */
+    /** Returns all organisations and their nodes. */
     public static Directory directory(StateReader state) {
         return TABLES.directory.get(state).orElse(Directory.EMPTY);
     }
@@ -89,15 +89,15 @@ public final class MembersState {
     public static Membership membership(StateReader state, AccountId account) {
         Optional<Long> number = TABLES.accounts.get(state, account);
         Optional<String> organisation = number.flatMap(known -> TABLES.names.get(state, known));
-        // The removal of an organisation cannot visit all its accounts, so it is counted here.
+        // Removing an organisation cannot iterate over its accounts, so that removal is counted here.
         boolean removedWithOrganisation = number.isPresent() && organisation.isEmpty();
         long counted = TABLES.removals.get(state, account).orElse(0L);
         return new Membership(organisation, removedWithOrganisation ? counted + 1 : counted);
     }
 
     /**
-     * For an account that was once removed: reverts if that may have come after the order or proposal of this call was prepared.
-     * The removal of an organisation cannot visit its accounts, so it counts for all.
+     * Reverts if a previously removed account may have been removed after this call's order or proposal was prepared. Removing
+     * an organisation cannot iterate over its accounts, so it counts for all accounts.
      */
     public static void requireNoLaterRemoval(CallContext context, AccountId account) throws ContractRevert {
         for (Bytes subject : List.of(TABLES.accounts.stateKey(account), ANY_ACCOUNT)) {
@@ -118,7 +118,7 @@ public final class MembersState {
     /** Reverts with {@link MembersContract.QuorumLost} unless a quorum of the validators has admitted nodes. */
     public static void requireQuorum(StateReader state, ValidatorSet validators) throws ContractRevert {
         if (!validators.hasPowers() || !hasQuorum(directory(state), validators)) {
-            // The query counts validators, and gives the revert the form that a caller in another contract needs.
+            // The query counts validators and encodes the revert as callers in other contracts require.
             TABLES.answer(new MembersContract.RequireQuorum(validators), state);
         }
     }
@@ -140,7 +140,7 @@ public final class MembersState {
         List<String> added = namesOfSeats(after);
         added.removeAll(namesOfSeats(before));
         if (added.isEmpty()) {
-            return Optional.empty(); // most proposals need not pay for reading the directory
+            return Optional.empty(); // spares most proposals the cost of reading the directory
         }
         return directory(state).organisations().stream()
                 .map(Directory.Organisation::name)
@@ -149,7 +149,7 @@ public final class MembersState {
                 .findFirst();
     }
 
-    /** The names of the validators and the governors, in a list that the caller may change. */
+    /** Returns a mutable list of the validator and governor names. */
     static List<String> namesOfSeats(LedgerConfig config) {
         List<String> names = new ArrayList<>();
         config.validators().validators().forEach(validator -> names.add(validator.name()));

@@ -16,21 +16,21 @@ import org.tallystick.model.MaxBytes;
 public record Payer(Purpose purpose, @MaxBytes(64) String organisation, Optional<AccountId> account) {
     /** The category of transactions that a payer is charged for. */
     public enum Purpose {
-        /** The ordinary calls of an organisation, or of one of its accounts. */
+        /** Regular calls by an organisation or one of its accounts. */
         CALLS,
-        /** The calls of accounts that are not admitted, until the node has rejected them. */
+        /** Calls by non-admitted accounts, until the node rejects them. */
         OUTSIDERS,
-        /** A governor's calls of the contract {@code governance}. */
+        /** A governor's calls to the {@code governance} contract. */
         GOVERNANCE,
         /** {@code Stop} and {@code Resume}, sent by an organisation's stoppers. */
         STOP,
         /** Calls to {@code attachments} from an organisation's controllers, or its accounts with the legal hold role. */
         ERASURE,
-        /** Removals and quotas of accounts, sent by an organisation's gatekeepers. */
+        /** Account removals and quota changes, sent by an organisation's gatekeepers. */
         GATEKEEPING,
         /** Automatic node transactions: erasure confirmations and version announcements. */
         NODES,
-        /** An owner's objection to the recovery of its account. It is free, and valid only if it succeeds. */
+        /** An owner's veto of an account recovery. It is free of charge, and valid only if it succeeds. */
         OBJECTION,
         /** A governor's code uploads. They have separate capacity, so that they cannot exhaust the capacity for its votes. */
         CODE

@@ -14,11 +14,11 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.MaxBytes;
 
 /**
- * The records of {@link MembersContract} that set and show quotas.
+ * The {@link MembersContract} records for setting and querying quotas.
  *
- * <p>The ledger charges every transaction to its {@link Payer}, whether it succeeds or not. The charge is the bytes of the
- * transaction, its receipt and the state that it writes, or its resource units if those are more. The first transaction
- * of a block pays for the block's header and certificate too.
+ * <p>Every transaction is charged to its {@link Payer}, whether or not it succeeds. The charge is the total size in bytes of
+ * the transaction, its receipt and its state writes, or its resource units, whichever is greater. The first transaction in a
+ * block also pays for the block header and certificate.
  */
 public abstract sealed class QuotaRecords extends RecordContract permits MembersContract {
     /** Bytes per day of each {@linkplain Payer#isReserved reserved capacity}. Excess usage is charged to the organisation's quota. */
@@ -45,7 +45,7 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
         /** The initial quota of each organisation: 4 GiB per day, and 4 GiB of state. */
         public static final Quota DEFAULT = new Quota(4L << 30, 4L << 30);
 
-        /** Rejects a part that is out of bounds. */
+        /** Rejects out-of-range values. */
         public Quota {
             if (bytesPerDay < 0 || bytesPerDay > MAX || stateBytes < 0 || stateBytes > MAX) {
                 throw new IllegalArgumentException(
@@ -83,7 +83,7 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
             return payer.organisation();
         }
 
-        /** The bytes that may still be charged; negative after an overdraft. */
+        /** Returns the remaining quota in bytes; negative if overdrawn. */
         public long bytesLeft() {
             return quota.bytesPerDay() - bytesUsed;
         }
@@ -95,12 +95,12 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
                     : quota.bytesPerMinute().get() - minuteBytesUsed;
         }
 
-        /** The bytes by which the state may still grow; negative after the quota was lowered below its use. */
+        /** Returns the remaining state quota in bytes; negative if the quota was lowered below current usage. */
         public long stateLeft() {
             return quota.stateBytes() - stateUsed;
         }
 
-        /** The use at a later time, if nothing is charged until then. An earlier time changes nothing. */
+        /** Projects usage to a later time, assuming no further charges. An earlier time leaves it unchanged. */
         public QuotaUse refilledAt(Instant time) {
             if (!time.isAfter(asOf)) {
                 return this;
@@ -111,7 +111,7 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
             return new QuotaUse(payer, quota, ofDay, stateUsed, ofMinute, time);
         }
 
-        /** Subtracts {@code perPeriod * elapsedMs / periodMs}, down to zero, in parts that cannot overflow. */
+        /** Subtracts {@code perPeriod * elapsedMs / periodMs}, clamped at zero and computed in steps to avoid overflow. */
         private static long afterRefill(long used, long perPeriod, long periodMs, long elapsedMs) {
             long periods = elapsedMs / periodMs;
             if (perPeriod > 0 && periods > used / perPeriod) {
@@ -124,7 +124,7 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
         }
     }
 
-    /** Sets the quota of organisations that have none of their own; only in a proposal. */
+    /** Sets the default quota for organisations. Requires a governance proposal. */
     @Label(in = "en", value = "Give each organisation {quota}.")
     @Label(in = "nl", value = "Geef elke organisatie {quota}.")
     public record SetDefaultQuota(Quota quota) implements Call<Void> {}
@@ -149,7 +149,7 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
     /** The quotas of all organisations, each as of its last transaction; see {@link QuotaUse#refilledAt}. */
     public record AllQuotas() implements Query<List<QuotaUse>> {}
 
-    /** The quota of an account's organisation, then the account's own if it has one; none when it is not admitted. */
+    /** Returns the quota of an account's organisation, then the account's own, if any; empty if it is not admitted. */
     public record QuotaOf(AccountId account) implements Query<List<QuotaUse>> {}
 
     /** The governors have set an organisation's quota, or the default if the payer is empty. */
@@ -159,7 +159,7 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
     public record AccountQuotaSet(@MaxBytes(64) String organisation, Optional<AccountId> account, Optional<Quota> quota)
             implements Event {}
 
-    /** The call would grow the state beyond the quota of its sender's organisation, or beyond the sender's own. */
+    /** The call would exceed the state quota of the sender or its organisation. */
     @Label(in = "en", value = "This needs {needed} bytes of state, and the quota has {left} left.")
     @Label(in = "nl", value = "Hiervoor zijn {needed} bytes opslag nodig; het quotum heeft er nog {left}.")
     public record StateQuotaExceeded(Payer payer, long needed, long left) implements Reason {}

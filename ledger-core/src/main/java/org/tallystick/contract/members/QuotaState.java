@@ -30,7 +30,7 @@ public final class QuotaState {
                 .toList();
     }
 
-    /** The quotas that a sender's transaction must fit: the payer's, then the sender's own limit if it has one. */
+    /** Returns the quotas that apply to a transaction: the payer's, then the sender's own limit, if any. */
     public static List<QuotaUse> of(StateReader state, Payer payer, AccountId sender) {
         if (payer.purpose() != Purpose.CALLS) {
             return List.of(use(state, payer, RESERVED));
@@ -46,10 +46,10 @@ public final class QuotaState {
     }
 
     /**
-     * The key and value that record a charge.
+     * Returns the state entry that records a charge.
      *
-     * @param use before the charge, refilled to the block's time
-     * @param growth of the state in bytes; negative when it shrinks
+     * @param use the usage before the charge, refilled to the block timestamp
+     * @param growth the state growth in bytes; negative if the state shrinks
      */
     public static Map.Entry<Bytes, Bytes> charge(QuotaUse use, long bytes, long growth) {
         long ofMinute = use.quota().bytesPerMinute().isPresent() ? use.minuteBytesUsed() + bytes : 0;
@@ -57,7 +57,7 @@ public final class QuotaState {
         return Map.entry(TABLES.usage.stateKey(use.payer()), TABLES.usage.encode(charged));
     }
 
-    /** Whether a key of the contract is that of a payer's use, which nearly every block changes. */
+    /** Whether a state key holds a payer's usage, which changes in nearly every block. */
     public static boolean isUsage(Bytes key) {
         return key.get(0) == USAGE_TABLE;
     }

@@ -58,7 +58,7 @@ record CodeTables(StateValue<Uploads> uploads, StateMap<PartKey, Bytes> parts, S
                 .findFirst();
     }
 
-    /** Adds the next part to the sender's upload, which the first part begins. */
+    /** Appends a part to the sender's upload. The first part starts a new upload. */
     void append(UploadPart part, CallContext context) throws ContractRevert {
         if (released.get(context, part.code()).isPresent()) {
             throw new ContractRevert(new AlreadyReleased(part.code()));
@@ -134,7 +134,7 @@ record CodeTables(StateValue<Uploads> uploads, StateMap<PartKey, Bytes> parts, S
     }
 
     /**
-     * Takes a complete upload for a release; the proposer's if there are several.
+     * Consumes a completed upload for a release, preferring the proposer's if there are several.
      *
      * @param approvers the governors that approved the release, the proposer first
      */
@@ -152,7 +152,7 @@ record CodeTables(StateValue<Uploads> uploads, StateMap<PartKey, Bytes> parts, S
         return requireCode(join(context, upload).orElseThrow(), code);
     }
 
-    /** The code with a hash, released or completely uploaded. Never other bytes, even if the state changes meanwhile. */
+    /** Reads released or fully uploaded code by hash. Never returns mismatching bytes, even if the state changes concurrently. */
     Optional<ContractCode> read(StateReader state, Hash code) {
         Optional<Bytes> encoded = released.get(state, code)
                 .map(ReleasedCode::upload)
@@ -167,7 +167,7 @@ record CodeTables(StateValue<Uploads> uploads, StateMap<PartKey, Bytes> parts, S
         }
     }
 
-    /** The keys in the state of released code; none for code of the genesis. */
+    /** Returns the state keys of released code; empty for genesis code. */
     List<Bytes> stateKeys(StateReader state, Hash code) {
         List<Bytes> keys = new ArrayList<>();
         released.get(state, code).ifPresent(found -> {

@@ -95,13 +95,14 @@ public final class RegistryContract extends RecordContract {
     }
 
     /**
-     * Removes an upload that is not released. A governor removes its own and those of former governors; a proposal removes any.
+     * Removes an unreleased upload. A governor can remove its own uploads and those of former governors; a proposal can remove
+     * any.
      */
     @Label(in = "en", value = "Remove the upload of the code {code}.")
     @Label(in = "nl", value = "Verwijder de upload van de code {code}.")
     public record RemoveUpload(AccountId uploader, Hash code) implements Call<Void> {}
 
-    /** The uploads of an account that are not released. */
+    /** Returns an account's unreleased uploads. */
     public record UploadsOf(AccountId uploader) implements Query<List<Upload>> {}
 
     /**
@@ -113,7 +114,7 @@ public final class RegistryContract extends RecordContract {
      * @param parts the number of parts received
      */
     public record Upload(AccountId uploader, Hash code, int size, int received, int parts) {
-        /** Whether all of it is on the ledger. */
+        /** Whether all parts have been uploaded. */
         public boolean isComplete() {
             return received == size;
         }
@@ -131,10 +132,10 @@ public final class RegistryContract extends RecordContract {
         }
     }
 
-    /** All uploads that are not released. */
+    /** All unreleased uploads. */
     public record Uploads(List<Upload> all) {}
 
-    /** The key of a part; {@code index} counts from 0. */
+    /** Table key for an uploaded part; {@code index} is zero-based. */
     public record PartKey(AccountId uploader, Hash code, int index) {}
 
     /**
@@ -209,7 +210,7 @@ public final class RegistryContract extends RecordContract {
     /** A release was cancelled. */
     public record Cancelled(Release release) implements Event {}
 
-    /** The sender may not make this call. */
+    /** The sender is not authorised to make this call. */
     @Label(in = "en", value = "A governor uploads code, the governors release it together, and validators announce it.")
     @Label(
             in = "nl",
@@ -253,12 +254,12 @@ public final class RegistryContract extends RecordContract {
     @Label(in = "nl", value = "Slechts {received} van de {size} bytes van de code {code} zijn geüpload.")
     public record CodeIncomplete(Hash code, int received, int size) implements Reason {}
 
-    /** The part does not continue the sender's upload. */
+    /** The part is not the next one in the sender's upload. */
     @Label(in = "en", value = "The next part begins at byte {offset} of {size}.")
     @Label(in = "nl", value = "Het volgende deel begint bij byte {offset} van {size}.")
     public record UnexpectedPart(int offset, int size) implements Reason {}
 
-    /** The uploaded bytes do not have the stated hash. */
+    /** The uploaded bytes do not match the declared hash. */
     @Label(
             in = "en",
             value = "The uploaded bytes have the hash {found}, not {stated}. Remove the upload, and begin again.")
@@ -284,17 +285,17 @@ public final class RegistryContract extends RecordContract {
             value = "Een bestuurder heeft hoogstens 8 uploads van samen 4 MiB. Verwijder er een met RemoveUpload.")
     public record TooManyUploads() implements Reason {}
 
-    /** The release of a contract that is not built in names no code. */
+    /** The release has no code hash, which is required unless the contract is built in. */
     @Label(in = "en", value = "The release of {name} needs the hash of its code.")
     @Label(in = "nl", value = "Voor het uitbrengen van {name} is de hash van de code nodig.")
     public record CodeNeeded(@MaxBytes(64) String name) implements Reason {}
 
-    /** The code is of another contract or version than the release says. */
+    /** The code's contract name or version does not match the release. */
     @Label(in = "en", value = "The code is that of version {version} of {name}.")
     @Label(in = "nl", value = "De code is die van versie {version} van {name}.")
     public record OtherCode(@MaxBytes(64) String name, int version) implements Reason {}
 
-    /** The schema is unreadable, or would change the meaning of what was written; a preview says where. */
+    /** The schema is malformed or incompatible with existing data; a preview shows the details. */
     @Label(in = "en", value = "The schema of {name} is malformed, or does not fit its earlier versions.")
     @Label(in = "nl", value = "Het schema van {name} is ongeldig, of past niet bij de eerdere versies.")
     public record SchemaConflict(@MaxBytes(64) String name) implements Reason {}
@@ -405,7 +406,8 @@ public final class RegistryContract extends RecordContract {
         requireGovernors(context);
         Versions all = RegistryState.versions(context);
         Release release = all.next(call.name()).orElseThrow(() -> new ContractRevert(new UnknownRelease(call.name())));
-        context.requireNotOvertaken(RELEASE, Bytes.utf8(call.name())); // its proposers meant an earlier one
+        // the proposers were referring to an earlier release
+        context.requireNotOvertaken(RELEASE, Bytes.utf8(call.name()));
         versions.set(context, all.without(release));
         progress.remove(context, new Name(call.name()));
         release.code().ifPresent(hash -> code.stateKeys(context, hash).forEach(context::delete));

@@ -47,12 +47,12 @@ public final class RegistryState {
         return TABLES.progress.get(state, new Name(name)).orElse(Progress.NONE);
     }
 
-    /** The code with a hash, if it is released or completely uploaded. That of the genesis is not in the state. */
+    /** Looks up released or fully uploaded code by hash. Genesis code is not stored in the state. */
     public static Optional<ContractCode> code(StateReader state, Hash hash) {
         return TABLES.code.read(state, hash);
     }
 
-    /** The governors that approved the release of code; empty unless it is released. */
+    /** Returns the governors that approved the code's release; empty if it is unreleased. */
     public static Optional<List<AccountId>> approvers(StateReader state, Hash hash) {
         return TABLES.code.released().get(state, hash).map(RegistryContract.ReleasedCode::approvers);
     }
@@ -95,7 +95,7 @@ public final class RegistryState {
         }
     }
 
-    /** The bytes of a call of the registry. */
+    /** Encodes a registry call. */
     public static Bytes encode(Call<?> call) {
         return TABLES.codec().encode(call);
     }
@@ -130,7 +130,7 @@ public final class RegistryState {
         return announce.carries() ? !isCarrier : isCarrier && before.mayWithdraw(key);
     }
 
-    /** The voting key whose account this is. */
+    /** Returns the voting key that corresponds to an account. */
     public static Optional<PublicKey> votingKey(ValidatorSet validators, AccountId account) {
         return validators.validators().stream()
                 .map(Validator::key)

@@ -44,7 +44,7 @@ public record Release(@MaxBytes(64) String name, int version, Optional<Hash> cod
         return new Release(contract.name(), 1, Optional.empty(), 0);
     }
 
-    /** Raises {@link Parameters#protocol()}, which begins a new epoch. */
+    /** Upgrades {@link Parameters#protocol()}, which starts a new epoch. */
     public static Release protocol(int number, long height) {
         return new Release(PROTOCOL, number, Optional.empty(), height);
     }
@@ -54,7 +54,7 @@ public record Release(@MaxBytes(64) String name, int version, Optional<Hash> cod
         return new Release(name, version, code, firstBlock);
     }
 
-    /** Whether code declares the name and the version of this release. */
+    /** Whether the code's name and version match this release. */
     public boolean isOf(ContractCode declared) {
         return name.equals(declared.id().name()) && version == declared.version();
     }

@@ -29,7 +29,7 @@ public record Versions(List<InForce> inForce, List<Release> coming, List<InForce
      * @param since the height of the first block that it executes
      */
     public record InForce(String name, int version, Optional<Hash> code, long since) {
-        /** A version of the genesis. */
+        /** Creates the entry for a version listed in the genesis. */
         public static InForce of(ContractRef listed) {
             return new InForce(listed.id().name(), listed.version(), listed.codeHash(), 1);
         }

@@ -100,7 +100,7 @@ record CandidateRegistry(StakingTables tables, StateMap.Index<AccountId, Rank> b
         return Sha256.hash(Bytes.utf8(Names.skeleton(validator.name())));
     }
 
-    /** A validator keeps its missed rounds, or it could stay elected while absent by resuming again and again. */
+    /** A validator retains its missed-round count; otherwise it could stay elected while offline by resuming repeatedly. */
     void resume(CallContext context) throws ContractRevert {
         Candidate candidate = require(context, context.sender());
         if (candidate.standing() != Standing.SUSPENDED) {
@@ -148,12 +148,12 @@ record CandidateRegistry(StakingTables tables, StateMap.Index<AccountId, Rank> b
         tables.electionWanted().set(context, true);
     }
 
-    /** The stake with which a candidate can be elected; empty if it cannot. */
+    /** A candidate's electable stake; empty if the candidate is not eligible. */
     Optional<Amount> electableStake(StateReader state, AccountId operator) {
         return tables.ranks().get(state, operator).map(rank -> Amount.of(-rank.order()));
     }
 
-    /** The operators of the candidates that can be elected, the largest stake first. */
+    /** The operators of the eligible candidates, in descending order of stake. */
     List<AccountId> largest(StateReader state, int max) {
         return byStake.entries(state).first(max).stream()
                 .map(StateMap.Entry::key)

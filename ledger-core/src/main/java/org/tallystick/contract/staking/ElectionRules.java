@@ -139,7 +139,8 @@ record ElectionRules(StakingTables tables, CandidateRegistry registry, EraHistor
         for (Seat seat : era.seats()) {
             contender(seat.validator().key(), Optional.of(seat), round, state)
                     .filter(found ->
-                            found.validator().node().equals(seat.validator().node())) // a recovery may name another
+                            // a recovery may assign a different node
+                            found.validator().node().equals(seat.validator().node()))
                     .ifPresent(contenders::add);
         }
         for (PublicKey key : round.called()) {

@@ -29,7 +29,7 @@ record EraHistory(StakingTables tables) {
         return tables.eras().entries(state).last().orElseThrow();
     }
 
-    /** Adds the era that an election has decided on. */
+    /** Adds the era that results from an election. */
     void add(CallContext context, long epoch, List<Seat> seats) {
         tables.eras().put(context, epoch, new Era(latest(context).key(), Optional.empty(), seats));
     }

@@ -26,7 +26,7 @@ record RewardDistribution(StakingTables tables) {
         return tables.earnings().get(state, operator).orElse(NONE);
     }
 
-    /** Divides a reward between the operator's commission and the shares. Without shares the operator gets all. */
+    /** Splits a reward between the operator's commission and the shares. If there are no shares, the operator receives all of it. */
     void credit(CallContext context, AccountId operator, int commissionPercent, Amount reward) {
         Earnings before = of(context, operator);
         Amount shares = tables.pool(context, operator).shares();

@@ -47,7 +47,7 @@ record RoundRules(
         return !round.closed() && round.epoch() == active.epoch();
     }
 
-    /** The call that opens the next round or closes the open one, if it would succeed at a time. */
+    /** Returns the call that opens the next round or closes the current one, if it would succeed at the given time. */
     Optional<Call<Void>> step(StateReader state, ValidatorSet active, Amount fees, Instant now) {
         Round round = latest(state);
         if (isOpen(round, active)) {

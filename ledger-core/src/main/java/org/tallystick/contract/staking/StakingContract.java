@@ -36,7 +36,7 @@ import org.tallystick.model.ValidatorSet;
  * <p>Stateless and thread-safe. Apart from the constructors, its methods are for use by nodes.
  */
 public final class StakingContract extends StakingRecords {
-    /** The name under which a genesis lists it. */
+    /** The contract's id in the genesis. */
     public static final ContractId ID = Genesis.STAKING_CONTRACT;
 
     /** The contract version. */
@@ -132,9 +132,9 @@ public final class StakingContract extends StakingRecords {
     }
 
     /**
-     * The {@link OpenRound} or {@link CloseRound} that would succeed at a time, if any.
+     * Returns the {@link OpenRound} or {@link CloseRound} call that would succeed at the given time, if any.
      *
-     * @param fees the balance of the account that collects them
+     * @param fees the balance of the fee collection account
      */
     public Optional<Call<Void>> roundStep(StateReader state, ValidatorSet active, Amount fees, Instant now) {
         return rounds.step(state, active, fees, now);
@@ -152,12 +152,12 @@ public final class StakingContract extends StakingRecords {
                 .toList();
     }
 
-    /** The candidate that is registered with a voting key. */
+    /** Returns the candidate registered with the given voting key. */
     public Optional<Candidate> candidateWith(StateReader state, PublicKey key) {
         return registry.withKey(state, key).map(StateMap.Entry::value);
     }
 
-    /** Whether a node key is registered for a candidate that can be elected. */
+    /** Whether a node key is registered to an eligible candidate. */
     public boolean isElectable(StateReader state, NodeId node) {
         return tables.keys()
                 .get(state, node.key())

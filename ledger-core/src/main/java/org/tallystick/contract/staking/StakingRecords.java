@@ -35,7 +35,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
         super(id, version);
     }
 
-    // Calls of operators and delegators
+    // Operator and delegator calls
 
     /**
      * Registers a candidate with the sender as its operator, and bonds the operator's stake. Each account and key is
@@ -124,10 +124,10 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
 
     // Calls that nodes send automatically
 
-    /** Opens the next round, if there are fees to share or the validators may change. Any account may send it. */
+    /** Opens the next round if there are fees to distribute or the validator set may change. Any account may send it. */
     public record OpenRound(long round) implements Call<Void> {}
 
-    /** A voting key signs the block of the open round. The sender is the account of that key. */
+    /** Attests to the block of the open round with a voting key. The sender is that key's account. */
     public record Attest(PublicKey key, long round, Hash block) implements Call<Void> {}
 
     /** Closes a round that is due: distributes fees, tracks downtime, and runs the election. Any account may send it. */
@@ -151,31 +151,31 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     public record StakesOf(AccountId account) implements Query<Stakes> {}
 
     /**
-     * The state of the staking.
+     * The staking state.
      *
      * @param round the number of the latest round
-     * @param settled whether no round is open, and none will be until a further call is paid for
-     * @param candidates the validators first, then the largest candidates, then others
+     * @param settled whether no round is open, and none will open until another call pays a fee
+     * @param candidates the validators first, then the candidates with the most stake, then others
      */
     public record Summary(
             StakingTerms terms, TokenFigures token, long round, boolean settled, List<Profile> candidates) {}
 
     /**
-     * The ledger's token. Its supply and what was burned add up to the supply of the genesis.
+     * The ledger's token. The current supply plus the burned amount equals the genesis supply.
      *
-     * @param collected the fees that the next round will share
-     * @param burned stake, and the fees of validators that did not sign
+     * @param collected the fees that the next round will distribute
+     * @param burned burned stake, plus the fees of validators that did not sign
      */
     public record TokenFigures(@MaxBytes(32) String symbol, Amount supply, Amount collected, Amount burned) {}
 
     /**
-     * A candidate.
+     * A candidate's profile.
      *
-     * @param stake what is bonded to it now
-     * @param ownStake the operator's part of that
-     * @param power its voting power by the latest election; 0 if it is no validator
-     * @param earned all rewards that it and its delegators ever got; stops at the greatest amount
-     * @param commission what its operator can claim as commission
+     * @param stake the stake currently bonded to it
+     * @param ownStake the operator's part of that stake
+     * @param power its voting power from the latest election; 0 if it is not a validator
+     * @param earned the cumulative rewards of the candidate and its delegators; saturates at the maximum amount
+     * @param commission the commission that its operator can claim
      */
     public record Profile(
             AccountId operator,
@@ -189,7 +189,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** The stake of an account. */
     public record Stakes(List<BondedStake> bonded, List<UnbondingStake> unbonding) {}
 
-    /** Shares at a candidate, what they are worth, and the rewards that can be claimed for them. */
+    /** Shares in a candidate's pool, their value, and their claimable rewards. */
     public record BondedStake(AccountId operator, Amount shares, Amount amount, Amount rewards) {}
 
     /** Unbonding stake. It has no release time while it still carries voting power. */
@@ -203,7 +203,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** Stake was bonded. */
     public record Bonded(AccountId delegator, AccountId operator, Amount amount) implements Event {}
 
-    /** Stake began to unbond. */
+    /** Stake started unbonding. */
     public record Unbonded(AccountId delegator, AccountId operator, Amount amount) implements Event {}
 
     /** Unbonded stake was paid out. */
@@ -212,7 +212,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** Rewards were paid out. */
     public record Claimed(AccountId delegator, AccountId operator, Amount amount) implements Event {}
 
-    /** A round was closed. The part of the fees of validators that did not sign, or have no good stake, was burned. */
+    /** A round was closed. The fee share of validators that did not sign, or have no eligible stake, was burned. */
     public record RoundClosed(long round, int signed, Amount paid, Amount burned) implements Event {}
 
     /** Candidates missed too many rounds. */
@@ -230,32 +230,32 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
 
     // Reasons
 
-    /** The sender operates a candidate already. */
+    /** The sender already operates a candidate. */
     public record AlreadyRegistered() implements Reason {}
 
-    /** A key is or was that of another candidate. */
+    /** A key belongs, or once belonged, to another candidate. */
     public record KeyTaken(PublicKey key) implements Reason {}
 
     /**
-     * The name looks like that of a validator, or of a candidate that has its minimum stake.
+     * The name resembles that of a validator, or of a candidate that has the minimum stake.
      *
-     * @param operator for a validator that a recovery has named, the account of its voting key
+     * @param operator for a validator appointed by a recovery, the account of its voting key
      */
     public record NameTaken(AccountId operator) implements Reason {}
 
-    /** A signature is not that of the key, for this operator and ledger. */
+    /** A signature is not valid for this key, operator and ledger. */
     public record KeyNotProven(PublicKey key) implements Reason {}
 
     /** The operator's own stake would be below the minimum. */
     public record StakeTooLow(Amount minStake) implements Reason {}
 
-    /** The account operates no candidate. */
+    /** The account does not operate a candidate. */
     public record UnknownCandidate(AccountId operator) implements Reason {}
 
     /** The call is not allowed in the candidate's current status. */
     public record WrongStanding(Standing standing) implements Reason {}
 
-    /** The sender has fewer shares at the candidate. */
+    /** The sender has too few shares in the candidate's pool. */
     public record TooFewShares(Amount shares) implements Reason {}
 
     /** The sender has no fully unbonded stake with the candidate. */
@@ -273,7 +273,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** The validator was already slashed for this epoch. */
     public record AlreadySlashed(long epoch) implements Reason {}
 
-    /** Governors cannot add, remove or replace a validator of a ledger with stake. */
+    /** Governors cannot add, remove or replace validators on a proof-of-stake ledger. */
     public record StakeElects() implements Reason {}
 
     /** Governors cannot set parameters that the terms do not {@linkplain StakingTerms#allows allow}. */
@@ -293,7 +293,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
         RETIRED
     }
 
-    /** A registered validator, elected or not, with the rounds that it has missed in a row. */
+    /** A registered validator, elected or not, with its number of consecutive missed rounds. */
     public record Candidate(Validator validator, int commissionPercent, Standing standing, int missedRounds) {
         Candidate with(Standing next, int missed) {
             return new Candidate(validator, commissionPercent, next, missed);
@@ -307,7 +307,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     public record Pool(Amount shares, Amount tokens) {
         static final Pool EMPTY = new Pool(Amount.ZERO, Amount.ZERO);
 
-        /** Some of the shares with their tokens, rounded down; so the last share takes what is left. */
+        /** Returns the given shares with their tokens, rounded down; the last share therefore receives the remainder. */
         Pool part(Amount some) {
             return some.isZero()
                     ? EMPTY
@@ -338,8 +338,8 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /**
      * The rewards of a candidate.
      *
-     * @param perShare the sum of all rewards for one share, times 2⁶⁴, as a big-endian number of any length
-     * @param unclaimed what its delegators have not claimed yet, with what rounding has left
+     * @param perShare the cumulative reward per share, times 2⁶⁴, as a big-endian number of any length
+     * @param unclaimed the rewards that its delegators have not yet claimed, including rounding remainders
      */
     public record Earnings(Bytes perShare, Amount unclaimed, Amount commission, Amount earned) {}
 
@@ -355,7 +355,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** The key of one account's part of an {@link Exit}. */
     public record Departure(AccountId delegator, AccountId operator, long era) {}
 
-    /** Shares that began to unbond at a time; {@code seated} if they carry power until their era ends. */
+    /** Shares that started unbonding at the given time; {@code seated} if they carry voting power until their era ends. */
     public record Unbonding(Amount shares, Instant since, boolean seated) {}
 
     /** A validator of an era, and the stake behind its power; 0 only if a recovery appointed it without stake. */
@@ -373,10 +373,10 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     public record Offence(AccountId operator, long epoch) {}
 
     /**
-     * The latest round. It is open until it is closed, or its epoch ends.
+     * The latest round. It stays open until it is closed or its epoch ends.
      *
-     * @param block the hash to sign: of the block before the one that opened it
-     * @param called the voting keys of the largest candidates that are no validators; they sign too
+     * @param block the hash to sign: the parent of the block that opened the round
+     * @param called the voting keys of the non-validator candidates with the most stake, which also sign
      * @param closesAt set when a quorum of the validators has signed
      */
     public record Round(

@@ -24,10 +24,10 @@ import org.tallystick.model.ValidatorSet;
  */
 final class ValidatorElection {
     /**
-     * A candidate that can be elected.
+     * An eligible candidate.
      *
-     * @param seat its seat in the era that ends; empty for a newcomer
-     * @param signed whether it signed the round; a newcomer has
+     * @param seat its seat in the outgoing era; empty for a newcomer
+     * @param signed whether it signed the round; always true for a newcomer
      */
     record Contender(Validator validator, Amount stake, Optional<Seat> seat, boolean signed) {
         boolean isNewcomer() {
@@ -88,7 +88,7 @@ final class ValidatorElection {
         return Math.max(0, Math.max(before - staying, (staying - absent) / 3 - absent));
     }
 
-    /** Cannot overflow, as weights are parts of the supply. */
+    /** Cannot overflow, as the total weight is bounded by the supply. */
     private static long sum(List<Contender> contenders, Predicate<Contender> which) {
         return contenders.stream().filter(which).mapToLong(Contender::weight).sum();
     }

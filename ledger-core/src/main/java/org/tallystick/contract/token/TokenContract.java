@@ -76,7 +76,7 @@ public final class TokenContract extends RecordContract {
         }
     }
 
-    /** The balance of an account; zero when it has none, or there is no such asset. */
+    /** Returns an account's balance; zero if it holds none or the asset does not exist. */
     public record BalanceOf(Hash asset, AccountId account) implements Query<Amount> {}
 
     /** Issuer, symbol and supply of an asset. */
@@ -100,7 +100,7 @@ public final class TokenContract extends RecordContract {
     /** An asset's stored metadata. */
     public record Asset(AccountId issuer, String symbol, Amount supply) {}
 
-    /** The key of a balance. */
+    /** Table key for a balance. */
     public record Holding(Hash asset, AccountId account) {}
 
     private final StateMap<Holding, Amount> balances = lookup("balances", Holding.class, Amount.class);
@@ -125,16 +125,16 @@ public final class TokenContract extends RecordContract {
         return balances;
     }
 
-    /** The assets by their ids; for proofs. */
+    /** Returns the table of assets by id, for use in proofs. */
     public StateMap<Hash, Asset> assets() {
         return assets;
     }
 
     /**
-     * The id of an issuer's asset: SHA-256 of the ASCII text {@code tallystick/asset}, the issuer's account and the
-     * symbol with its length before it.
+     * Derives an asset id: SHA-256 of the ASCII string {@code tallystick/asset}, the issuer's account and the length-prefixed
+     * symbol.
      *
-     * @throws IllegalArgumentException when the symbol does not have the form that {@link Issue} states
+     * @throws IllegalArgumentException if the symbol does not match the format specified by {@link Issue}
      */
     public static Hash assetId(AccountId issuer, String symbol) {
         requireSymbol(symbol);

@@ -1,2 +1,2 @@
-/** The built-in contract for tokens: accounts issue assets, and transfer amounts within their balance. */
+/** The built-in token contract: accounts issue assets and transfer amounts up to their balance. */
 package org.tallystick.contract.token;

@@ -48,7 +48,7 @@ final class AccessLogIndex {
     record StoredLine(Bytes line, LogPosition previous, long payer) {
         static final int SIZE = Reading.SIZE + 2 * Long.BYTES;
 
-        /** The payer comes last, so a line that a crash has cut off has zeros there. */
+        /** The payer is the last field, so it is zero in a line truncated by a crash. */
         static final long NO_PAYER = 0;
 
         static StoredLine decode(Bytes stored) {
@@ -136,7 +136,7 @@ final class AccessLogIndex {
         summary.u64(new LogPosition(day, lines).encode()).raw(Bytes.wrap(tag));
     }
 
-    /** Before a line is written: the summary may lack lines of that day only. */
+    /** Call before writing a line. Ensures that only that day's lines can be missing from the summary. */
     void prepareFor(long day) throws IOException {
         if (unsavedDays.stream().anyMatch(unsaved -> unsaved != day)) {
             save();
@@ -153,7 +153,7 @@ final class AccessLogIndex {
         return Optional.ofNullable(lastReadings.get(commitment));
     }
 
-    /** Counts a line that is on the volume. */
+    /** Indexes a line that has been written to the volume. */
     void add(LogPosition position, StoredLine stored) {
         if (stored.payer() != StoredLine.NO_PAYER && isLatest(position, stored)) {
             lastReadings.put(stored.commitment(), position);
@@ -163,7 +163,7 @@ final class AccessLogIndex {
         charge(stored.payer(), 1);
     }
 
-    /** A line of an earlier day can be the latest if the clock has gone back; one from a backup that was put back is not. */
+    /** A line from an earlier day can be the latest if the clock moved backwards, but not if it came from a restored backup. */
     private boolean isLatest(LogPosition position, StoredLine stored) {
         return lastReadingOf(stored.commitment())
                 .map(last -> last.equals(stored.previous()) || last.encode() < position.encode())

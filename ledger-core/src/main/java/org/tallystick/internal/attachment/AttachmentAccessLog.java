@@ -63,7 +63,7 @@ final class AttachmentAccessLog {
     private static final Pattern DAY_FILE = Pattern.compile(DAY_PREFIX + "[0-9]{1,9}");
     private static final String INDEX = "log-index";
     private static final int INDEX_DAYS = 1_024; // ring buffer, indexed by day modulo this
-    private static final int SLOT_BYTES = 2 * Integer.BYTES; // the day and its number of lines
+    private static final int SLOT_BYTES = 2 * Integer.BYTES; // the day and its line count
     private static final int INDEX_SIZE = Long.BYTES + INDEX_DAYS * SLOT_BYTES;
     private static final int RETENTION_DAYS = 731;
     private static final int MAX_RECENT = 4_096;
@@ -72,7 +72,7 @@ final class AttachmentAccessLog {
     /** Reads by one account for one purpose within this window are logged once. */
     private static final Duration DEDUPLICATION_WINDOW = Duration.ofMinutes(1);
 
-    /** A day's root is taken when the day has been over for this long. */
+    /** The delay after the end of a day before its root is computed. */
     private static final Duration DAY_GRACE = Duration.ofMinutes(1);
 
     /** The deduplication key of a read. */
@@ -94,13 +94,13 @@ final class AttachmentAccessLog {
     private final Supplier<Instant> clock;
     private final NavigableMap<Long, Long> lines = new ConcurrentSkipListMap<>(); // by day
     private final Map<Access, Instant> recent = new LinkedHashMap<>();
-    private final Map<QuotaKey, Long> linesByQuota = new HashMap<>(); // since the start, on one day
+    private final Map<QuotaKey, Long> linesByQuota = new HashMap<>(); // for a single day, counted since startup
     private final Map<Person, Integer> lastLinesByPerson = new HashMap<>(); // the same
     private long quotaDay;
     private volatile long since; // in Unix milliseconds
     private boolean initialized;
     private boolean intact;
-    private long closed; // the last day whose root has been taken
+    private long closed; // the last day whose root has been computed
 
     AttachmentAccessLog(
             AttachmentStore store,
@@ -144,7 +144,7 @@ final class AttachmentAccessLog {
         return Long.parseLong(file.substring(DAY_PREFIX.length()));
     }
 
-    /** Whether the log has its index, and had every line that the index counts when it was opened. */
+    /** Whether the index exists and the log contained every indexed line when it was opened. */
     synchronized boolean isIntact() {
         return intact;
     }
@@ -174,7 +174,7 @@ final class AttachmentAccessLog {
      */
     synchronized void add(Registration entry, AccountId reader, String stated, String payer) throws IOException {
         boolean isSubject = reader.equals(entry.terms().subject());
-        String purpose = isSubject ? "" : stated; // which a subject could vary without end
+        String purpose = isSubject ? "" : stated; // a data subject could state unlimited distinct purposes
         Access access = new Access(entry.commitment(), reader, purpose);
         Instant now = clock.get();
         if (isRecent(access, now)) {
@@ -225,7 +225,7 @@ final class AttachmentAccessLog {
         }
     }
 
-    /** Any account that deposits is a subject, and could otherwise keep all other persons from reading their own data. */
+    /** Any depositing account is a data subject, and could otherwise prevent everyone else from reading their own data. */
     private void takeReserveLine(Person person) throws IOException {
         if (lastLinesByPerson.getOrDefault(person, 0) >= RESERVE_LINES_PER_PERSON) {
             throw new IOException("this reader has used up its quota of this node's access log for today");
@@ -234,7 +234,7 @@ final class AttachmentAccessLog {
     }
 
     private void append(LogPosition position, Reading reading, String payer) throws IOException {
-        if (position.line() > 0) { // throws if the file has gone meanwhile; writing would fill the gap with zeros
+        if (position.line() > 0) { // throws if the file has since disappeared; writing would zero-fill the gap
             read(new LogPosition(position.day(), position.line() - 1), 1);
         }
         derived.prepareFor(position.day());
@@ -306,7 +306,7 @@ final class AttachmentAccessLog {
         while (!latestFirst.isEmpty() && found.size() < MAX_RESPONSE_LINES) {
             Link link = latestFirst.remove();
             if (link.position().line() >= linesOf(link.position().day())) {
-                continue; // there is no earlier reading, or it has expired, or its loss has been declared
+                continue; // the earlier read does not exist, has expired or was declared lost
             }
             StoredLine stored = read(link.position(), 1).get(0);
             if (stored.commitment().equals(link.commitment())) {
@@ -361,7 +361,7 @@ final class AttachmentAccessLog {
         initialized = true;
     }
 
-    /** The first day with readings after one, if it has been over for a minute. */
+    /** Returns the next day with logged reads, provided it ended at least a minute ago. */
     Optional<Long> pastDayAfter(long day) {
         return Optional.ofNullable(lines.higherKey(day))
                 .filter(next -> next < AttachmentsContract.dayOf(clock.get().minus(DAY_GRACE)));

@@ -27,11 +27,11 @@ import org.tallystick.proof.Disclosure;
 import org.tallystick.schema.RecordType;
 
 /**
- * The manifest of an attachment. The plain bytes are its fields one after another, then the manifest, then the manifest's length.
- * They are stored and sent in chunks, and checked against the commitment wherever they come from.
+ * An attachment's manifest. The plaintext consists of the concatenated fields, the manifest and the manifest's length. It is
+ * stored and transferred in chunks, and verified against the commitment regardless of its source.
  *
- * @param terms the hash of the deposit's terms
- * @param lines one for each field
+ * @param terms the hash of the deposit terms
+ * @param lines one per field
  */
 public record AttachmentContent(Hash terms, List<ManifestLine> lines) {
 
@@ -42,10 +42,10 @@ public record AttachmentContent(Hash terms, List<ManifestLine> lines) {
 
     private static final int MAX_NAME_BYTES = 64;
 
-    /** The size of a buffer for a manifest, or for a field that is no blob. */
+    /** The buffer size for a manifest or a non-blob field. */
     private static final int SMALL_BUFFER = 512;
 
-    /** A field without its bytes; {@code content} is their SHA-256. */
+    /** A field's metadata; {@code content} is the SHA-256 of its bytes. */
     public record ManifestLine(Hash salt, String name, boolean isBlob, int size, Hash content) {}
 
     private List<Hash> leaves() {
@@ -62,7 +62,7 @@ public record AttachmentContent(Hash terms, List<ManifestLine> lines) {
         return Deposit.commitment(terms, root());
     }
 
-    /** The size of all fields together. */
+    /** Returns the total size of all fields. */
     int fieldBytes() {
         return lines.stream().mapToInt(ManifestLine::size).sum();
     }
@@ -81,7 +81,7 @@ public record AttachmentContent(Hash terms, List<ManifestLine> lines) {
         return indices;
     }
 
-    /** Writes new fields, each with a new salt. */
+    /** Writes new fields, each with a fresh salt. */
     public static AttachmentContent write(Hash terms, List<Part> fields, SaltSource salts, OutputStream out)
             throws IOException {
         if (fields.size() > RecordType.MAX_FIELDS) {
@@ -141,12 +141,12 @@ public record AttachmentContent(Hash terms, List<ManifestLine> lines) {
         return this;
     }
 
-    /** Reads all bytes of a source, and throws unless they are those of the commitment. */
+    /** Reads the entire source and throws unless it matches the commitment. */
     static void verify(ChunkSource source, Hash commitment) throws IOException {
         open(source, commitment).copy(source, OutputStream.nullOutputStream());
     }
 
-    /** Reads the manifest, which must be that of the commitment. */
+    /** Reads the manifest and verifies it against the commitment. */
     public static AttachmentContent open(ChunkSource source, Hash commitment) throws IOException {
         int lengthAt = source.read(Chunk.LAST).total() - Integer.BYTES;
         AttachmentContent found;
@@ -189,7 +189,7 @@ public record AttachmentContent(Hash terms, List<ManifestLine> lines) {
         return new IOException("the bytes do not match the commitment");
     }
 
-    /** The fields, read from a source when they are opened. */
+    /** Returns the fields, each read lazily from the source when opened. */
     public List<Part> parts(ChunkSource source) {
         List<Part> fields = new ArrayList<>();
         int offset = 0;

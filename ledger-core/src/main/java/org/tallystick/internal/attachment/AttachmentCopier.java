@@ -72,7 +72,7 @@ final class AttachmentCopier {
         return new Transfer(request, remote, spool, throttle).run().whenComplete((stored, failure) -> spool.close());
     }
 
-    /** One copy: the manifest, then the chunks of the fields in their order, then the file. */
+    /** A single transfer: fetches the manifest, then the field chunks in order, then writes the file. */
     private final class Transfer {
 
         private final CopyRequest request;
@@ -112,7 +112,7 @@ final class AttachmentCopier {
 
         /** Writing checks each field against the manifest. */
         private CompletableFuture<Void> store(AttachmentContent content) throws IOException {
-            if (context.files().hasIntact(request.commitment())) { // another copy was faster
+            if (context.files().hasIntact(request.commitment())) { // another transfer finished first
                 return IoFutures.done();
             }
             context.files()

@@ -31,22 +31,22 @@ public interface AttachmentLink {
     /** Whether the node is synchronized and the ledger has a quorum. */
     boolean isRunning();
 
-    /** The last final block. */
+    /** Returns the latest finalised block. */
     BlockRef head();
 
     /** The hash of a final block; empty if the node has no block at this height. */
     Optional<Hash> hashAt(long height);
 
-    /** The number of transactions that have become final since the node was opened. */
+    /** Returns the number of transactions finalised since the node was opened. */
     long finalTransactions();
 
     /** Returns the active validator set. */
     ValidatorSet validators();
 
-    /** Whether the ledger has the contract {@code attachments}. */
+    /** Whether the ledger has the {@code attachments} contract. */
     boolean hasRegistry();
 
-    /** Whether the ledger has the contract {@code members}. */
+    /** Whether the ledger has the {@code members} contract. */
     boolean hasMembers();
 
     /**
@@ -56,19 +56,19 @@ public interface AttachmentLink {
      */
     <R> R query(Query<R> query);
 
-    /** The keys of an account; empty if it has only the key from which its id follows. */
+    /** Returns an account's keys; empty if it has only the key its id is derived from. */
     Optional<AccountRecord> keysOf(AccountId account);
 
-    /** Sends a call from the account of a key. Completes when the call is final here; fails if it reverts or expires. */
+    /** Submits a call from the key's account. Completes when the call is final on this node; fails if it reverts or expires. */
     CompletableFuture<Void> call(Signer sender, Call<?> call, Duration validFor);
 
-    /** How far the node's projection has carried out erasures; empty without a projection. */
+    /** Returns the projection's erasure progress; empty if the node has no projection. */
     Optional<Projection.Erased> projectedErasures();
 
     /** Queues a message to a peer; false when it is not connected. */
     boolean send(NodeId to, byte[] payload);
 
-    /** Whether the ledger lists a node, or it is a validator's. Never blocks. */
+    /** Whether a node is listed on the ledger or belongs to a validator. Never blocks. */
     boolean isKnownNode(NodeId peer);
 
     /** Returns the volume marker's record in the block store. */

@@ -110,7 +110,7 @@ final class AttachmentReader {
     }
 
     private CompletableFuture<OpenAttachment> openAt(Custodian custodian, ReadTicket ticket) {
-        // A gateway reads without keys, on a thread that other readers wait for.
+        // A gateway reads without keys, and blocking its thread would delay other readers.
         CustodianClient.SlowPeerPolicy slowPeerPolicy =
                 keys.isEmpty() ? CustodianClient.SlowPeerPolicy.SKIP_SLOW : CustodianClient.SlowPeerPolicy.INCLUDE_SLOW;
         RemoteChunks remote = RemoteChunks.forReader(context, custodian.node(), commitment, ticket, slowPeerPolicy);

@@ -102,12 +102,12 @@ final class AttachmentRegistryClient implements CustodianStore.Registry {
         return link.query(new EntryOf(commitment));
     }
 
-    /** One page of the entries, from a number. */
+    /** Returns a page of entries, starting at the given number. */
     List<Registration> entriesFrom(long number) {
         return link.query(new EntriesFrom(number));
     }
 
-    /** One page of the withdrawn deposits. */
+    /** Returns a page of withdrawn deposits. */
     List<Withdrawal> withdrawalsAfter(long number) {
         return link.query(new WithdrawalsAfter(number));
     }
@@ -122,7 +122,7 @@ final class AttachmentRegistryClient implements CustodianStore.Registry {
         }
     }
 
-    /** The entry, if an account may read it now; otherwise this throws {@link RevertedException} with the reason. */
+    /** Returns the entry if the account currently has read access; otherwise throws {@link RevertedException} with the reason. */
     Registration requireReader(Hash commitment, AccountId reader, String purpose) {
         return link.query(new RequireReader(commitment, reader, purpose, link.now()));
     }
@@ -140,7 +140,7 @@ final class AttachmentRegistryClient implements CustodianStore.Registry {
         return link.query(new OrderInTurn(turn)).orElseThrow();
     }
 
-    /** The organisations for which an {@link Expire} has an effect now. */
+    /** Returns the organisations for which an {@link Expire} call would currently have an effect. */
     List<String> dueOrganisations() {
         return link.query(new DueFor(account, link.now()));
     }
@@ -183,7 +183,7 @@ final class AttachmentRegistryClient implements CustodianStore.Registry {
         return organisationOf(new NodeId(self()));
     }
 
-    /** The names of all organisations that can have a class. */
+    /** Returns the names of all organisations that can own a data class. */
     List<String> organisations() {
         Optional<Directory> members = members();
         if (members.isPresent()) {

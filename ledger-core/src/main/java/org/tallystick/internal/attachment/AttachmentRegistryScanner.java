@@ -20,7 +20,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.Registration;
  */
 final class AttachmentRegistryScanner {
 
-    /** Bounds a round, so that the next erasure need not wait for a whole pass. */
+    /** Limits the work per round, so that a full scan does not delay the next erasure. */
     private static final int MAX_PAGES_PER_READ = 50;
 
     /**
@@ -29,7 +29,7 @@ final class AttachmentRegistryScanner {
      */
     private static final int COOLDOWN_FACTOR = 9;
 
-    /** A further pass over the entries that have been read. */
+    /** A rescan of the entries already read. */
     private static final class Pass {
         final boolean isAudit;
         long nextEntry;
@@ -47,8 +47,8 @@ final class AttachmentRegistryScanner {
     private final CustodyAuditor auditor;
     private long entriesRead;
     private Optional<Pass> pass = Optional.empty();
-    private long revisionsSeen; // of the node's duties, when the last pass began
-    private long passNanos; // that the last pass has spent reading
+    private long revisionsSeen; // the revision count in Duties when the last pass started
+    private long passNanos; // time the last pass spent reading
     private long passReadAt;
 
     AttachmentRegistryScanner(
@@ -62,7 +62,7 @@ final class AttachmentRegistryScanner {
         this.passReadAt = runtime.nanoTime();
     }
 
-    /** Drops all that followed from the entries, as the node's chain has been replaced. */
+    /** Discards all state derived from the entries, after the node's chain has been replaced. */
     void reset() {
         entriesRead = 0;
         pass = Optional.empty();
@@ -98,7 +98,7 @@ final class AttachmentRegistryScanner {
     }
 
     private void startPassIfDue(long revisions) {
-        if (entriesRead == 0) { // the first reading is still to come, and will see these revisions
+        if (entriesRead == 0) { // the initial scan is still pending and will see these revisions
             revisionsSeen = revisions;
             return;
         }
@@ -121,7 +121,7 @@ final class AttachmentRegistryScanner {
         }
     }
 
-    /** Reads whole pages from one entry towards an end, and returns the number of the next entry. */
+    /** Reads full pages from {@code first} towards {@code end}, and returns the next entry number. */
     private long read(long first, long end, boolean isAudit) {
         long next = first;
         Map<DataClass, Boolean> heldClasses = new HashMap<>();

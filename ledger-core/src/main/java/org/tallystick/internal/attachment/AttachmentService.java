@@ -79,10 +79,10 @@ public final class AttachmentService implements LedgerAttachments {
     }
 
     /**
-     * Opens a node's attachments. Blocks on the disk; nothing runs until {@link #start}.
+     * Opens a node's attachment service. Blocks on disk I/O; nothing runs until {@link #start}.
      *
-     * @param runtime the node's; it must stay open until this service has been closed
-     * @throws StorageException of kind LOST if a part of the store is absent or older, and its loss has not been declared
+     * @param runtime the node's runtime, which must stay open until this service is closed
+     * @throws StorageException of kind LOST if part of the store is missing or stale and the loss has not been declared
      */
     public static AttachmentService open(
             CustodianSetup setup, AttachmentLink link, NodeRuntime runtime, SignatureVerifier verifier) {
@@ -111,13 +111,13 @@ public final class AttachmentService implements LedgerAttachments {
         maintenance.start();
     }
 
-    /** The node has new final blocks. Never blocks. */
+    /** Called when new blocks are finalised. Never blocks. */
     public void onFinalBlocks() {
         maintenance.onFinalBlocks();
         finalBlocks.signal();
     }
 
-    /** A peer's connection has ended; on the transport's thread. */
+    /** Called on the transport thread when a peer disconnects. */
     public void disconnected(NodeId peer) {
         channel.disconnected(peer);
     }
@@ -139,7 +139,7 @@ public final class AttachmentService implements LedgerAttachments {
         return enqueue(draft.organisation().orElse(""), sender, () -> depositor.deposit(sender, draft));
     }
 
-    /** Queues a deposit; the application gets the outcome on a thread for callbacks. */
+    /** Queues a deposit; the result is delivered on a callback thread. */
     private <T> CompletableFuture<T> enqueue(
             String responsible, AccountId sender, IoFutures.AsyncOperation<T> deposit) {
         IoFutures.AsyncOperation<T> translated = () -> IoFutures.start(deposit)

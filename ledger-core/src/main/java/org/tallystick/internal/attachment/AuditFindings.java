@@ -41,7 +41,7 @@ final class AuditFindings {
         lastCopies.computeIfAbsent(dataClass, unused -> new LinkedHashSet<>()).add(commitment);
     }
 
-    /** One last copy of each class that has any. */
+    /** Returns one attachment per data class that is down to its last copy, where there is one. */
     synchronized List<Hash> lastCopyOfEachClass() {
         return lastCopies.values().stream()
                 .map(copies -> copies.iterator().next())
@@ -64,7 +64,7 @@ final class AuditFindings {
         byCustodian.clear();
     }
 
-    /** The number of copies that are missing. */
+    /** Returns the number of missing copies. */
     synchronized long count() {
         return byCustodian.values().stream().mapToLong(Long::longValue).sum()
                 + lastCopies.values().stream().mapToLong(Set::size).sum();

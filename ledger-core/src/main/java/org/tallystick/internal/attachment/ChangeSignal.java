@@ -14,8 +14,8 @@ import org.tallystick.spi.runtime.NodeRuntime;
 final class ChangeSignal {
 
     private final CustodianRuntime runtime;
-    private final Set<Runnable> tests = new LinkedHashSet<>(); // guarded by this, as what follows
-    private final Set<Runnable> queued = new HashSet<>(); // the tests that wait for a worker
+    private final Set<Runnable> tests = new LinkedHashSet<>(); // guarded by this, as are the fields below
+    private final Set<Runnable> queued = new HashSet<>(); // checks waiting for a worker
 
     ChangeSignal(CustodianRuntime runtime) {
         this.runtime = runtime;
@@ -31,7 +31,7 @@ final class ChangeSignal {
         add(test);
         NodeRuntime.Scheduled timeout =
                 runtime.schedule(maxWait, () -> runtime.workers().execute(() -> outcome.complete(false)));
-        test.run(); // the change may have come before the test was added
+        test.run(); // the change may have happened before the check was registered
         return outcome.whenComplete((held, failure) -> {
             timeout.cancel();
             remove(test);

@@ -56,7 +56,7 @@ final class CheckInSchedule {
         return store.advance(registry, holdsFor).thenRun(() -> advancedSinceStart = true);
     }
 
-    /** Advances the mark if files have been added, so that a copy without them is noticed. Only while the node is current. */
+    /** Advances the mark if files were added, so that a stale copy of the store is detected. Only while the node is up to date. */
     CompletableFuture<Void> afterNewFiles(List<String> holdsFor) throws IOException {
         long written = store.files().written();
         if (written == filesMarked || !hasIntervalElapsed(markedAt)) {

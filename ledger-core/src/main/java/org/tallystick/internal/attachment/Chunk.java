@@ -11,10 +11,10 @@ public record Chunk(int total, byte[] bytes) {
 
     static final int SIZE = 64 << 10;
 
-    /** The index that asks for the last chunk, whose number the reader does not know yet. */
+    /** Sentinel index that requests the last chunk when its actual index is not yet known. */
     static final int LAST = -1;
 
-    /** The number of chunks that hold a number of bytes. */
+    /** Returns the number of chunks needed for the given size in bytes. */
     static int countFor(int size) {
         return Math.floorDiv(size - 1, SIZE) + 1;
     }

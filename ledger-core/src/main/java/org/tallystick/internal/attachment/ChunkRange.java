@@ -28,7 +28,7 @@ final class ChunkRange extends InputStream {
         this.expected = expected;
     }
 
-    /** The bytes of a short range, unchecked. */
+    /** Reads a short range without verification. */
     static Bytes read(ChunkSource source, int from, int size) throws IOException {
         return Bytes.wrap(new ChunkRange(source, from, size, Optional.empty()).readNBytes(size));
     }
@@ -62,7 +62,7 @@ final class ChunkRange extends InputStream {
         return count;
     }
 
-    /** Whether the bytes read so far have a hash. Ends the digest. */
+    /** Whether the bytes read so far match the hash. Finalises the digest. */
     private boolean isDigest(Hash hash) {
         return Hash.of(digest.digest()).equals(hash);
     }

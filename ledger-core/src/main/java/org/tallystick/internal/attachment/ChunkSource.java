@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 @FunctionalInterface
 public interface ChunkSource {
 
-    /** The chunk with an index from 0, or with {@link Chunk#LAST} the last one. */
+    /** Reads a chunk by 0-based index, or the last chunk for {@link Chunk#LAST}. */
     Chunk read(int index) throws IOException;
 
     /** Returns a view that caches the last chunk read, which is the only chunk of a small attachment. */

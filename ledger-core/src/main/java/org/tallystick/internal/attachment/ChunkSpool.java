@@ -31,7 +31,7 @@ final class ChunkSpool implements ChunkSource, AutoCloseable {
     private final List<Chunk> inMemory = new ArrayList<>();
     private int chunksInFile;
 
-    /** No other spool with this number may be open. */
+    /** The number must be unique among open spools. */
     ChunkSpool(AttachmentStore store, VolumeQuotas quotas, String payer, long number) {
         this.store = store;
         this.quotas = quotas;
@@ -72,7 +72,7 @@ final class ChunkSpool implements ChunkSource, AutoCloseable {
         return (long) chunksInFile * SealedFile.SEALED_CHUNK;
     }
 
-    /** Reads a chunk that has been added, by its index from 0. */
+    /** Reads a previously added chunk by 0-based index. */
     @Override
     public Chunk read(int index) throws IOException {
         if (index >= chunksInFile) {

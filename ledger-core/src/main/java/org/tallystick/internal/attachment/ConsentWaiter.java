@@ -10,7 +10,7 @@ import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
 import org.tallystick.contract.attachments.AttachmentsContract;
 
-/** Waits for the nodes of a new class, which need a moment to check in with their consent. Thread-safe. */
+/** Waits for the nodes of a new data class to check in and record their consent. Thread-safe. */
 final class ConsentWaiter {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -22,7 +22,7 @@ final class CustodianLease {
     private final BooleanSupplier isRunning;
     private final CustodianRuntime runtime;
     private final ChangeSignal renewals;
-    private long outages = 1; // guarded by this, as what follows
+    private long outages = 1; // guarded by this, as are the fields below
     private long outagesCaughtUp;
     private long lastCheckedAt; // in nanoseconds
 

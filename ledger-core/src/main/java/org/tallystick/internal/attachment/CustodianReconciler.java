@@ -48,7 +48,7 @@ final class CustodianReconciler {
     private final CheckInSchedule checkIns;
     private List<String> holdsFor = List.of();
     private boolean hasComparedMarks;
-    private volatile int orphans; // the node's files, while no class names it
+    private volatile int orphans; // files stored while the node is not assigned to any data class
     private long reviewedAt; // in nanoseconds
 
     /** {@code consents} lists the other organisations that the operator allows the node to store for. */
@@ -73,7 +73,7 @@ final class CustodianReconciler {
         this.reviewedAt = runtime.nanoTime() - REVIEW_INTERVAL.toNanos();
     }
 
-    /** Completes with whether the round has left work that should not wait for the next block. */
+    /** Completes with true if work remains that should not wait for the next block. */
     CompletableFuture<Boolean> run() throws IOException {
         if (!executor.progress().history().isIntact()) {
             reset();
@@ -115,7 +115,7 @@ final class CustodianReconciler {
             if (!label.lossDeclared() && !label.mark().equals(duties.store())) {
                 sweeper.startGracePeriod();
             }
-            // A stop during a check-in leaves the ledger one generation behind.
+            // Stopping during a check-in leaves the ledger one generation behind.
             boolean hasLostCheckIns = label.mark().generation() > duties.store().generation() + 1;
             if (hasLostCheckIns) {
                 enforcer.startGracePeriod();
@@ -155,7 +155,8 @@ final class CustodianReconciler {
         // Applies even without local files: this node's Expire would erase those of all other custodians.
         boolean hasHeldBefore = !files.all().isEmpty() || !registry.recorded().equals(StoreMark.NONE);
         return checkIns.checkInNow(holdsFor).thenCompose(step(accepted -> {
-            // Only now, or a restart of a restored ledger that takes no calls yet would end the wait unseen.
+            // Not earlier, or restarting a restored ledger that does not accept calls yet would silently end the grace
+            // period.
             if (link.markFirstUse() && hasHeldBefore) {
                 enforcer.startGracePeriod();
             }

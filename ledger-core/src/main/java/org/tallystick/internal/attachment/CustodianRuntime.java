@@ -26,7 +26,7 @@ final class CustodianRuntime {
     private final NodeRuntime runtime;
     private final Executor workers;
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
-    private final Set<Thread> activeThreads = new HashSet<>(); // guarded by this, as the requests
+    private final Set<Thread> activeThreads = new HashSet<>(); // guarded by this, as are the requests
     private final Set<CompletableFuture<?>> requests = new LinkedHashSet<>();
     private volatile boolean closed; // written under this
 
@@ -47,12 +47,12 @@ final class CustodianRuntime {
         return runtime.random();
     }
 
-    /** A task that blocks here delays the others for some milliseconds only. */
+    /** Returns the worker pool. A blocking task delays the others by only a few milliseconds. */
     Executor workers() {
         return workers;
     }
 
-    /** Further threads like {@link #workers()}. */
+    /** Creates an additional pool like {@link #workers()}. */
     Executor newPool(String name) {
         return whileOpen(runtime.callbacks("attachments-" + name));
     }
@@ -98,7 +98,7 @@ final class CustodianRuntime {
         }
     }
 
-    /** Runs a short task that does not block, after a delay. */
+    /** Schedules a short, non-blocking task. */
     NodeRuntime.Scheduled schedule(Duration delay, Runnable task) {
         return runtime.schedule(delay, () -> runWhileOpen(task));
     }
@@ -171,7 +171,7 @@ final class CustodianRuntime {
         synchronized (this) {
             closed = true;
             unanswered = List.copyOf(requests);
-            leave(); // a listener of the host may close the node from one of these tasks
+            leave(); // an application listener may close the node from one of these tasks
         }
         unanswered.forEach(response -> response.completeExceptionally(new LedgerClosedException()));
         if (!drained.isDone()) {

@@ -45,10 +45,10 @@ record CustodianStore(
     /** The on-chain registry operations that a store needs. */
     interface Registry {
 
-        /** Completes when the call is final; with false if it reverted because the ledger has recorded another store. */
+        /** Completes when the call is final; yields false if it reverted because the ledger has recorded a different store. */
         CompletableFuture<Boolean> accepts(CheckIn call);
 
-        /** The mark that the ledger has of this node. */
+        /** Returns the store mark recorded on the ledger for this node. */
         StoreMark recorded();
     }
 
@@ -106,7 +106,7 @@ record CustodianStore(
         return new CustodianStore(files, log, derived, owner, declared, setup.salts());
     }
 
-    /** If the keys are lost and the operator has declared it, restarts the log and replaces the ring. */
+    /** If the keys are lost and the operator has declared the loss, restarts the log and replaces the key ring. */
     private static KeyRing openKeyRing(
             CustodianSetup setup, Map<String, Long> existingFiles, AttachmentAccessLog log, Hash owner)
             throws IOException {
@@ -126,7 +126,7 @@ record CustodianStore(
         }
     }
 
-    /** A store with another id than the recorded one may be its successor, which the node's chain does not have yet. */
+    /** A store whose id differs from the recorded one may be a successor that is not on this node's chain yet. */
     private static Optional<StoreLossException> lossOfFiles(StoreLabel label, StoreMark recorded, VolumeMarker marker) {
         boolean isComparable = label.isNone() || label.mark().id().equals(recorded.id());
         if (isComparable && !label.mark().continues(recorded)) {
@@ -170,7 +170,7 @@ record CustodianStore(
         }
     }
 
-    /** A new store, or one that replaces a lost one, need not have the file yet. */
+    /** A new or replacement store might not have the file yet. */
     private static void requireStoredOrDeclaredLost(
             DerivedDataLocations derived, StoreLabel label, Set<String> declared) throws IOException {
         if (!derived.isStored() && !label.isNone() && !label.lossDeclared()) {

@@ -74,7 +74,7 @@ final class CustodianTaskScheduler {
 
     private void heartbeat() {
         boolean isIdle = context.runtime().isIdle();
-        if (isIdle && isUninvited()) { // it has no lease to keep
+        if (isIdle && isUninvited()) { // no lease to renew
             context.runtime().scheduleRoutine(HEARTBEAT, this::heartbeat);
         } else {
             context.runtime().schedule(isIdle ? IDLE_HEARTBEAT : HEARTBEAT, this::heartbeat);
@@ -95,7 +95,7 @@ final class CustodianTaskScheduler {
         return context.registry().lastDuties().confirmed().isEmpty();
     }
 
-    /** The node has new final blocks. Never blocks. */
+    /** Called when new blocks are finalised. Never blocks. */
     void onFinalBlocks() {
         erasureTask.wake();
     }
@@ -126,7 +126,7 @@ final class CustodianTaskScheduler {
         return tasks.stream().flatMap(task -> task.problem().stream()).toList();
     }
 
-    /** Copies that are missing here or elsewhere, or that the ledger has lost track of. */
+    /** Returns warnings about copies missing on this or other nodes, or no longer tracked by the ledger. */
     List<String> warnings() {
         return Stream.of(
                         replicator.warnings(),

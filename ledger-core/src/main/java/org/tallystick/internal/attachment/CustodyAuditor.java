@@ -28,7 +28,7 @@ final class CustodyAuditor {
 
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(10);
 
-    /** A node that restarts more often than its interval must still audit. */
+    /** Ensures that audits run even on a node that restarts more often than the audit interval. */
     private static final Duration INITIAL_DELAY = Duration.ofMinutes(10);
 
     /** Limits the request rate to custodians that lack their copies. */
@@ -90,7 +90,7 @@ final class CustodyAuditor {
         return findings;
     }
 
-    /** Starts the work that is due, and returns. */
+    /** Starts any due work without waiting for it. */
     void dispatch() {
         unaudited.dispatch(threads, context.lease()::isCurrent, this::audit);
         findings.lastCopyOfEachClass().forEach(this::reviewClassOf);
@@ -117,7 +117,7 @@ final class CustodyAuditor {
                 && context.link().validators().size() > 1;
     }
 
-    /** Only the first attempt reads the own copy in full. */
+    /** Only the first attempt reads the local copy in full. */
     private CompletableFuture<Boolean> audit(PayerBacklog.Job job) throws IOException {
         Hash commitment = job.commitment();
         Optional<AttachmentRegistryClient.Assignment> assignment =

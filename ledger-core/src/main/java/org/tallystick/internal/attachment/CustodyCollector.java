@@ -42,7 +42,7 @@ final class CustodyCollector {
         this.verifier = verifier;
     }
 
-    /** Whether a node may copy an attachment that the register does not have yet. */
+    /** Whether a node may copy an attachment that is not yet registered. */
     boolean isOfferedTo(NodeId peer, Hash commitment) {
         ClassRules rules = openOffers.get(commitment);
         return rules != null && rules.isHeldBy(peer.key());

@@ -46,7 +46,7 @@ final class Depositor {
         this.throttle = context.limiter().newThrottle();
     }
 
-    /** The draft of a value of a Java class. */
+    /** Builds a deposit draft from a Java object. */
     static DepositDraft draftOf(Attachment.Undeposited given) throws IOException {
         Class<?> type = given.value().getClass();
         try {
@@ -134,7 +134,7 @@ final class Depositor {
                 context.link().now().plus(AttachmentsContract.DEPOSIT_TTL));
     }
 
-    /** Writes the file, and returns its deposit without signatures. */
+    /** Writes the file and returns the unsigned deposit. */
     private Deposit store(DepositTerms terms, List<Part> fields, SaltSource salts) throws IOException {
         UnreferencedDeposits.Origin origin =
                 new UnreferencedDeposits.Origin(new NodeId(context.registry().self()), terms.depositor());

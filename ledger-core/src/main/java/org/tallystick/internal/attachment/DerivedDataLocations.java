@@ -70,7 +70,7 @@ final class DerivedDataLocations {
         return stored;
     }
 
-    /** Makes sure that the file exists, so that its absence means a loss from now on. */
+    /** Ensures that the file exists, so that a missing file indicates data loss from then on. */
     synchronized void initialize() throws IOException {
         if (!stored) {
             save(ids);

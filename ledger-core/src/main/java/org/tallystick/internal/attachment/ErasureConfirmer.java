@@ -19,7 +19,7 @@ import org.tallystick.model.SafeText;
  */
 final class ErasureConfirmer {
 
-    /** A confirmation covers all earlier orders, so a limit only delays it. */
+    /** A confirmation covers all earlier orders, so rate limiting only delays it. */
     private static final int CONFIRMATION_BURST = 500;
 
     private static final Duration CONFIRMATION_INTERVAL = Duration.ofMinutes(2);
@@ -33,7 +33,7 @@ final class ErasureConfirmer {
     private final CustodianCallRateLimiter rateLimiter;
     private ChainRollbackDetector rollbackDetector; // the history that the two sequence numbers refer to
     private volatile long notifiedTurn; // the last order delivered to all listeners
-    private long settledTurn; // the last order that is confirmed or does not name this node
+    private long settledTurn; // the last order that is confirmed or does not involve this node
 
     ErasureConfirmer(CustodianContext parts, ErasureExecutor executor, List<Consumer<ErasureOrder>> listeners) {
         this.link = parts.link();
@@ -47,7 +47,7 @@ final class ErasureConfirmer {
         this.rollbackDetector = executor.progress().history();
     }
 
-    /** The number of orders that the node or its listeners have yet to carry out. Never blocks. */
+    /** Returns the number of orders not yet executed by the node or its listeners. Never blocks. */
     long openOrders() {
         long carriedOut = Math.min(executor.progress().turn(), notifiedTurn);
         return Math.max(0, registry.lastDuties().totals().turns() - carriedOut);

@@ -25,10 +25,10 @@ final class ExpiredDepositSweeper {
     private static final Duration TIME_BLOCK_INTERVAL = Duration.ofMinutes(10);
     private static final Duration PAUSE_AFTER_TIME_BLOCK = Duration.ofSeconds(1);
 
-    /** Bounds a round, so that the next erasure need not wait. */
+    /** Limits the work per round, so that the next erasure is not delayed. */
     private static final int MAX_PAGES_OF_WITHDRAWALS = 50;
 
-    /** A call that changes nothing. */
+    /** A no-op call. */
     private static final Confirm TIME_BLOCK = new Confirm(0, Hash.ZERO);
 
     private final AttachmentLink link;
@@ -42,8 +42,8 @@ final class ExpiredDepositSweeper {
     /** Withdrawn deposits, retained until their expiry because a transfer may still be in flight. Bounded by the on-chain rows. */
     private final Map<Hash, Instant> withdrawn = new HashMap<>();
 
-    private long withdrawalsRead; // the number of the last one
-    private volatile int deferredFiles; // the files that the last round would otherwise have erased
+    private long withdrawalsRead; // the number of the last withdrawal read
+    private volatile int deferredFiles; // files whose erasure the last round deferred
 
     ExpiredDepositSweeper(
             AttachmentLink link,
@@ -60,12 +60,12 @@ final class ExpiredDepositSweeper {
         this.gracePeriod = new RestoreGracePeriod(runtime::nanoTime);
     }
 
-    /** Erases nothing for an hour: the ledger may have lost the entries of some files, and a later backup may still have them. */
+    /** Suspends erasure for an hour: the ledger may have lost some files' entries, which a newer backup may still contain. */
     void startGracePeriod() {
         gracePeriod.grant();
     }
 
-    /** Reads all withdrawals again, as the node's chain has been replaced. */
+    /** Rereads all withdrawals after the node's chain has been replaced. */
     void reset() {
         withdrawalsRead = 0;
         withdrawn.clear();

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
-/** Lets the steps of a {@link CompletableFuture} throw {@link IOException}: what a step throws fails the future. */
+/** Helpers that let {@link CompletableFuture} stages throw {@link IOException}. A thrown exception fails the future. */
 final class IoFutures {
 
     private IoFutures() {}
@@ -15,7 +15,7 @@ final class IoFutures {
         CompletableFuture<R> begin() throws IOException;
     }
 
-    /** A function that may fail on the disk or with a peer. */
+    /** A function that may fail with a disk or network error. */
     interface IoFunction<T, R> {
         R apply(T value) throws IOException;
     }
@@ -33,7 +33,7 @@ final class IoFutures {
         }
     }
 
-    /** For {@code thenCompose} and {@code exceptionallyCompose}. */
+    /** Adapts a function for {@code thenCompose} and {@code exceptionallyCompose}. */
     static <T, R> Function<T, CompletableFuture<R>> step(IoFunction<T, CompletableFuture<R>> next) {
         return value -> start(() -> next.apply(value));
     }
@@ -49,7 +49,7 @@ final class IoFutures {
         };
     }
 
-    /** For {@code exceptionallyCompose}: handles failures of one type, and passes on all others. */
+    /** For {@code exceptionallyCompose}: handles failures of one type and propagates all others. */
     static <E extends Throwable, R> Function<Throwable, CompletableFuture<R>> catching(
             Class<E> type, IoFunction<E, CompletableFuture<R>> handler) {
         return failure -> type.isInstance(causeOf(failure))
@@ -57,7 +57,7 @@ final class IoFutures {
                 : CompletableFuture.failedFuture(failure);
     }
 
-    /** Runs a step for each item, each after the one before, up to the first failure. Meant for steps that really wait. */
+    /** Runs a step for each item sequentially, stopping at the first failure. Intended for steps that complete asynchronously. */
     static <T> CompletableFuture<Void> inSequence(Iterable<T> items, IoFunction<T, CompletableFuture<Void>> action) {
         CompletableFuture<Void> last = done();
         for (T item : items) {
@@ -66,12 +66,12 @@ final class IoFutures {
         return last;
     }
 
-    /** What a step has thrown, without the wrapper that a future puts around it. */
+    /** Unwraps a {@link CompletionException} to the exception that the step threw. */
     static Throwable causeOf(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
-    /** Gives a future the outcome of another, as {@code whenComplete} reports it. */
+    /** Completes a future with another future's result, as reported by {@code whenComplete}. */
     static <T> void settle(CompletableFuture<T> future, T value, Throwable failure) {
         if (failure == null) {
             future.complete(value);

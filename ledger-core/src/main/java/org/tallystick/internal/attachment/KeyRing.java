@@ -44,12 +44,12 @@ public final class KeyRing {
     private StoreLabel label = StoreLabel.NONE;
     private byte[] index = {};
     private List<byte[]> pages = List.of();
-    private boolean inDoubt; // whether the vault may have another root than that of this index
+    private boolean inDoubt; // whether the vault's root key may differ from this index's
 
     /**
-     * Reads the keys, and writes nothing. Without a root key and without attachments the ring is empty.
+     * Loads the keys without writing anything. The ring is empty if there is no root key and there are no attachments.
      *
-     * @throws IOException also if the vault and the files do not belong together
+     * @throws IOException on an I/O error, or if the vault does not match the files
      */
     public KeyRing(AttachmentStore store, KeyVault vault, Map<String, Long> existingFiles) throws IOException {
         this(store, vault);
@@ -67,7 +67,7 @@ public final class KeyRing {
         this.vault = vault;
     }
 
-    /** Makes an empty ring, and destroys whatever keys the vault and the store had. */
+    /** Creates an empty ring, destroying any existing keys in the vault and the store. */
     static KeyRing replacingLost(
             AttachmentStore store, KeyVault vault, Map<String, Long> existingFiles, StoreLabel label)
             throws IOException {
@@ -108,7 +108,7 @@ public final class KeyRing {
         }
     }
 
-    /** The vault or the store has disappeared, or has been exchanged, since it was opened. */
+    /** Thrown if the vault or store has disappeared or been swapped since it was opened. */
     static final class VolumeChangedException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -131,7 +131,7 @@ public final class KeyRing {
         }
     }
 
-    /** Throws unless the vault also still has this ring's root. */
+    /** Like {@link #requireVolume}, but also checks that the vault still has this ring's root key. */
     void requirePresent() throws IOException {
         requireVolume();
         if (!MessageDigest.isEqual(vault.root().orElse(new byte[0]), root.orElse(new byte[0]))) {
@@ -144,7 +144,7 @@ public final class KeyRing {
         return label;
     }
 
-    /** Replaces the label, and the root key with it. */
+    /** Replaces the label and rotates the root key. */
     void relabel(StoreLabel next) throws IOException {
         rotate(new BitSet(), next);
     }
@@ -181,7 +181,7 @@ public final class KeyRing {
                 .put(nextLabel.encode())
                 .put(nextIndex)
                 .array());
-        requirePresent(); // or the new files may have gone to another volume
+        requirePresent(); // otherwise the new files may be on a different volume
         commit(nextRoot, nextLabel, nextIndex, next);
     }
 
@@ -208,7 +208,7 @@ public final class KeyRing {
         files.keySet().removeAll(old);
     }
 
-    /** Writes a file under a new key, and returns that. */
+    /** Writes a file encrypted with a new key, and returns the key. */
     private byte[] write(byte[] plain) throws IOException {
         byte[] key = AesGcm.random(KEY);
         files.put(name(key), (long) plain.length + AesGcm.OVERHEAD);

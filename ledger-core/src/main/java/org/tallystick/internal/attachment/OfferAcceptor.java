@@ -39,7 +39,7 @@ final class OfferAcceptor {
         this.unreferenced = unreferenced;
     }
 
-    /** Completes with this node's signature of custody, when its copy is durable. */
+    /** Completes with this node's custody signature once its copy is durable. */
     CompletableFuture<Bytes> accept(NodeId from, Deposit deposit, TransferLimiter.Throttle throttle) {
         return consent.awaitRules(deposit.terms().dataClass(), rules -> haveBothConsented(rules, from))
                 .thenCompose(step(rules -> {

@@ -34,10 +34,10 @@ final class PayerBacklog {
 
     private static final Duration OVERDUE_THRESHOLD = Duration.ofSeconds(5);
 
-    /** An attachment in a queue; {@code dueAt} is in nanoseconds. */
+    /** A queued attachment; {@code dueAt} is in nanoseconds. */
     record Job(String payer, Hash commitment, long dueAt, int failures) {}
 
-    /** The work for one attachment. */
+    /** Processes one attachment. */
     interface Attempt {
         /** Completes with whether the job is finished. Unfinished and failed jobs are retried with backoff. */
         CompletableFuture<Boolean> run(Job job) throws IOException;
@@ -122,10 +122,10 @@ final class PayerBacklog {
     }
 
     /**
-     * Starts a worker for each queue that has a job due and no worker.
+     * Starts a worker for each queue that has a due job and no worker.
      *
-     * @param threads must run tasks side by side when they block
-     * @param mayWork asked before each job; false ends the worker
+     * @param threads must run blocking tasks concurrently
+     * @param mayWork checked before each job; false stops the worker
      */
     void dispatch(Executor threads, BooleanSupplier mayWork, Attempt attempt) {
         for (Partition partition : claimDuePartitions()) {
@@ -145,7 +145,7 @@ final class PayerBacklog {
         partition.hasWorker = false;
     }
 
-    /** Does the next job of a queue, and then hands the one after it to a new task. */
+    /** Runs a queue's next job, then submits a new task for the following one. */
     private void work(Partition partition, Executor threads, BooleanSupplier mayWork, Attempt attempt) {
         IoFutures.start(() -> doNextJob(partition, mayWork, attempt)).whenComplete((hasWorked, failure) -> {
             if (failure == null && hasWorked) {

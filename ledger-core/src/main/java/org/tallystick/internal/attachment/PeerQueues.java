@@ -66,7 +66,7 @@ final class PeerQueues {
         return true;
     }
 
-    /** Drops the empty queues, and with their requests those of nodes that the ledger no longer knows. */
+    /** Evicts empty queues, and the queues (including pending requests) of nodes no longer listed on the ledger. */
     private void evictUnusedQueues() {
         queues.forEach((source, queue) -> queue.isDropped = queue.waiting.get() == 0
                 || source.node().filter(isKnown.negate()).isPresent());

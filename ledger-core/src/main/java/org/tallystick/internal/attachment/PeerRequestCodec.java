@@ -19,7 +19,7 @@ import org.tallystick.model.TransactionSignature;
 /** Wire encoding of requests between custodians and of chunk responses. Stateless. */
 final class PeerRequestCodec {
 
-    /** The first capacity of a buffer for a request, in bytes. */
+    /** The initial request buffer capacity, in bytes. */
     static final int INITIAL_BUFFER_SIZE = 256;
 
     private static final int OFFER = 1;
@@ -29,7 +29,7 @@ final class PeerRequestCodec {
     private static final int MAX_PURPOSE_BYTES = 32;
     private static final int SIGNATURE_BYTES = 64;
 
-    /** Leaves room for the manifest beside the largest fields. */
+    /** Allows for the manifest in addition to maximum-size fields. */
     private static final int MAX_TOTAL_BYTES = 2 * LedgerAttachments.MAX_BYTES;
 
     /** An offer is encoded as the contract's registration call, which contains a deposit. */
@@ -85,7 +85,7 @@ final class PeerRequestCodec {
         throw new MalformedException("no offer");
     }
 
-    /** Ignores signatures beyond the number of keys that an account can have, so that they cost no verification. */
+    /** Ignores signatures beyond the maximum number of keys per account, to bound the verification cost. */
     private static ReadTicket readTicket(CanonicalReader in) throws MalformedException {
         return new ReadTicket(
                 new AccountId(in.hash("reader")),

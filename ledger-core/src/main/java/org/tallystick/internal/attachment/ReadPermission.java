@@ -15,7 +15,7 @@ final class ReadPermission {
 
     private static final Duration VALID_FOR = Duration.ofSeconds(1);
 
-    /** The head and the time, in nanoseconds, before the register last granted the right. */
+    /** The head and time (in nanoseconds) sampled before the registry last granted access. */
     private record Granted(Hash head, long at) {}
 
     private final CustodianContext context;
@@ -24,7 +24,7 @@ final class ReadPermission {
     private final String purpose;
     private volatile Granted granted;
 
-    /** Throws {@link RevertedException} unless the account has the right now. */
+    /** Throws {@link RevertedException} unless the account currently has read access. */
     ReadPermission(CustodianContext context, Hash commitment, AccountId reader, String purpose) {
         this.context = context;
         this.reader = reader;
@@ -37,7 +37,7 @@ final class ReadPermission {
         return new Granted(context.link().head().hash(), context.runtime().nanoTime());
     }
 
-    /** The entry when the right was first granted. */
+    /** Returns the entry as it was when access was first granted. */
     Registration entry() {
         return entry;
     }

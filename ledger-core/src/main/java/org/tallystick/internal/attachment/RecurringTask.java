@@ -31,7 +31,7 @@ final class RecurringTask {
     private final Executor thread;
     private final IoFutures.AsyncOperation<Void> round;
     private volatile Optional<String> problem = Optional.empty();
-    private boolean busy; // in a round or its pause; guarded by this, as what follows
+    private boolean busy; // in a round or the delay after it; guarded by this, as are the fields below
     private boolean requested;
     private int lostCalls; // consecutive rounds that ended with a lost call
 
@@ -49,7 +49,7 @@ final class RecurringTask {
         this.round = round;
     }
 
-    /** Asks for a round. Never blocks. */
+    /** Requests a round. Never blocks. */
     synchronized void wake() {
         requested = busy;
         if (!busy) {
@@ -99,7 +99,7 @@ final class RecurringTask {
         }
     }
 
-    /** Why the last round failed, in sentences for the operator; empty if it did not. */
+    /** Returns an operator-facing description of the last round's failure; empty if it did not fail. */
     Optional<String> problem() {
         return problem;
     }

@@ -98,7 +98,7 @@ final class RemoteChunks {
         return fetch(index).thenAccept(chunk -> cache.put(index, chunk));
     }
 
-    /** Fetches and keeps the chunks that hold the manifest, and checks the manifest against the commitment. */
+    /** Fetches and caches the manifest chunks, and verifies the manifest against the commitment. */
     CompletableFuture<AttachmentContent> manifest() {
         return fetch(Chunk.LAST)
                 .thenCompose(last -> {

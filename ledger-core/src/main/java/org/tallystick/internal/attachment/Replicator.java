@@ -60,12 +60,12 @@ final class Replicator {
         missing.clear();
     }
 
-    /** The number of attachments that wait to be fetched. */
+    /** Returns the number of attachments waiting to be fetched. */
     int missing() {
         return missing.size();
     }
 
-    /** Starts the work that is due, and returns. */
+    /** Starts any due work without waiting for it. */
     void dispatch() {
         for (Hash commitment : context.files().corrupt()) {
             context.registry().assignment(commitment).ifPresent(assignment -> addMissing(assignment.entry()));

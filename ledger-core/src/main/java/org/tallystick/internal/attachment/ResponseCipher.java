@@ -21,7 +21,7 @@ import org.tallystick.model.Hash;
  */
 final class ResponseCipher {
 
-    /** The bytes of an uncompressed point on P-256. */
+    /** The size of an uncompressed P-256 point, in bytes. */
     static final int POINT_SIZE = 65;
 
     static final Duration KEY_LIFETIME = Duration.ofMinutes(1);
@@ -41,7 +41,8 @@ final class ResponseCipher {
 
     private final Hash chainId;
     private final LongSupplier nanoTime;
-    private final Map<Bytes, Outbound> outbound = new HashMap<>(); // by recipient; guarded by this, as what follows
+    // by recipient; guarded by this, as are the fields below
+    private final Map<Bytes, Outbound> outbound = new HashMap<>();
     private final Map<Inbound, Bytes> inbound = new HashMap<>();
     private Optional<Recipient> own = Optional.empty();
     private long renewedAt;
@@ -105,7 +106,7 @@ final class ResponseCipher {
         return new Outbound(Bytes.wrap(encapsulationAndKey[0]), Bytes.wrap(encapsulationAndKey[1]));
     }
 
-    /** Empty unless the bytes were sealed to this recipient, for the request with this number. */
+    /** Decrypts a response; empty unless it was encrypted for this recipient and request number. */
     Optional<Bytes> open(Recipient recipient, long number, Bytes sealed) {
         CanonicalReader in = CanonicalReader.of(sealed);
         try {

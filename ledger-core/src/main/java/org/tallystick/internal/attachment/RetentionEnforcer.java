@@ -31,9 +31,9 @@ final class RetentionEnforcer {
     private final AttachmentAccessLog log;
     private final Map<String, CustodianCallRateLimiter> foreignExpiries = new HashMap<>(); // by organisation
     private final RestoreGracePeriod gracePeriod;
-    private volatile List<String> deferred = List.of(); // the organisations whose erasures the last round has held back
+    private volatile List<String> deferred = List.of(); // organisations whose erasures the last round deferred
     private ChainRollbackDetector rollbackDetector;
-    private long anchoredDay; // the last day whose root that history has
+    private long anchoredDay; // the last day whose root is anchored in that history
 
     RetentionEnforcer(CustodianContext parts) {
         this.link = parts.link();

@@ -8,13 +8,13 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Draws the random values on which the ledger's bytes depend: the salts of fields, and the id of a store. The simulator seeds
- * them, so that a run can be replayed. Keys and nonces never come from here.
+ * Generates the random values that affect on-chain data: field salts and store ids. The simulator seeds it so that runs can be
+ * replayed. Never used for keys or nonces.
  */
 @FunctionalInterface
 public interface SaltSource {
 
-    /** The only source for real data. */
+    /** The only source suitable for production data. */
     SaltSource SECURE = () -> Hash.of(AesGcm.random(Hash.SIZE));
 
     Hash next();

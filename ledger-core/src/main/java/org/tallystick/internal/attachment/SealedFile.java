@@ -27,14 +27,14 @@ record SealedFile(Hash commitment, int slot, long validUntil, String keyMark, St
 
     private static final int KEY_MARK_DIGITS = 16;
 
-    /** Keeps a time that another node has chosen within the digits that a name has for it. */
+    /** Caps a timestamp supplied by another node so that it fits the digits available in a file name. */
     private static final long MAX_MILLIS = 1L << 50;
 
     private static final Pattern NAME = Pattern.compile(PREFIX
             + "(?<commitment>[0-9a-f]{64})-(?<slot>[0-9]{1,7})-(?<validUntil>[0-9]{1,18})"
             + "-(?<keyMark>[0-9a-f]{16})-(?<payer>[0-9a-f]{16})");
 
-    /** Empty if the name is not that of an attachment. */
+    /** Parses a file name; empty if it is not an attachment file name. */
     static Optional<SealedFile> named(String name, long size) {
         Matcher fields = NAME.matcher(name);
         if (!fields.matches()) {

@@ -40,7 +40,7 @@ public final class SealedFiles {
     private final BitSet dirty = new BitSet();
     private final Set<String> orphans = new HashSet<>(); // files in dirty slots
 
-    /** Writes the plain bytes of an attachment. */
+    /** Writes an attachment's plaintext. */
     public interface PlainWriter {
         AttachmentContent writeTo(OutputStream out) throws IOException;
     }
@@ -75,15 +75,15 @@ public final class SealedFiles {
                 store.delete(List.of(name));
             }
         }
-        // A crash may have cut a write short in any free slot.
+        // A crash may have interrupted a write in any free slot.
         IntStream.range(0, ring.size()).filter(slot -> !taken.get(slot)).forEach(this::markDirty);
         erase(List.of());
-        if (marker.held() > held.size()) { // as when all keys were lost
+        if (marker.held() > held.size()) { // e.g. after all keys were lost
             marker.keepsOnly(held.size());
         }
     }
 
-    /** A file whose key has been destroyed must not touch its slot, which another may have by now. */
+    /** A file whose key was destroyed must not affect its slot, which may have been reused. */
     private void adopt(SealedFile file) throws IOException {
         boolean hasKey = file.slot() < ring.size() && file.keyMark().equals(keyMark(file.slot()));
         if (hasKey && !hasVerifiedCopy(file.commitment())) {
@@ -163,7 +163,7 @@ public final class SealedFiles {
         add(file);
     }
 
-    /** A file that is being written, with what it has taken so far. */
+    /** A file being written, and the resources it has acquired so far. */
     private final class NewFile implements AttachmentStore.FileContent {
 
         private static final int NO_SLOT = -1;
@@ -174,7 +174,7 @@ public final class SealedFiles {
         private final PlainWriter plain;
         private int slot = NO_SLOT;
         private long chargedBytes = VolumeQuotas.BLOCK;
-        private AttachmentContent content; // null until all bytes have been written, as the file
+        private AttachmentContent content; // null until fully written, as is the file
         private SealedFile file;
 
         NewFile(String payer, Instant validUntil, Runnable beforeChunk, PlainWriter plain) {
@@ -305,7 +305,7 @@ public final class SealedFiles {
         }
     }
 
-    /** Destroys the keys of attachments, and those of failed writes; then removes their files. After an exception, call it again. */
+    /** Destroys the keys of the given attachments and of failed writes, then deletes their files. Retry after an exception. */
     public synchronized void erase(Collection<Hash> commitments) throws IOException {
         for (Hash commitment : commitments) {
             Optional.ofNullable(held.remove(commitment)).ifPresent(this::discard);
@@ -344,12 +344,12 @@ public final class SealedFiles {
         return held.containsKey(commitment) && !corrupt.contains(commitment);
     }
 
-    /** The size of all files together. */
+    /** Returns the total size of all files. */
     long bytes() {
         return bytes.get();
     }
 
-    /** The number of files that have been stored since this was opened. */
+    /** Returns the number of files stored since opening. */
     long written() {
         return written.get();
     }

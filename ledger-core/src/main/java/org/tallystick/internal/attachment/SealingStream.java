@@ -8,7 +8,7 @@ import org.tallystick.internal.crypto.AesGcm;
 /** Output stream that encrypts in chunks, with the chunk number as associated data. Not thread-safe. */
 final class SealingStream extends OutputStream {
 
-    /** Lets a chunk with a number of encrypted bytes be written, or throws. */
+    /** Admits a chunk of the given encrypted size for writing, or throws. */
     interface AdmissionCheck {
         void admit(int sealedSize) throws IOException;
     }

@@ -18,7 +18,7 @@ record StoreLabel(Hash owner, StoreMark mark, boolean lossDeclared) {
     static final StoreLabel NONE = new StoreLabel(Hash.ZERO, StoreMark.NONE, false);
     static final int SIZE = 2 * Hash.SIZE + Long.BYTES + 1;
 
-    /** The owner of the stores of a node on a chain. */
+    /** Derives the owner id of a node's stores on a chain. */
     static Hash ownerOf(Hash chainId, PublicKey node) {
         return Sha256.hash(
                 new CanonicalWriter(SIZE).hash(chainId).publicKey(node).toArray());
@@ -37,7 +37,7 @@ record StoreLabel(Hash owner, StoreMark mark, boolean lossDeclared) {
         return mark.equals(StoreMark.NONE);
     }
 
-    /** The label that follows, once the ledger has accepted this one. */
+    /** Returns the next label, for use once the ledger has accepted this one. */
     StoreLabel next(Hash ofNode, SaltSource ids) {
         StoreMark next = isNone() ? firstMark(ids) : new StoreMark(mark.id(), mark.generation() + 1);
         return new StoreLabel(ofNode, next, false);

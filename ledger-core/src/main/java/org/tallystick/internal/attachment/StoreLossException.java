@@ -37,7 +37,7 @@ final class StoreLossException extends IOException {
                 "the ledger has recorded another or a newer store of attachments for this node than it has", recorded);
     }
 
-    /** The node has stored a file that this copy of its store lacks. */
+    /** This copy of the store lacks a file that the node previously stored. */
     static StoreLossException olderCopyOf(StoreMark store) {
         return new StoreLossException("this is an older copy of the node's attachments, without its last files", store);
     }

@@ -40,7 +40,7 @@ final class SubjectAccess {
         this.context = context;
     }
 
-    /** In the order of the entries. */
+    /** Returns the results in entry order. */
     CompletableFuture<List<Holding>> holdings(List<Registration> entries) throws IOException {
         Map<LogRequest, List<Hash>> wanted = new LinkedHashMap<>();
         for (Registration entry : entries) {

@@ -25,7 +25,7 @@ final class TransferLimiter {
         this.runtime = runtime;
     }
 
-    /** To be called each second, with the number of all final transactions so far that registered no attachment. */
+    /** Call once per second with the cumulative count of finalised transactions that did not register an attachment. */
     void observe(long otherTransactions) {
         busy = otherTransactions - transactionsBefore > BUSY_THRESHOLD_TPS;
         transactionsBefore = otherTransactions;

@@ -28,15 +28,15 @@ final class UnreferencedDeposits {
 
     private static final long MAX_BYTES_PER_ACCOUNT = 128L << 20;
 
-    /** A node's quota is that of this many accounts. */
+    /** A node's quota, as a multiple of the per-account quota. */
     private static final int ACCOUNT_QUOTAS_PER_NODE = 8;
 
-    /** The account that made a deposit, and the node through which it did. */
+    /** The depositing account and the node it used. */
     record Origin(NodeId node, AccountId sender) {}
 
     private final SealedFiles files;
 
-    /** By commitment. A file that {@link #addAllFiles} found has no known origin, and counts against no quota. */
+    /** Keyed by commitment. Files found by {@link #addAllFiles} have no known origin and do not count against any quota. */
     private final Map<Hash, Optional<Origin>> origins = new ConcurrentHashMap<>();
 
     UnreferencedDeposits(SealedFiles files) {

@@ -41,7 +41,7 @@ final class VolumeMarker {
 
     private final AttachmentStore volume;
     private final VolumeMarkerRecord markerRecord;
-    private long files; // as the volume counts them; guarded by this, as what follows
+    private long files; // the count recorded on the volume; guarded by this, as are the fields below
     private long held;
     private Watermark watermark;
 
@@ -61,12 +61,12 @@ final class VolumeMarker {
         return ByteBuffer.wrap(volume.read(COUNTER, 0, Long.BYTES)).getLong();
     }
 
-    /** Whether the store with this id has had more files than the volume counts. */
+    /** Whether the given store's file count was ever higher than the count on the volume. */
     synchronized boolean missesFiles(Hash store) {
         return watermark.store().equals(store) && watermark.files() > files;
     }
 
-    /** Whether the store with this id has had a reading that the log lacks. */
+    /** Whether the log is missing a read previously recorded for the given store. */
     synchronized boolean missesReadings(Hash store, AttachmentAccessLog log) {
         return watermark.store().equals(store) && watermark.lines() > log.linesOf(watermark.day());
     }
@@ -91,7 +91,7 @@ final class VolumeMarker {
         }
     }
 
-    /** The number of attachments that the volume has by its own count; after a crash it may have more. */
+    /** Returns the attachment count recorded on the volume; the actual number may be higher after a crash. */
     synchronized long held() {
         return held;
     }
@@ -121,7 +121,7 @@ final class VolumeMarker {
         persist(new Watermark(watermark.store(), watermark.files(), day, lines));
     }
 
-    /** Readings before a day are about to be removed, or have been declared lost. */
+    /** Called when the reads logged before a day are about to be deleted or have been declared lost. */
     synchronized void discardReadingsBefore(long day) throws IOException {
         if (watermark.lines() > 0 && watermark.day() < day) {
             readingLogged(0, 0);

@@ -25,7 +25,7 @@ final class VolumeQuotas {
     /** Per-file overhead, because file systems allocate whole blocks. */
     static final int BLOCK = 4 << 10;
 
-    /** File systems commonly have one inode for this many bytes. */
+    /** A typical file system's bytes-per-inode ratio. */
     private static final int BYTES_PER_INODE = 16 << 10;
 
     private static final int TAG_DIGITS = 16;
@@ -40,7 +40,7 @@ final class VolumeQuotas {
 
     private final AttachmentStore store;
     private final Set<String> rejected = new ConcurrentSkipListSet<>(); // by name
-    private final Map<String, Usage> used = new HashMap<>(); // by tag; guarded by this, as what follows
+    private final Map<String, Usage> used = new HashMap<>(); // by tag; guarded by this, as are the fields below
     private Set<String> consented = Set.of();
 
     VolumeQuotas(AttachmentStore store) {

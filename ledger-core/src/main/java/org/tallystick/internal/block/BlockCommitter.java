@@ -44,7 +44,7 @@ public final class BlockCommitter {
     private static final Set<String> EXEMPTING_CONTRACTS =
             Set.of(GovernanceContract.ID.name(), RegistryContract.ID.name(), AccountsContract.ID.name());
 
-    /** Newly final blocks, oldest first, with the certificate of the last. */
+    /** Newly finalized blocks, oldest first, and the last block's certificate. */
     public record Step(List<BlockState> blocks, Bytes certificate) {
         public BlockState last() {
             return blocks.get(blocks.size() - 1);
@@ -83,7 +83,7 @@ public final class BlockCommitter {
         listeners.add(listener);
     }
 
-    /** Adds an action that runs on the ledger thread after a snapshot was installed. */
+    /** Registers a callback to run on the ledger thread after a snapshot is installed. */
     public void onInstalled(Runnable action) {
         snapshotListeners.add(action);
     }
@@ -100,7 +100,7 @@ public final class BlockCommitter {
                                 "its sequence number was used in blocks that this node skipped; query a node that stores"
                                         + " them for the outcome of this transaction")));
         mempool.dropExpired(head.header().timestamp()).forEach(this::drop);
-        admission.dropDisallowed(); // epochs may have ended meanwhile
+        admission.dropDisallowed(); // the snapshot may have skipped epochs
         mempool.dropUnauthorized(account -> true, head).forEach(this::drop);
         admission.dropOverQuota(List.of());
         admission.dropUnpayable(List.of());

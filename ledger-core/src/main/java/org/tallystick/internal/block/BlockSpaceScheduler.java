@@ -64,7 +64,7 @@ final class BlockSpaceScheduler {
         }
     }
 
-    /** The transaction to try next; null when the block should end. */
+    /** Returns the next transaction to try, or null if the block is complete. */
     EncodedTransaction next() {
         if (current != null) {
             queue.add(current);

@@ -30,9 +30,9 @@ public final class CertifiedBlockImporter implements BlockImporter {
     private final BlockCommitter committer;
     private final GovernanceRecovery recoverer;
     private final LedgerThread thread;
-    private final Queue<Part> waiting = new ArrayDeque<>(); // on the ledger thread
+    private final Queue<Part> waiting = new ArrayDeque<>(); // confined to the ledger thread
     private boolean executing; // on the ledger thread; true while a part is executing or waiting to be written
-    private Hash beingWritten = Hash.ZERO; // on the ledger thread
+    private Hash beingWritten = Hash.ZERO; // confined to the ledger thread
 
     /** Blocks finalized by one certificate. */
     private record Part(List<ProposedBlock> blocks, Bytes certificate, Consumer<Result> done) {
@@ -82,7 +82,8 @@ public final class CertifiedBlockImporter implements BlockImporter {
     @Override
     public void install(Snapshot snapshot, List<TriePrefix> prefixes, Consumer<Result> done) {
         processor.onLedgerThread(() -> {
-            if (snapshot.header().height() > chain.head().height()) { // else blocks were found meanwhile
+            // otherwise the chain has caught up in the meantime
+            if (snapshot.header().height() > chain.head().height()) {
                 committer.install(snapshot, prefixes);
             }
             done.accept(new Result.Done());

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Distributes signature checks over several threads, and reports the joint result once, on the last thread. */
+/** Verifies signatures in parallel and reports the combined result once, on the last thread to finish. */
 public record ParallelSignatureVerifier(Executor workers, int parallelism) {
     /** Smaller batches are not worth a separate task. */
     private static final int MIN_SIZE = 8;

@@ -33,7 +33,7 @@ final class BlockHashes {
         corruptionListener = listener;
     }
 
-    /** The hash of a block below the last final one; throws CORRUPT when it is unknown. */
+    /** Returns the hash of a block below the chain head; throws CORRUPT if it is unknown. */
     Hash at(long height) {
         Optional<Hash> own = ofHeader(height, HeaderCodec::hash);
         Optional<Hash> above = ofHeader(height + 1, BlockHeader::parent);

@@ -87,7 +87,7 @@ public record BlockRecordChecker(
         return new Examination(height, expected, other).run(withBody);
     }
 
-    /** The header at a height, if it matches the index of hashes. */
+    /** Returns the header at a height if it matches the block hash index. */
     public Optional<BlockHeader> indexedHeader(long height) {
         return new Examination(height, Optional.empty(), Optional.empty()).storedHeader();
     }
@@ -261,7 +261,7 @@ public record BlockRecordChecker(
             boolean intact;
             try {
                 byte[] stored = store.get(ColumnFamily.CERTIFICATES, key);
-                if (stored == null) { // not every block has one here
+                if (stored == null) { // not stored for every block
                     other.ifPresent(found -> changes.put(ColumnFamily.CERTIFICATES, key, found.toArray()));
                 }
                 intact = stored == null

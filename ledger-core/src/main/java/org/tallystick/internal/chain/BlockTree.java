@@ -15,7 +15,7 @@ import org.tallystick.model.Hash;
  * itself. Thread-safe.
  */
 public final class BlockTree {
-    /** A block; {@code above} counts the transactions in it and in its ancestors that are not final. */
+    /** A block in the tree; {@code above} counts its transactions plus those of its non-final ancestors. */
     private record TreeEntry(BlockState state, int above) {}
 
     private final Map<Hash, TreeEntry> byHash = new ConcurrentHashMap<>();
@@ -26,7 +26,7 @@ public final class BlockTree {
         this.chain = chain;
     }
 
-    /** An executed block, or the last final one. */
+    /** Looks up an executed block or the last final block by hash. */
     public Optional<BlockState> find(Hash hash) {
         BlockState head = chain.head();
         return head.hash().equals(hash)
@@ -57,7 +57,7 @@ public final class BlockTree {
         return inBlocks;
     }
 
-    /** Removes final blocks and those that do not descend from the last; returns the latter, lowest first. */
+    /** Removes final blocks and blocks that do not descend from the head; returns the latter by ascending height. */
     public List<BlockState> prune(BlockState head) {
         List<BlockState> gone = new ArrayList<>();
         Set<Hash> kept = new HashSet<>();
@@ -69,10 +69,10 @@ public final class BlockTree {
         for (BlockState state : ascending) {
             if (state.height() > head.height() && kept.contains(state.header().parent())) {
                 kept.add(state.hash());
-                insert(state); // after its parent, which has fewer below it now
+                insert(state); // reinsert after its parent, whose count has decreased
             } else {
                 byHash.remove(state.hash());
-                if (state.parent() != null) { // else it is final itself
+                if (state.parent() != null) { // otherwise the block itself is final
                     gone.add(state);
                 }
             }
@@ -81,7 +81,7 @@ public final class BlockTree {
         return gone;
     }
 
-    /** Removes a block; nothing may be built on it any more. */
+    /** Removes a block, which must not be built on afterwards. */
     public Optional<BlockState> remove(Hash hash) {
         Optional<BlockState> removed = Optional.ofNullable(byHash.remove(hash)).map(TreeEntry::state);
         inBlocks = maxBranchTransactions();

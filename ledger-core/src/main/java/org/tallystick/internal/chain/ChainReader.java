@@ -134,7 +134,7 @@ public record ChainReader(StoreReader store) {
                 .or(() -> linkedHeader(height + 1).map(BlockHeader::parent));
     }
 
-    /** The header at a height, unless it came as a step in the proof of a snapshot and no block above it confirms it. */
+    /** Returns the header at a height, unless it came from a snapshot proof step and no later block confirms it. */
     private Optional<BlockHeader> linkedHeader(long height) {
         Optional<BlockHeader> own = header(height);
         Optional<BlockHeader> confirmingHeader = own;

@@ -17,12 +17,12 @@ import org.tallystick.spi.storage.LedgerStore;
  * @param lowest the lowest height whose post-state is readable
  */
 public record ChainView(LedgerStore.Snapshot snapshot, BlockState head, long lowest) implements AutoCloseable {
-    /** Reads a state value as it is after the last final block. */
+    /** Reads a state value as of the last final block. */
     public Bytes state(HashedKey key) {
         return StateRows.read(snapshot, key);
     }
 
-    /** The state as it was after a block, from {@link #lowest} to that of {@link #head}. */
+    /** Returns the state as of a height between {@link #lowest} and {@link #head}. */
     public StateReads stateAt(long height) {
         if (height < lowest || height > head.height()) {
             throw new IllegalArgumentException(
@@ -37,7 +37,7 @@ public record ChainView(LedgerStore.Snapshot snapshot, BlockState head, long low
         };
     }
 
-    /** The header of a block whose state can be read here. */
+    /** Returns the header of a block whose state is available in this view. */
     public BlockHeader header(long height) {
         return new ChainReader(snapshot)
                 .header(height)

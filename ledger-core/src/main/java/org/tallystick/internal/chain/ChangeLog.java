@@ -75,7 +75,7 @@ final class ChangeLog {
         bytes += row.bytes();
     }
 
-    /** The changes of a block and of its stored ancestors down to the first gap, the oldest first. */
+    /** Returns the changes of a block and its contiguous stored ancestors, oldest first. */
     List<BlockChanges> upTo(BlockRef head) {
         Deque<BlockChanges> found = new ArrayDeque<>();
         Optional<BlockChanges> next = read(head.height(), head.hash());

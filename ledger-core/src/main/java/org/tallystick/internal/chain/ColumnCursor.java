@@ -12,7 +12,7 @@ import org.tallystick.spi.storage.StoreReader;
 final class ColumnCursor {
     private static final int PAGE = 4_096;
 
-    /** A page ends with the record that reaches this size. */
+    /** Soft page size limit: the record that reaches it is the last in the page. */
     private static final long BYTES_PER_PAGE = 1 << 20;
 
     private final StoreReader store;

@@ -59,7 +59,7 @@ final class Columns {
                     .toArray();
         }
 
-        /** Throws {@link IllegalArgumentException}, too, when the history cannot be read. */
+        /** Also throws {@link IllegalArgumentException} if the history is unreadable. */
         static Head decode(byte[] value) throws MalformedException {
             return CanonicalReader.whole(
                     Bytes.wrap(value),

@@ -30,7 +30,7 @@ final class EpochRecords {
         this.expectedHash = last.nextConfigHash();
     }
 
-    /** The configuration, if it is here. Reads those of later epochs, which are few. */
+    /** Finds the configuration if it is stored locally. Scans the later epochs, of which there are few. */
     Optional<LedgerConfig> find() {
         if (isExpected(current)) {
             return Optional.of(current);

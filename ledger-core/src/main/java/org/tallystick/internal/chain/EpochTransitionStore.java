@@ -55,7 +55,7 @@ final class EpochTransitionStore {
                         .findFirst();
     }
 
-    /** The steps from an epoch to that of an attested block; empty when some are not known, or it is older. */
+    /** Returns the transitions from an epoch to an attested block's epoch; empty if any is missing or the block is older. */
     static Optional<List<EpochTransition>> between(StoreReader store, long sinceEpoch, BlockHeader attested) {
         ChainReader reader = new ChainReader(store);
         List<EpochTransition> steps = new ArrayList<>();
@@ -78,7 +78,7 @@ final class EpochTransitionStore {
         return Optional.empty();
     }
 
-    /** The configuration that follows the last block of an epoch, if it can be read; nothing for one that ends none. */
+    /** Returns the configuration following an epoch's last block; empty if unreadable or the block does not end an epoch. */
     static Optional<LedgerConfig> after(StoreReader store, BlockHeader last) {
         if (last.configHash().equals(last.nextConfigHash())) {
             return Optional.empty();

@@ -45,7 +45,7 @@ import org.tallystick.spi.storage.WriteBatch;
 
 /** The finalized blockchain on disk, and its latest state. A single thread extends it; any thread may read the head. */
 public final class FinalChain {
-    /** The layout of the records in the store. */
+    /** The version of the store's record layout. */
     public static final int SCHEMA_VERSION = 3;
 
     /** The state cache uses a sixteenth of the heap, clamped to these bounds. */
@@ -103,11 +103,12 @@ public final class FinalChain {
     }
 
     /**
-     * {@link #open(LedgerStore, Genesis, Retention)}.
+     * Like {@link #open(LedgerStore, Genesis, Retention)}, with additional options.
      *
-     * @param helper may do part of the work on large blocks; see {@link BucketTrie#open(StoreReader, long, Executor)}
-     * @param salt of {@link org.tallystick.internal.index.HashIndex}
-     * @param logsChanges whether to store what the last blocks changed, for {@link #loggedChanges}
+     * @param helper an executor that may share the work on large blocks; see
+     *     {@link BucketTrie#open(StoreReader, long, Executor)}
+     * @param salt the salt for {@link org.tallystick.internal.index.HashIndex}
+     * @param logsChanges whether to store the state changes of recent blocks, for {@link #loggedChanges}
      */
     public static FinalChain open(
             LedgerStore store, Genesis genesis, Retention retention, Executor helper, int salt, boolean logsChanges) {
@@ -299,7 +300,7 @@ public final class FinalChain {
         return genesis.governance().isPresent();
     }
 
-    /** The last final block and the state after it. */
+    /** Returns the last final block and its post-state. */
     public BlockState head() {
         return head;
     }

@@ -48,7 +48,7 @@ import org.tallystick.model.SignatureScheme;
 public final class GenesisState {
     private GenesisState() {}
 
-    /** The schema of a listed contract; empty for one without records. */
+    /** Returns a genesis contract's schema; empty if the contract is not record-based. */
     public static Bytes schema(ContractRef listed) {
         return listed.schema().size() > 0 ? listed.schema() : BuiltInContracts.schema(listed.id());
     }

@@ -36,7 +36,7 @@ public final class HistoryCheck {
         return tree.size();
     }
 
-    /** Checks some more blocks, and returns the changes that repair their part of the tree. */
+    /** Checks the next batch of blocks, and returns the writes that repair their part of the tree. */
     public WriteBatch next(int blocks) {
         WriteBatch changes = new WriteBatch();
         for (int i = 0; i < blocks && !finished; i++) {

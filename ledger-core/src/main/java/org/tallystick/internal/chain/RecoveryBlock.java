@@ -40,7 +40,7 @@ import org.tallystick.spi.consensus.EpochInfo;
 public final class RecoveryBlock {
     private RecoveryBlock() {}
 
-    /** Whether a header is that of such a block. */
+    /** Whether the header belongs to a recovery block. */
     public static boolean isRecovery(BlockHeader header) {
         return RecoveryCertificate.isRecoveryBlock(header);
     }
@@ -122,7 +122,7 @@ public final class RecoveryBlock {
                 GovernanceContract.ID,
                 GovernanceState.of(parent.epochInfo().config(), change));
         HashedKey powers = HashedKey.of(StateKey.of(GovernanceContract.ID, GovernanceState.POWERS));
-        if (parent.get(powers) != null) { // perhaps those of a change that the recovery replaces
+        if (parent.get(powers) != null) { // possibly left by a change that this recovery supersedes
             changes.putIfAbsent(powers, Optional.empty());
         }
         BlockState.Executed executed = new BlockState.Executed(

@@ -31,13 +31,13 @@ public record Snapshot(
         MerkleFrontier history,
         List<BlockHeader> below,
         List<EpochTransition> steps) {
-    /** The number of headers below the block in a snapshot. */
+    /** The number of ancestor headers included in a snapshot. */
     public static final int HEADERS_BELOW = 256;
 
     private static final int MAX_HEADER = 4 << 10;
     private static final int MAX_CERTIFICATE = 16 << 20;
 
-    /** Checks that history, headers and steps are those that the header states, and copies the lists. */
+    /** Validates the history, headers and steps against the header, and copies the lists. */
     public Snapshot {
         steps = List.copyOf(steps);
         below = List.copyOf(below);

@@ -25,7 +25,7 @@ final class StateChanges {
     /** Receives the value that a key had before a block changed it. */
     @FunctionalInterface
     interface Superseded {
-        /** The value, or null for none. */
+        /** Receives the previous value, or null if the key was absent. */
         void value(HashedKey key, long height, Bytes before);
     }
 
@@ -70,7 +70,7 @@ final class StateChanges {
         }
     }
 
-    /** Reports the values of keys before each block that changed them, given the state before the first of the blocks. */
+    /** Reports each key's previous value for every block that changed it, given the state before the first block. */
     void superseded(StateReads before, Superseded listener) {
         HashedKey last = null;
         Bytes had = null;

@@ -102,7 +102,7 @@ record StateHistoryExtent(long from, long upTo, Sweep sweep, long rows, long sum
                 .toArray();
     }
 
-    /** The extent when history starts again with the state after a block; existing rows are too old. */
+    /** Returns the extent after restarting the history at a block, which makes the existing rows stale. */
     StateHistoryExtent restartAt(long height) {
         return new StateHistoryExtent(height, height, sweep, rows, sum);
     }

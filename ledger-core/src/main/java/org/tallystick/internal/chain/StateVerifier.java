@@ -31,7 +31,7 @@ record StateVerifier(StoreReader store, StoreFindings findings) {
         }
     }
 
-    /** Compares each record's name with its key, and returns how many keys there are. */
+    /** Checks each record's name against its key, and returns the key count. */
     private long checkNames() {
         long[] large = new long[2]; // counted by key rows, and in the large-value column
         store.scan(ColumnFamily.STATE, new byte[0], null, (key, row) -> {

@@ -28,8 +28,8 @@ public final class StoreVerifier {
     }
 
     /**
-     * Checks the last block and that the state's hashes lead to its root: the minimum for a node to run. Takes as long as
-     * opening does.
+     * Checks the last block and that the state hashes match its root, the minimum a node needs to run. Takes as long as opening
+     * the store.
      */
     public static StoreReport quick(StoreReader store, Genesis genesis) {
         return new StoreVerifier(store).run(genesis, false);

@@ -1,2 +1,2 @@
-/** Appends final blocks with their certificates, state and indexes in one atomic write, and serves them again. */
+/** Stores and reads final blocks. Blocks, certificates, state and indexes are appended in one atomic write. */
 package org.tallystick.internal.chain;

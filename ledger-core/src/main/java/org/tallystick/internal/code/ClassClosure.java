@@ -31,7 +31,7 @@ final class ClassClosure {
         this.source = source;
     }
 
-    /** The class files by binary name, or throws {@link InvalidCodeException}. */
+    /** Returns the class files by binary name, or throws {@link InvalidCodeException}. */
     static SortedMap<String, Bytes> of(String mainClass, ClassSource source) {
         if (ClassNames.isProvided(mainClass)) {
             throw new InvalidCodeException(
@@ -57,7 +57,7 @@ final class ClassClosure {
         }
     }
 
-    /** Events and reasons are found by reflection, so what a contract's class declares is needed even if no code uses it. */
+    /** Events and reasons are found by reflection, so a contract's nested classes are needed even if unreferenced. */
     private void addContractType(String name, String referrer, Set<String> seen) {
         if (ClassNames.isProvided(name) || !seen.add(name)) {
             return;
@@ -117,7 +117,7 @@ final class ClassClosure {
         }
     }
 
-    /** Names only classes of the closure, so an edit of the rest of the enclosing class makes no new version. */
+    /** The stub references only classes in the closure, so other edits to the enclosing class do not create a new version. */
     private Bytes stub(String name) {
         String self = ClassNames.internal(name);
         ClassWriter out = new ClassWriter(0);

@@ -46,7 +46,7 @@ final class ClassInstrumenter extends ClassVisitor {
         this.isInterface = (reader.getAccess() & Opcodes.ACC_INTERFACE) != 0;
     }
 
-    /** The instrumented class file, or throws {@link InvalidCodeException}. */
+    /** Returns the instrumented class file, or throws {@link InvalidCodeException}. */
     static byte[] instrument(String name, Bytes classFile, MemberResolver members) {
         try {
             ClassReader reader = new ClassReader(classFile.toArray());
@@ -63,7 +63,7 @@ final class ClassInstrumenter extends ClassVisitor {
         } catch (ClassTooLargeException e) {
             throw new InvalidCodeException(
                     name, "the class " + name + " is too large after instrumentation; split it into smaller ones");
-        } catch (RuntimeException | StackOverflowError e) { // ASM does not check what it reads
+        } catch (RuntimeException | StackOverflowError e) { // ASM does not validate its input
             throw new InvalidCodeException(name, "the class file of " + name + " cannot be used: " + e.getMessage());
         }
     }
@@ -99,7 +99,7 @@ final class ClassInstrumenter extends ClassVisitor {
             throw new IllegalArgumentException(name + " has more than " + MAX_SLOTS + " variables and operands");
         }
         MethodVisitor out = super.visitMethod(access, name, descriptor, signature, thrown);
-        // Reading a static field can run the initialiser of another class, and that of a third, and so on.
+        // Reading a static field can trigger an arbitrarily long chain of class initialisers.
         return whole.isTrivial() && !name.equals("toString") && !name.equals("<clinit>")
                 ? out
                 : new MethodInstrumenter(this, out, whole, name, descriptor);
@@ -140,7 +140,7 @@ final class ClassInstrumenter extends ClassVisitor {
         }
         Type[] captured = Type.getArgumentTypes(factory);
         for (int i = 0; i < captured.length; i++) {
-            parameters.set(i, captured[i]); // the JVM wants exactly these types of a static method
+            parameters.set(i, captured[i]); // the JVM requires exact types for a static method
         }
         Type result = isConstructor ? owner : Type.getReturnType(target.getDesc());
         Bridge bridge = new Bridge(

@@ -35,7 +35,7 @@ final class ClassReferences extends ClassVisitor {
     private String nestHost;
 
     /**
-     * The entry of a nested class in the attribute InnerClasses, with internal names.
+     * A nested class's entry in the InnerClasses attribute, using internal names.
      *
      * @param outer null for a local or anonymous class
      * @param simpleName null for an anonymous class
@@ -51,7 +51,7 @@ final class ClassReferences extends ClassVisitor {
         ClassReferences references = new ClassReferences();
         try {
             new ClassReader(classFile.toArray()).accept(references, ClassReader.SKIP_DEBUG);
-        } catch (RuntimeException | StackOverflowError e) { // ASM does not check what it reads
+        } catch (RuntimeException | StackOverflowError e) { // ASM does not validate its input
             throw new InvalidCodeException(name, "its class file is malformed; compile it with --release 17");
         }
         if (!ClassNames.internal(name).equals(references.self)) {
@@ -65,17 +65,17 @@ final class ClassReferences extends ClassVisitor {
         return used;
     }
 
-    /** The classes that are declared in it. */
+    /** Returns the member classes. */
     SortedSet<String> members() {
         return members;
     }
 
-    /** The class in which it is declared, and the host of its nest. */
+    /** Returns the enclosing class and the nest host. */
     SortedSet<String> enclosing() {
         return enclosing;
     }
 
-    /** Its superclass and interfaces. */
+    /** Returns the superclass and interfaces. */
     List<String> parents() {
         return parents;
     }
@@ -89,7 +89,7 @@ final class ClassReferences extends ClassVisitor {
         return Optional.ofNullable(nesting);
     }
 
-    /** The internal name of the host of its nest; empty if it is the host. */
+    /** Returns the internal name of the nest host; empty if this class is the host. */
     Optional<String> nestHost() {
         return Optional.ofNullable(nestHost);
     }

@@ -6,17 +6,17 @@ import java.util.Optional;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 
-/** Where the packager finds class files. */
+/** Supplies class files to the packager. */
 @FunctionalInterface
 interface ClassSource {
     /**
-     * The class file with a binary name, or empty if there is none.
+     * Looks up a class file by binary name; empty if not found.
      *
-     * @throws InvalidCodeException when it cannot be read, or is larger than any contract
+     * @throws InvalidCodeException if it is unreadable or exceeds the maximum contract size
      */
     Optional<Bytes> find(String name);
 
-    /** Reads what a class loader offers. Class files are open to all, also in a named module. */
+    /** Reads class files from a class loader. They are accessible as resources even in named modules. */
     static ClassSource of(ClassLoader loader) {
         return name -> {
             try (InputStream in = loader.getResourceAsStream(ClassNames.internal(name) + ".class")) {

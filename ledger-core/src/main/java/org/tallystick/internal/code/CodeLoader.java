@@ -25,7 +25,7 @@ final class CodeLoader extends ClassLoader {
         code.classes()
                 .forEach((name, classFile) ->
                         undefined.put(name, ClassInstrumenter.instrument(name, classFile, members)));
-        clearAssertionStatus(); // -ea is a setting of one host
+        clearAssertionStatus(); // -ea is host-specific
         ExecutionLimiter.class.getModule().addExports(ExecutionLimiter.class.getPackageName(), getUnnamedModule());
     }
 
@@ -33,13 +33,13 @@ final class CodeLoader extends ClassLoader {
         return code;
     }
 
-    /** Has the JVM load and verify every class, which runs none of their code. */
+    /** Loads and verifies every class without running any of its code. */
     List<Class<?>> linkAll() throws ClassNotFoundException {
         List<Class<?>> classes = new ArrayList<>();
         for (String name : code.classes().keySet()) {
             Class<?> type = Class.forName(name, false, this);
             var unused =
-                    type.getDeclaredConstructors(); // HotSpot links a class for this; others do when it is initialised
+                    type.getDeclaredConstructors(); // triggers linking on HotSpot; other JVMs link at initialisation
             classes.add(type);
         }
         return classes;

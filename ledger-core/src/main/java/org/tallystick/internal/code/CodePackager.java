@@ -55,7 +55,7 @@ public final class CodePackager {
         return code;
     }
 
-    /** Whether a contract has other class files or settings than some code. Checks and loads nothing, so it is quick. */
+    /** Whether a contract's class files or settings differ from the given code. Fast, as it skips validation and loading. */
     public static boolean isEdited(Contract<?> contract, ContractCode code) {
         Class<?> type = contract.getClass();
         try {
@@ -78,18 +78,18 @@ public final class CodePackager {
     }
 
     /**
-     * Packages every contract in a jar, in the order of their class names. Runs their constructors, after the check.
+     * Packages every contract in a jar, sorted by class name. Runs their constructors after the code check.
      *
-     * @param settings JSON objects by the binary or simple name of a contract's class; a contract that is not named is made by
-     *     its constructor without parameters
-     * @throws InvalidCodeException when the jar has no contract, or one that no node would run
+     * @param settings JSON objects keyed by the binary or simple name of the contract class; contracts without an entry use
+     *     their no-arg constructor
+     * @throws InvalidCodeException if the jar contains no contract, or one that nodes would reject
      */
     public static List<ContractCode> ofJar(Bytes jar, Map<String, String> settings) {
         ContractJar classes = ContractJar.read(jar);
         return ofJar(classes, classes.contracts(), settings);
     }
 
-    /** As {@link #ofJar(Bytes, Map)}, for the contracts with some binary names only. */
+    /** Like {@link #ofJar(Bytes, Map)}, but only for the contracts with the given binary names. */
     public static List<ContractCode> ofJar(
             ContractJar classes, List<String> mainClasses, Map<String, String> settings) {
         Set<String> unused = new TreeSet<>(settings.keySet());
@@ -109,11 +109,11 @@ public final class CodePackager {
     }
 
     /**
-     * Packages one contract of a jar.
+     * Packages one contract from a jar.
      *
-     * @param name the binary or simple name of its class
-     * @param settings a JSON object with the fields of its settings; if empty, its constructor without parameters chooses them
-     * @throws InvalidCodeException when the jar lacks it, or no node would run it
+     * @param name the binary or simple class name
+     * @param settings the settings as a JSON object; if empty, the no-arg constructor supplies them
+     * @throws InvalidCodeException if the contract is not in the jar, or nodes would reject it
      */
     public static ContractCode ofJar(ContractJar jar, String name, Optional<String> settings) {
         ContractCode code = LoadedCode.complete(draft(jar.contract(name), jar::find), settings);

@@ -12,11 +12,11 @@ import org.tallystick.contract.ContractCodec;
 import org.tallystick.model.Bytes;
 
 /**
- * The constructors of a contract: one without parameters, one that takes its settings, or both. With any other, two
- * instances could behave differently though their classes and settings are equal.
+ * The permitted constructors of a contract: a no-arg constructor, a settings constructor, or both. Any other would let two
+ * instances with identical classes and settings behave differently.
  */
 record ContractConstructors(Optional<Constructor<?>> plain, Optional<Constructor<?>> withSettings) {
-    /** Finds them, or throws {@link InvalidCodeException} if the class has others. */
+    /** Finds the permitted constructors; throws {@link InvalidCodeException} if the class has any others. */
     static ContractConstructors of(Class<?> type, Bytes classFile) {
         if (!Contract.class.isAssignableFrom(type) || Modifier.isAbstract(type.getModifiers())) {
             throw new InvalidCodeException(type.getName(), "it is abstract or not a contract; extend RecordContract");
@@ -45,7 +45,7 @@ record ContractConstructors(Optional<Constructor<?>> plain, Optional<Constructor
         return new ContractConstructors(Optional.ofNullable(plain), Optional.ofNullable(withSettings));
     }
 
-    /** The encoding of the settings; empty if the contract takes none. */
+    /** Returns the settings codec; empty if the contract has no settings. */
     Optional<ContractCodec.SettingsCodec> settingsCodec() {
         return withSettings.map(constructor ->
                 new ContractCodec.SettingsCodec(constructor.getParameterTypes()[0].asSubclass(Record.class)));
@@ -64,7 +64,7 @@ record ContractConstructors(Optional<Constructor<?>> plain, Optional<Constructor
                 "its constructor must pass its settings on unchanged: super(id, version, settings)");
     }
 
-    /** Whether the last thing that the constructor without parameters calls is another constructor of its class. */
+    /** Whether the no-arg constructor's last call is to another constructor of the same class. */
     private static boolean onlyDelegates(Bytes classFile) {
         ClassReader reader = new ClassReader(classFile.toArray());
         LastCall last = new LastCall(reader.getClassName());

@@ -39,7 +39,7 @@ public final class ContractJar {
     /** Maximum number of entries per pass. */
     static final int MAX_ENTRIES = 200_000;
 
-    /** Each takes a pass over the nested libraries. */
+    /** Each package requires a scan of the nested libraries. */
     private static final int MAX_LIBRARY_PACKAGES = 16;
 
     private static final int MAX_ENTRY_NAME = 1_000;
@@ -65,7 +65,7 @@ public final class ContractJar {
     /**
      * Reads a jar.
      *
-     * @throws InvalidCodeException when it is no jar, exceeds a bound, has a class twice, or has no contract
+     * @throws InvalidCodeException if the input is not a jar, exceeds a limit, or contains a duplicate class or no contract
      */
     public static ContractJar read(Bytes jar) {
         ContractJar read = new ContractJar(jar);
@@ -80,12 +80,12 @@ public final class ContractJar {
         return read;
     }
 
-    /** The binary names of the contracts' classes, in order; at least one. Those of nested libraries do not count. */
+    /** Returns the binary names of the contract classes in order, excluding nested libraries. Never empty. */
     public List<String> contracts() {
         return contracts;
     }
 
-    /** The binary name of the one contract with a binary or simple name. */
+    /** Resolves a binary or simple name to the binary name of the single matching contract. */
     public String contract(String name) {
         List<String> named = contracts.contains(name)
                 ? List.of(name)
@@ -101,7 +101,7 @@ public final class ContractJar {
         return binaryName.equals(name) || binaryName.endsWith("." + name) || binaryName.endsWith("$" + name);
     }
 
-    /** Looks in the jar, then in its nested libraries, then among the contracts that Tallystick offers for reuse. */
+    /** Searches the jar, then its nested libraries, then Tallystick's reusable contracts. */
     Optional<Bytes> find(String name) {
         if (hasLibraries && !classes.containsKey(name) && searchedPackages.add(packageOf(name))) {
             if (searchedPackages.size() > MAX_LIBRARY_PACKAGES) {
@@ -143,14 +143,14 @@ public final class ContractJar {
     private static List<String> parentsIn(Bytes classFile) {
         try {
             byte[] bytes = classFile.toArray();
-            bytes[6] = 0; // ASM refuses versions that it does not know, but reads this much of all
+            bytes[6] = 0; // ASM rejects unknown class file versions, but can read this part of any
             bytes[7] = 61;
             ClassReader reader = new ClassReader(bytes);
             return Stream.concat(Stream.ofNullable(reader.getSuperName()), Stream.of(reader.getInterfaces()))
                     .map(ClassNames::binary)
                     .toList();
         } catch (RuntimeException malformed) {
-            return List.of(); // it is reported if a contract needs it
+            return List.of(); // reported later if a contract needs the class
         }
     }
 
@@ -158,7 +158,7 @@ public final class ContractJar {
         return new InvalidCodeException("the jar", problem);
     }
 
-    /** One pass over the jar: for its own classes, or for those of one package in its nested libraries. */
+    /** A single scan of the jar, for either its own classes or one package in its nested libraries. */
     private final class Pass {
         private final Optional<String> libraryPackage;
         private long inflated;

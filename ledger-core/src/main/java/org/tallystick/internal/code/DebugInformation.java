@@ -14,7 +14,7 @@ import org.tallystick.model.ContractCode;
 public final class DebugInformation {
     private DebugInformation() {}
 
-    /** Whether two checked codes are equal but for line numbers, and the names of source files and local variables. */
+    /** Whether two validated code packages are identical apart from line numbers, source file names and local variable names. */
     public static boolean isOnlyDifference(ContractCode first, ContractCode second) {
         return without(first).equals(without(second));
     }

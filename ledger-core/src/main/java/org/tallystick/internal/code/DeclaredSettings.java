@@ -13,11 +13,11 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.schema.RecordValue;
 
-/** Reads the settings of code as voters see them: the constants of an enum come from its class file, so nothing runs. */
+/** Reads a contract's settings for display to voters without running its code. Enum constants are read from the class file. */
 final class DeclaredSettings {
     private DeclaredSettings() {}
 
-    /** For code whose contract takes settings. */
+    /** Reads the settings; the contract must have a settings constructor. */
     static RecordValue of(ContractCode code, ContractConstructors constructors) throws MalformedException {
         Class<?> settings = constructors.withSettings().orElseThrow().getParameterTypes()[0];
         return ContractCodec.SettingsCodec.read(

@@ -28,7 +28,7 @@ public final class InvalidCodeException extends IllegalArgumentException {
         this.problems = problems;
     }
 
-    /** Each problem as one line that is safe to print; at least one. */
+    /** Returns the problems, one sanitised line each. Never empty. */
     public List<String> problems() {
         return List.of(problems);
     }

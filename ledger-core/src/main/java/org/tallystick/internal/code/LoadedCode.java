@@ -79,7 +79,7 @@ public final class LoadedCode {
         return Optional.of(settingsOf(code).map(RecordValue::toString).orElseGet(code.settings()::toHex));
     }
 
-    /** The settings of some code; empty if it has none, or they cannot be read. Runs none of the code. */
+    /** Reads the settings without running the code; empty if they are absent or unreadable. */
     public static Optional<RecordValue> settingsOf(ContractCode code) {
         if (code.settings().size() == 0) {
             return Optional.empty();
@@ -119,7 +119,7 @@ public final class LoadedCode {
                 loader.loadClass(code.mainClass()), code.classes().get(code.mainClass()));
     }
 
-    /** The code from which a contract was loaded; empty for one whose classes are the host's. */
+    /** Returns the code a contract was loaded from; empty if it uses the host's classes. */
     public static Optional<ContractCode> codeOf(Contract<?> contract) {
         Class<?> type = contract instanceof LoadedRawContract<?> raw ? raw.type() : contract.getClass();
         return type.getClassLoader() instanceof CodeLoader loader ? Optional.of(loader.code()) : Optional.empty();
@@ -156,7 +156,7 @@ public final class LoadedCode {
                 + simpleName + ".FIELD=VALUE, and the test harness takes all in startFrom(jar, settings)");
     }
 
-    /** The classes of some code, with the id, version, schema and settings of an instance. */
+    /** Combines the code's classes with the id, version, schema and settings of an instance. */
     static ContractCode describe(Contract<?> contract, ContractCode code) {
         Bytes schema = contract instanceof RecordContract records
                 ? Bytes.utf8(records.codec().schema().toJson())
@@ -171,7 +171,7 @@ public final class LoadedCode {
                 .orElse(Bytes.EMPTY);
     }
 
-    /** Work with initialised classes, which may run their code. */
+    /** An action on initialised classes; it may run contract code. */
     private interface Work<T> {
         T run(ContractConstructors constructors, List<Class<?>> classes)
                 throws ReflectiveOperationException, MalformedException;
@@ -234,7 +234,7 @@ public final class LoadedCode {
         constructor.setAccessible(true);
         Contract<?> contract = (Contract<?>) constructor.newInstance(arguments);
         if (contract instanceof RecordContract records) {
-            requireOwnRecords(records.codec()); // making the codec ends its construction
+            requireOwnRecords(records.codec()); // creating the codec completes the contract's construction
         }
         requireNone(contract.getClass().getName(), ImmutabilityCheck.problems(contract, classes));
         return contract instanceof RecordContract ? contract : new LoadedRawContract<>(contract);

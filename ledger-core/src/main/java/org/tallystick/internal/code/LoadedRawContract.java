@@ -22,7 +22,7 @@ final class LoadedRawContract<C> implements Contract<C> {
         this.settings = contract.settings();
     }
 
-    /** The class that implements it. */
+    /** Returns the implementation class. */
     Class<?> type() {
         return contract.getClass();
     }

@@ -28,13 +28,13 @@ import org.tallystick.internal.limiter.Sizes;
  * <p>The limiter and the call depth are stored in two extra local variables. Line numbers and variable names are preserved.
  */
 final class MethodInstrumenter extends StepCounter {
-    /** The JVM takes about as long to throw and unwind. */
+    /** Approximates the JVM's cost of throwing and unwinding. */
     private static final int STEPS_PER_THROW = 500;
 
     /** Each multiple of this many variables and operands adds one to a frame's weight in the call depth. */
     private static final int SLOTS_PER_FRAME = 32;
 
-    /** The JVM needs much stack of its own to initialise a class. */
+    /** Class initialisation uses a lot of stack inside the JVM. */
     private static final int FRAMES_PER_INITIALISER = 4;
 
     private static final int ADDED_STACK = 8;
@@ -99,7 +99,7 @@ final class MethodInstrumenter extends StepCounter {
         super.visitLabel(label);
     }
 
-    /** The first line begins with the prologue, and again after it if a loop returns there. */
+    /** The first source line starts at the prologue, and again after it if a loop jumps back there. */
     @Override
     public void visitLineNumber(int number, Label start) {
         line = number;
@@ -178,7 +178,7 @@ final class MethodInstrumenter extends StepCounter {
     @Override
     public void visitInsn(int opcode) {
         if (opcode == Opcodes.ARETURN && name.equals("toString") && descriptor.equals("()Ljava/lang/String;")) {
-            charges.copyOfText(); // which the JDK makes when it prints a list of such objects
+            charges.copyOfText(); // the JDK copies the string when printing a list of such objects
         }
         if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
             charges.loadLimiter();

@@ -34,7 +34,7 @@ public final class QueryNames {
         return names;
     }
 
-    /** Reads no generic signatures: the JVM loads a class with a malformed one. */
+    /** Ignores generic signatures, since the JVM loads a class even if they are malformed. */
     private static Optional<String> simpleNameOfQuery(String name, Bytes classFile) {
         try {
             ClassReader reader = new ClassReader(classFile.toArray());
@@ -44,7 +44,7 @@ public final class QueryNames {
             SimpleName found = new SimpleName(name);
             reader.accept(found, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
             return Optional.ofNullable(found.simpleName);
-        } catch (RuntimeException | AssertionError | StackOverflowError e) { // ASM does not check what it reads
+        } catch (RuntimeException | AssertionError | StackOverflowError e) { // ASM does not validate its input
             return Optional.empty();
         }
     }

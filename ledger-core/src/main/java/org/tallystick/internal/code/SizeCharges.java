@@ -22,7 +22,7 @@ final class SizeCharges {
     private static final Type OBJECT = Type.getType(Object.class);
     private static final int BYTES_PER_STACK_TRACE = 4 << 10;
 
-    /** Members that read or change their operands in place. They cost steps, and no memory. */
+    /** Members that read or modify their operands in place. They are charged steps but no memory. */
     private static final Set<String> IN_PLACE = Set.of(
             "arraycopy",
             "clear",
@@ -51,7 +51,7 @@ final class SizeCharges {
             "reverse",
             "startsWith");
 
-    /** Members that call {@code equals} on their operands, or on what these hold. */
+    /** Members that call {@code equals} on their operands or the operands' elements. */
     private static final Set<String> USES_EQUALS = Set.of(
             "contains",
             "containsAll",
@@ -76,7 +76,7 @@ final class SizeCharges {
         }
     }
 
-    /** @param firstSpare from this variable on, all are free */
+    /** @param firstSpare the first unused local variable slot */
     SizeCharges(MethodVisitor out, int limiterVariable, int firstSpare) {
         this.out = out;
         this.limiterVariable = limiterVariable;
@@ -84,7 +84,7 @@ final class SizeCharges {
         this.maxLocals = firstSpare;
     }
 
-    /** The variables of the method with the spare ones that were used. */
+    /** Returns the method's local variable count, including the temporaries used. */
     int maxLocals() {
         return maxLocals;
     }
@@ -165,7 +165,7 @@ final class SizeCharges {
         loadLimiter();
         out.visitLdcInsn((long) Sizes.ELEMENT * bootstrapArguments.length);
         for (Object argument : bootstrapArguments) {
-            if (argument instanceof Handle field && field.getDesc().length() > 1) { // else it is a primitive
+            if (argument instanceof Handle field && field.getDesc().length() > 1) { // otherwise it is a primitive
                 loadLimiter();
                 load(operands.get(0));
                 out.visitFieldInsn(Opcodes.GETFIELD, field.getOwner(), field.getName(), field.getDesc());
@@ -239,7 +239,7 @@ final class SizeCharges {
         call(measure, "(Ljava/lang/Object;)J");
     }
 
-    /** Moves operands from the stack to the spare variables, and returns them in their order. */
+    /** Spills operands from the stack into temporaries, and returns them in order. */
     private List<Operand> store(Type[] types) {
         List<Operand> operands = new ArrayList<>();
         int next = firstSpare;
@@ -254,7 +254,7 @@ final class SizeCharges {
         return operands;
     }
 
-    /** Moves one more object from the stack to a spare variable. */
+    /** Spills one more object from the stack into a temporary. */
     private Operand storeAfter(List<Operand> stored) {
         int variable = firstSpare
                 + stored.stream().mapToInt(operand -> operand.type().getSize()).sum();

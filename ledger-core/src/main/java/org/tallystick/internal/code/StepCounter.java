@@ -12,7 +12,7 @@ import org.objectweb.asm.Opcodes;
 class StepCounter extends MethodVisitor {
     private static final int STEPS_PER_CALL = 16;
 
-    /** A method of at most this many steps calls nothing. */
+    /** A method within this step count cannot contain a call. */
     private static final int MAX_TRIVIAL_STEPS = 8;
 
     private int steps;
@@ -27,7 +27,7 @@ class StepCounter extends MethodVisitor {
         super(Opcodes.ASM9, next);
     }
 
-    /** The steps of all instructions so far. */
+    /** Returns the total steps of the instructions visited so far. */
     final int steps() {
         return steps;
     }
@@ -40,12 +40,12 @@ class StepCounter extends MethodVisitor {
         return maxStack;
     }
 
-    /** Whether it touches variables that it has not declared, and so those that the instrumenter adds. */
+    /** Whether the method accesses undeclared local slots, which would overlap those added by the instrumenter. */
     final boolean exceedsItsLocals() {
         return usedLocals > maxLocals;
     }
 
-    /** Whether it is as harmless as the accessor of a record, and needs no counting. */
+    /** Whether the method is trivial, like a record accessor, and needs no metering. */
     final boolean isTrivial() {
         return steps <= MAX_TRIVIAL_STEPS && !branches;
     }

@@ -11,14 +11,14 @@ import org.tallystick.internal.crypto.MerkleTree;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The canonical encoding of a block's transactions, and the root over them that its header carries. */
+/** Canonical encoding of a block's transactions, and the transaction root for its header. */
 public final class BlockCodec {
-    /** No signed transaction has fewer bytes. */
+    /** Lower bound on the size of a signed transaction. */
     private static final int MIN_TRANSACTION_BYTES = 128;
 
     private BlockCodec() {}
 
-    /** Encodes transactions in their order: their number, then each with its length before it. */
+    /** Encodes the count, followed by the length-prefixed transactions in order. */
     public static Bytes encodeBody(List<EncodedTransaction> transactions) {
         int size = 4;
         for (EncodedTransaction transaction : transactions) {
@@ -42,9 +42,9 @@ public final class BlockCodec {
     }
 
     /**
-     * Decodes transactions, except those that have been decoded already.
+     * Decodes transactions, reusing those already decoded.
      *
-     * @param known returns the known ones of the transactions with the given leaf hashes, by leaf hash
+     * @param known looks up already decoded transactions by leaf hash
      * @see #decodeBody(Bytes, int, int)
      */
     public static List<EncodedTransaction> decodeBody(
@@ -58,7 +58,7 @@ public final class BlockCodec {
         List<MerkleTree.Range> ranges = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             int length = in.u32("length of a transaction", maxTransactionBytes);
-            if (length < MIN_TRANSACTION_BYTES) { // else zeros alone would become millions of objects
+            if (length < MIN_TRANSACTION_BYTES) { // otherwise a run of zeros could allocate millions of objects
                 throw new MalformedException("a transaction of " + length + " bytes");
             }
             ranges.add(new MerkleTree.Range(in.skip("transaction", length), length));
@@ -77,7 +77,7 @@ public final class BlockCodec {
         return List.copyOf(transactions);
     }
 
-    /** The RFC 6962 root over the signed transactions in their order. */
+    /** Computes the RFC 6962 root of the signed transactions, in order. */
     public static Hash transactionRoot(List<EncodedTransaction> transactions) {
         return MerkleTree.root(
                 transactions.stream().map(EncodedTransaction::leaf).toList());

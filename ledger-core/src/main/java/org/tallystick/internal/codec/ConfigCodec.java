@@ -30,7 +30,7 @@ public final class ConfigCodec {
 
     private ConfigCodec() {}
 
-    /** The hash that headers state: SHA-256 of the ASCII text {@code "tallystick/conf "} and the encoded configuration. */
+    /** Returns the configuration hash used in headers: SHA-256 of the ASCII text {@code "tallystick/conf "} and the encoded configuration. */
     public static Hash hash(LedgerConfig config) {
         CanonicalWriter out = new CanonicalWriter(1024).raw(HASH_TAG);
         write(config, out);
@@ -42,7 +42,7 @@ public final class ConfigCodec {
         return new CanonicalWriter(1024).part(out -> write(config, out)).toBytes();
     }
 
-    /** Decodes a configuration that fills the input exactly. */
+    /** Decodes a configuration, rejecting trailing bytes. */
     public static LedgerConfig decode(Bytes encoded) throws MalformedException {
         return CanonicalReader.whole(encoded, "configuration", ConfigCodec::read);
     }
@@ -135,7 +135,7 @@ public final class ConfigCodec {
             throws MalformedException {
         ValidatorSet set =
                 new ValidatorSet(epoch, validators, in.list(validators.size(), reader -> reader.u64("voting power")));
-        if (!set.hasPowers()) { // it would have two encodings
+        if (!set.hasPowers()) { // non-canonical encoding
             throw new MalformedException("a validator set in which every power is 1 has the version " + VERSION);
         }
         return set;
@@ -166,7 +166,7 @@ public final class ConfigCodec {
 
     private static String readTimeZone(CanonicalReader in) throws MalformedException {
         String rule = in.text("time_zone", PosixTimeZone.MAX_LENGTH);
-        if (rule.equals(PosixTimeZone.UTC)) { // it would have two encodings
+        if (rule.equals(PosixTimeZone.UTC)) { // non-canonical encoding
             throw new MalformedException("parameters with the time zone " + rule + " have the version " + VERSION);
         }
         return rule;

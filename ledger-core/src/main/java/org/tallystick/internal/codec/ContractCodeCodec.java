@@ -16,7 +16,7 @@ public final class ContractCodeCodec {
 
     private ContractCodeCodec() {}
 
-    /** Decodes code that fills the input exactly. */
+    /** Decodes contract code, rejecting trailing bytes. */
     public static ContractCode decode(Bytes encoded) throws MalformedException {
         return CanonicalReader.whole(encoded, "contract code", ContractCodeCodec::read);
     }

@@ -14,7 +14,7 @@ import org.tallystick.model.Economy.FeeTerms;
 import org.tallystick.model.Economy.FirstBalance;
 import org.tallystick.model.StakingTerms;
 
-/** The canonical encoding of an economy, which ends a genesis that has one. */
+/** Canonical encoding of the economy, the optional last section of a genesis. */
 public final class EconomyCodec {
     private static final int MAX_SYMBOL = 32;
     private static final int MAX_STAKING_BYTES = 8 << 10;

@@ -14,7 +14,7 @@ import org.tallystick.model.Economy;
 import org.tallystick.model.Economy.FeeTerms;
 import org.tallystick.model.Economy.FirstBalance;
 
-/** The member {@code economy} of a genesis text. */
+/** Maps the {@code economy} member of the genesis JSON. */
 final class EconomyJson {
     private static final Set<String> ECONOMY = names("symbol", "balances", "fees");
     private static final Set<String> WITH_STAKING = names("symbol", "balances", "fees", "staking");

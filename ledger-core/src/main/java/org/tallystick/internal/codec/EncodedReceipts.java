@@ -9,11 +9,11 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
 
 /**
- * The receipts of a block, with their stored encoding and their root in the header.
+ * A block's receipts, with their storage encoding and the receipt root for the header.
  *
- * @param receipts in the order of the transactions
- * @param bytes their number, then each with its length before it
- * @param root the RFC 6962 root over them
+ * @param receipts the receipts in transaction order
+ * @param bytes the count, followed by the length-prefixed receipts
+ * @param root the RFC 6962 root of the receipts
  */
 public record EncodedReceipts(List<Receipt> receipts, Bytes bytes, Hash root) {
     public static final EncodedReceipts NONE = of(List.of());

@@ -11,8 +11,8 @@ import org.tallystick.model.SignedTransaction;
  * A signed transaction with its canonical encoding and two hashes, so that each is computed once.
  * {@link #of} and {@link #decode} ensure that the parts agree.
  *
- * @param transaction what the bytes mean
- * @param id the hash of the body, which names the transaction
+ * @param transaction the decoded transaction
+ * @param id the hash of the body, which identifies the transaction
  * @param leaf the RFC 6962 leaf hash over the full signed bytes: SHA-256 of a zero byte and {@code bytes}
  * @param bytes the encoding of body and signatures
  */
@@ -34,7 +34,7 @@ public record EncodedTransaction(SignedTransaction transaction, Hash id, Hash le
         return new TransactionDecoder().decode(encoded);
     }
 
-    /** The number of encoded bytes, signatures included; what size limits count. */
+    /** Returns the encoded size in bytes, including signatures. Size limits apply to this value. */
     public int size() {
         return bytes.size();
     }

@@ -8,7 +8,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.Hash;
 
-/** The canonical encoding of evidence, in which it is stored, passed on and exported; its hash is the evidence's id. */
+/** Canonical encoding of evidence for storage, gossip and export. Its hash is the evidence id. */
 public final class EvidenceCodec {
     /** The maximum size of encoded evidence, in bytes. */
     public static final int MAX_BYTES = 2 * Evidence.MAX_MESSAGE + 512;
@@ -44,7 +44,7 @@ public final class EvidenceCodec {
                 .toBytes();
     }
 
-    /** Decodes evidence that fills the input exactly; what it says is not checked. */
+    /** Decodes evidence, rejecting trailing bytes. Does not verify it. */
     public static Evidence decode(Bytes encoded) throws MalformedException {
         return CanonicalReader.whole(encoded, "evidence", in -> {
             in.version("evidence", VERSION);

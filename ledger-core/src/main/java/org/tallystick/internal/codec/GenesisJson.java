@@ -78,18 +78,18 @@ public final class GenesisJson {
     private GenesisJson() {}
 
     /**
-     * Reads a genesis.
+     * Parses a genesis.
      *
-     * @throws MalformedException names line, column and path, what was found and what would be right
+     * @throws MalformedException with the line, column, path, and actual and expected values
      */
     public static Genesis parse(String json) throws MalformedException {
         return genesis(StrictJson.parse(json));
     }
 
     /**
-     * Reads a genesis from bytes of UTF-8.
+     * Parses a genesis from UTF-8 bytes.
      *
-     * @throws MalformedException names line, column and path, what was found and what would be right
+     * @throws MalformedException with the line, column, path, and actual and expected values
      */
     public static Genesis parse(byte[] utf8) throws MalformedException {
         return genesis(StrictJson.parse(utf8));
@@ -104,7 +104,7 @@ public final class GenesisJson {
         return GenesisPrinter.print(genesis);
     }
 
-    /** The lowest format that can hold a genesis. */
+    /** Returns the lowest format version that can represent the genesis. */
     static int formatOf(Genesis genesis) {
         if (genesis.economy().isPresent()) {
             return WITH_ECONOMY;
@@ -198,7 +198,7 @@ public final class GenesisJson {
                         .build());
     }
 
-    /** The schema of a contract as {@link JsonText} takes it. */
+    /** Converts a contract's schema to a value for {@link JsonText}. */
     static Object schema(ContractRef contract) {
         try {
             Object schema = JsonText.valueOf(StrictJson.parse(contract.schema().toArray()));

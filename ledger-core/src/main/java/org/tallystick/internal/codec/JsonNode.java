@@ -10,7 +10,7 @@ import org.tallystick.internal.text.TextBounds;
 /**
  * A JSON value with its position in the text, for error messages. The typed accessors reject a value of another type.
  *
- * @param value a String, Long, Boolean, List of nodes, Map from names to nodes, or what stands for null
+ * @param value a String, Long, Boolean, List of nodes, Map from names to nodes, or the null sentinel
  */
 public record JsonNode(String source, int offset, JsonPath path, Object value) {
     private static final int MAX_QUOTE = 80;
@@ -20,7 +20,7 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
         T create() throws MalformedException;
     }
 
-    /** The members of an object that has exactly these names. */
+    /** Returns an object's members, which must have exactly the given names. */
     public Map<String, JsonNode> object(Set<String> names) throws MalformedException {
         Map<String, JsonNode> members = members();
         for (Map.Entry<String, JsonNode> member : members.entrySet()) {
@@ -36,13 +36,13 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
         return members;
     }
 
-    /** The members of an object, whatever their names. */
+    /** Returns an object's members without checking their names. */
     @SuppressWarnings("unchecked")
     public Map<String, JsonNode> members() throws MalformedException {
         return (Map<String, JsonNode>) typed(Map.class, "an object {…}");
     }
 
-    /** The items of a list with at most {@code max}. */
+    /** Returns the items of a list, which may have at most {@code max} items. */
     @SuppressWarnings("unchecked")
     public List<JsonNode> list(int max) throws MalformedException {
         List<JsonNode> items = (List<JsonNode>) typed(List.class, "a list […]");
@@ -60,7 +60,7 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
         return (Boolean) typed(Boolean.class, "true or false");
     }
 
-    /** A whole number within bounds. */
+    /** Returns an integer within the given bounds. */
     public long number(long min, long max) throws MalformedException {
         String expected = min == max ? "the number " + min : "a whole number from " + min + " to " + max;
         long number = (Long) typed(Long.class, expected);
@@ -70,7 +70,7 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
         return number;
     }
 
-    /** A whole number from 0 to 2³¹ − 1. */
+    /** Returns an integer from 0 to 2³¹ − 1. */
     public int natural() throws MalformedException {
         return (int) number(0, Integer.MAX_VALUE);
     }
@@ -97,7 +97,7 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
         return where(source, offset, path);
     }
 
-    /** Line and column, both from 1, and path, in the form that starts every message. */
+    /** Formats the location prefix for error messages: 1-based line and column, and path. */
     static String where(String source, int offset, JsonPath path) {
         int line = 1;
         int lineStart = 0;
@@ -110,7 +110,7 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
         return line + ":" + (offset - lineStart + 1) + " at " + path + ": ";
     }
 
-    /** The start of a text of the source, as a JSON string. */
+    /** Truncates source text and quotes it as a JSON string. */
     static String quote(String text) {
         return TextBounds.quoted(text, MAX_QUOTE);
     }

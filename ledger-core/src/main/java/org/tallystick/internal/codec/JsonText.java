@@ -10,8 +10,8 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.model.SafeText;
 
 /**
- * Writes JSON, and reads it strictly. Every value is written in one way only: on one line if that has at most 100 characters,
- * or 250 for an object without others in it; otherwise with a line or more for each member and item.
+ * JSON writer and strict parser. Formatting is deterministic: a value is written on one line if it fits in 100 characters (250
+ * for an object without nested objects); otherwise each member or item starts a new line.
  */
 public final class JsonText {
     private static final int WIDTH = 100;
@@ -30,31 +30,31 @@ public final class JsonText {
         return print(value, "\n") + "\n";
     }
 
-    /** Reads a text; see {@link JsonNode} for the values. */
+    /** Parses JSON text. See {@link JsonNode} for the value types. */
     public static JsonNode parse(String text) throws MalformedException {
         return StrictJson.parse(text);
     }
 
-    /** The same for bytes, which must be UTF-8. */
+    /** Parses JSON from UTF-8 bytes. */
     public static JsonNode parse(byte[] utf8) throws MalformedException {
         return StrictJson.parse(utf8);
     }
 
     /**
-     * Reads a client's text. A value of two bytes can take over a hundred in memory, so a limit on the bytes is not enough.
+     * Parses JSON from a client. A byte limit is not sufficient, because a two-byte value can use over 100 bytes of memory.
      *
-     * @param maxValues counts objects and lists too
+     * @param maxValues the maximum number of values, including objects and lists
      */
     public static JsonNode parse(String text, int maxValues) throws MalformedException {
         return StrictJson.parse(text, maxValues);
     }
 
-    /** The same for bytes, which must be UTF-8. */
+    /** Parses a client's JSON from UTF-8 bytes, limiting the number of values. */
     public static JsonNode parse(byte[] utf8, int maxValues) throws MalformedException {
         return StrictJson.parse(utf8, maxValues);
     }
 
-    /** As {@link #print(Object)}, in one line without spaces; null is allowed. */
+    /** Like {@link #print(Object)}, but on one line without spaces. Accepts null. */
     public static String compact(Object value) {
         StringBuilder out = new StringBuilder(EXPECTED_LENGTH);
         appendCompact(value, out);
@@ -126,7 +126,7 @@ public final class JsonText {
         return inBrackets(value, String.join(", ", parts(value, JsonText::oneLine)));
     }
 
-    /** The texts of an object's members, each with its name, or of a list's items. */
+    /** Renders an object's members (with their names) or a list's items. */
     private static List<String> parts(Object objectOrList, Function<Object, String> writer) {
         List<String> parts = new ArrayList<>();
         if (objectOrList instanceof Map<?, ?> members) {

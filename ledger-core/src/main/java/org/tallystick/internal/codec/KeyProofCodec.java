@@ -10,8 +10,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.KeyProof;
 
 /**
- * The canonical encoding of proofs of a state key. The way down to the subtree of a contract passes many empty subtrees, so a
- * bitmap says which siblings follow; the others are {@link Hash#ZERO}.
+ * Canonical encoding of state key proofs. The path to a contract's subtree passes many empty subtrees, so a bitmap indicates
+ * which siblings are present; the others are {@link Hash#ZERO}.
  */
 public final class KeyProofCodec {
     /** The maximum size of an encoded proof, in bytes. */
@@ -37,7 +37,7 @@ public final class KeyProofCodec {
         return out.toBytes();
     }
 
-    /** Decodes a proof that fills the input exactly. */
+    /** Decodes a proof, rejecting trailing bytes. */
     public static KeyProof decode(Bytes encoded) throws MalformedException {
         return CanonicalReader.whole(encoded, "key proof", KeyProofCodec::read);
     }

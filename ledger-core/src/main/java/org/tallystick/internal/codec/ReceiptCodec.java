@@ -17,7 +17,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
-/** The canonical encoding of receipts, over which a header's receipt root is taken. */
+/** Canonical encoding of receipts, from which a header's receipt root is computed. */
 public final class ReceiptCodec {
     /** The maximum size of an encoded receipt, in bytes. */
     public static final int MAX_BYTES = 512 << 10;
@@ -63,12 +63,12 @@ public final class ReceiptCodec {
         }
     }
 
-    /** Decodes a receipt that fills the input exactly. */
+    /** Decodes a receipt, rejecting trailing bytes. */
     public static Receipt decode(Bytes encoded) throws MalformedException {
         return CanonicalReader.whole(encoded, "receipt", ReceiptCodec::read);
     }
 
-    /** Decodes receipts that fill the input exactly. */
+    /** Decodes a list of receipts, rejecting trailing bytes. */
     public static List<Receipt> decodeAll(Bytes encoded) throws MalformedException {
         return List.copyOf(CanonicalReader.whole(
                 encoded,
@@ -83,7 +83,7 @@ public final class ReceiptCodec {
         return MerkleTree.leafHash(encode(receipt));
     }
 
-    /** The RFC 6962 root over the receipts in their order. */
+    /** Computes the RFC 6962 root of the receipts, in order. */
     public static Hash receiptRoot(List<Receipt> receipts) {
         return EncodedReceipts.of(receipts).root();
     }

@@ -13,7 +13,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Economy;
 import org.tallystick.model.StakingTerms;
 
-/** The member {@code staking} of the economy in a genesis text. */
+/** Maps the economy's {@code staking} member in the genesis JSON. */
 final class StakingJson {
     private static final Set<String> STAKING = names(
             "max_validators",

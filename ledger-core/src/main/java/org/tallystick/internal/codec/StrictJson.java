@@ -24,7 +24,7 @@ final class StrictJson {
     /** The maximum nesting of objects and lists. */
     static final int MAX_DEPTH = 16;
 
-    /** Stands for JSON's null, which nothing here has a use for. */
+    /** Sentinel for JSON null, which is otherwise unused here. */
     static final Object NULL = new Object() {
         @Override
         public String toString() {
@@ -44,7 +44,7 @@ final class StrictJson {
         this.maxValues = maxValues;
     }
 
-    /** Reads bytes of UTF-8. */
+    /** Parses UTF-8 bytes. */
     static JsonNode parse(byte[] utf8) throws MalformedException {
         return parse(utf8, MAX_BYTES);
     }

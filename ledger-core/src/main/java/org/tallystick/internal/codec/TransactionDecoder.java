@@ -33,16 +33,16 @@ public final class TransactionDecoder {
     private final MessageDigest digest = Sha256.digest();
     private final byte[] hashed = new byte[Hash.SIZE];
     private final CanonicalReader in = CanonicalReader.sharing(Bytes.EMPTY);
-    private Hash chainId = Hash.ZERO; // of the transaction before
+    private Hash chainId = Hash.ZERO; // from the previous transaction
     private Bytes contractName = Bytes.EMPTY;
     private ContractId contract;
 
-    /** Decodes a transaction that fills the input exactly. The signatures are not verified here. */
+    /** Decodes a transaction, rejecting trailing bytes. Does not verify signatures. */
     public EncodedTransaction decode(Bytes encoded) throws MalformedException {
         return decode(encoded, null);
     }
 
-    /** The same, when the leaf hash has been computed; null when it has not. */
+    /** Decodes a transaction using a precomputed leaf hash, which may be null. */
     EncodedTransaction decode(Bytes encoded, Hash leaf) throws MalformedException {
         if (encoded.size() > TransactionCodec.MAX_BYTES) {
             throw new MalformedException(
@@ -61,7 +61,7 @@ public final class TransactionDecoder {
         }
     }
 
-    /** Combines a transaction with its encoding, whose first bytes are the body's. */
+    /** Combines a transaction with its encoding, which starts with the body. */
     EncodedTransaction withHashes(SignedTransaction transaction, Bytes encoded, int bodySize, Hash knownLeaf) {
         ID_TAG.updateDigest(digest);
         encoded.updateDigest(digest, 0, bodySize);
@@ -75,7 +75,7 @@ public final class TransactionDecoder {
         return new EncodedTransaction(transaction, id, leaf, encoded);
     }
 
-    /** The id of a body. */
+    /** Computes the transaction id from an encoded body. */
     static Hash id(CanonicalWriter body) {
         MessageDigest digest = Sha256.digest();
         ID_TAG.updateDigest(digest);
@@ -140,7 +140,8 @@ public final class TransactionDecoder {
 
     private List<TransactionSignature> readSignatures() throws MalformedException {
         int count = in.u8("number of signatures");
-        return count == 1 ? List.of(readSignature()) : in.list(count, reader -> readSignature()); // nearly all have one
+        // one signature is the common case
+        return count == 1 ? List.of(readSignature()) : in.list(count, reader -> readSignature());
     }
 
     private TransactionSignature readSignature() throws MalformedException {

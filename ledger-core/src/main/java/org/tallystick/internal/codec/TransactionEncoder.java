@@ -21,7 +21,7 @@ public final class TransactionEncoder {
 
     private TransactionEncoder() {}
 
-    /** Whether bytes begin as a transaction with a fee does. */
+    /** Whether the encoding starts with the tag of a fee-paying transaction. */
     public static boolean offersFee(byte[] encoded) {
         return encoded.length > 0 && encoded[0] == WITH_FEE;
     }

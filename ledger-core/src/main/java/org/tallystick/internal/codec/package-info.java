@@ -1,2 +1,2 @@
-/** The encodings that only nodes read and write, and a strict reader of JSON. */
+/** Node-internal encodings and a strict JSON parser. */
 package org.tallystick.internal.codec;

@@ -31,16 +31,16 @@ public final class ConfigChanges {
     private ConfigChanges() {}
 
     /**
-     * The configuration of the next epoch, or the same one without changes.
+     * Returns the next epoch's configuration, or the current one if there are no changes.
      *
-     * @throws IllegalArgumentException when the changes do not fit the configuration, with the reason
+     * @throws IllegalArgumentException if the changes cannot be applied; the message gives the reason
      */
     public static LedgerConfig apply(LedgerConfig config, List<Change> changes) {
         if (changes.isEmpty()) {
             return config;
         }
         List<Validator> validators = new ArrayList<>(config.validators().validators());
-        List<Long> powers = new ArrayList<>(config.validators().powers()); // a replacement takes over the power
+        List<Long> powers = new ArrayList<>(config.validators().powers()); // a replacement inherits the voting power
         Parameters parameters = config.parameters();
         Governance governance = governance(config);
         for (Change change : changes) {
@@ -154,7 +154,7 @@ public final class ConfigChanges {
         return coming;
     }
 
-    /** The validators of the second configuration that the first does not list with the same key and node. */
+    /** Returns the validators in {@code after} that are not in {@code before} with the same key and node. */
     public static List<Validator> newValidators(LedgerConfig before, LedgerConfig after) {
         Map<PublicKey, NodeId> nodes = new HashMap<>();
         before.validators().validators().forEach(old -> nodes.put(old.key(), old.node()));

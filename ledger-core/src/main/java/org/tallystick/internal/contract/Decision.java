@@ -11,11 +11,11 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * The order or proposal of which a call is a part. It may run long after it was prepared.
+ * The order or proposal a call belongs to. It may execute long after it was prepared.
  *
- * @param id of the order, or of the transaction that made the proposal
- * @param preparedAt the time of its first signature on the ledger
- * @param approvers the governors that approve a proposal, the proposer first; none for an order, and in a preview
+ * @param id the id of the order, or of the transaction that submitted the proposal
+ * @param preparedAt when its first signature was recorded on the ledger
+ * @param approvers the approving governors, proposer first; empty for orders and previews
  */
 public record Decision(Hash id, Instant preparedAt, List<AccountId> approvers) {
     private static final String PROPOSAL = "proposal";

@@ -73,7 +73,7 @@ public final class PersonalParts {
         }
     }
 
-    /** Lengths and the names of enums are checked by encoding. */
+    /** Lengths and enum names are validated during encoding. */
     @SuppressWarnings("unchecked")
     private static void requireValid(RecordType.Field field, Object value) {
         ((ValueCodec<Object>) ValueCodec.of(field.type(), Binding.GENERIC, field.name())).encode(value);

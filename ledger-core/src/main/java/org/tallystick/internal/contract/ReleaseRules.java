@@ -11,7 +11,7 @@ public final class ReleaseRules {
     private static final List<String> FROM_GENESIS =
             List.of("batch", "fees", "governance", "members", "registry", "staking");
 
-    /** A ledger may add these later, but then they too change only with the protocol. */
+    /** These can be added after genesis, but from then on also change only with the protocol version. */
     private static final List<String> ADDED_ONCE =
             List.of("access", "accounts", "approvals", "attachments", "bridge", "token");
 

@@ -54,7 +54,7 @@ public interface SystemContext extends CallContext {
     /** Reads the state of a contract. Metered. */
     StateReader reader(ContractId of);
 
-    /** This context on the state of another contract; for {@code staking}, which burns tokens and schedules epochs. */
+    /** Returns this context bound to another contract's state. Used by {@code staking} to burn tokens and schedule epochs. */
     CallContext stateOf(ContractId other);
 
     /** Returns whether this is the transaction's top-level call. */
@@ -74,7 +74,7 @@ public interface SystemContext extends CallContext {
      */
     Bytes callAs(AccountId sender, ContractId contract, Bytes call) throws ContractRevert;
 
-    /** Calls of other contracts, made through a context. */
+    /** Calls to other contracts, made through a context. */
     interface Calls {
         /** Executes the calls and returns their results. */
         List<Bytes> execute(SystemContext context) throws ContractRevert;
@@ -90,13 +90,13 @@ public interface SystemContext extends CallContext {
     /** Returns the number of events emitted by this call and its nested calls. */
     int eventCount();
 
-    /** The encoded calls that a contract's {@link DueQuery} lists at the block's time; none without such a query. */
+    /** Returns the encoded calls that a contract's {@link DueQuery} reports at the block time; empty if it has no such query. */
     List<Bytes> dueCalls(ContractId contract) throws ContractRevert;
 
-    /** The order or proposal of which this call is a part. */
+    /** Returns the order or proposal this call belongs to. */
     Optional<Decision> decision();
 
-    /** The governors that approved the proposal of which this call is a part; none outside a proposal, and in a preview. */
+    /** Returns the governors that approved this call's proposal; empty outside a proposal and in previews. */
     default List<AccountId> approvers() {
         return decision().map(Decision::approvers).orElse(List.of());
     }

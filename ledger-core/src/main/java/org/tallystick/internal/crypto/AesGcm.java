@@ -13,7 +13,7 @@ public final class AesGcm {
     /** The key size in bytes. */
     public static final int KEY_SIZE = 32;
 
-    /** The bytes that sealing adds: 12 of nonce, 16 of tag. */
+    /** Encryption overhead: a 12-byte nonce and a 16-byte tag. */
     public static final int OVERHEAD = 28;
 
     private static final int NONCE = 12;
@@ -21,7 +21,7 @@ public final class AesGcm {
     private final SecretKeySpec key;
     private final Cipher cipher;
 
-    /** With a key of {@link #KEY_SIZE} bytes. */
+    /** Creates a cipher with a key of {@link #KEY_SIZE} bytes. */
     public AesGcm(byte[] key) {
         this.key = new SecretKeySpec(key, 0, KEY_SIZE, "AES");
         try {
@@ -38,7 +38,7 @@ public final class AesGcm {
         return bytes;
     }
 
-    /** Encrypts; the number, such as that of a chunk, is authenticated with the bytes. */
+    /** Encrypts the plaintext. The number (a chunk index, for example) is authenticated with it. */
     public byte[] seal(long number, byte[] plain) {
         byte[] sealed = Arrays.copyOf(random(NONCE), plain.length + OVERHEAD);
         try {
@@ -49,7 +49,7 @@ public final class AesGcm {
         }
     }
 
-    /** Decrypts; empty when key, number or bytes are wrong. */
+    /** Decrypts the ciphertext. Returns empty if the key, number or ciphertext is wrong. */
     public Optional<byte[]> open(long number, byte[] sealed) {
         try {
             return sealed.length < OVERHEAD

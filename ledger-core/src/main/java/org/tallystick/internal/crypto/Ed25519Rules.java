@@ -50,7 +50,7 @@ public final class Ed25519Rules {
         return key.size() == KEY_SIZE && isCanonicalPoint(key) && !isSmallOrder(key);
     }
 
-    /** Whether y is below the prime, and x not a zero with a sign. */
+    /** Whether y is less than the prime and x is not negative zero. */
     private static boolean isCanonicalPoint(Bytes point) {
         long y0 = point.littleEndianAt(0);
         long y1 = point.littleEndianAt(8);
@@ -64,7 +64,7 @@ public final class Ed25519Rules {
         return !negative || !(isOne(y0, y1, y2, y3) || isMinusOne(y0, y1, y2, y3));
     }
 
-    /** Whether a canonical point is one of the eight whose order divides 8; each is known by its y coordinate. */
+    /** Whether a canonical point is one of the eight whose order divides 8, identified by y coordinate. */
     private static boolean isSmallOrder(Bytes point) {
         long y0 = point.littleEndianAt(0);
         long y1 = point.littleEndianAt(8);
@@ -85,7 +85,7 @@ public final class Ed25519Rules {
         return y0 == P0 - 1 && (y1 & y2) == -1 && y3 == P3;
     }
 
-    /** Whether S is below the group's order; otherwise S + L would be a second signature. */
+    /** Whether S is less than the group order. Without this check, S + L would be a second valid signature. */
     private static boolean isScalar(Bytes signature, int offset) {
         long s3 = signature.littleEndianAt(offset + 24);
         if (s3 != L3) {

@@ -15,7 +15,7 @@ public enum JdkProvider {
     SUN("SUN", "java.base"),
     /** Ciphers and key derivation. */
     JCE("SunJCE", "java.base"),
-    /** Keys on elliptic curves. */
+    /** Elliptic curve keys. */
     EC("SunEC", "jdk.crypto.ec"),
     /** TLS. */
     JSSE("SunJSSE", "java.base");
@@ -25,7 +25,7 @@ public enum JdkProvider {
     private final String registered;
     private final String module;
 
-    @SuppressWarnings("ImmutableEnumChecker") // nothing here changes it
+    @SuppressWarnings("ImmutableEnumChecker") // never mutated here
     private final Provider held;
 
     JdkProvider(String registered, String module) {
@@ -57,7 +57,7 @@ public enum JdkProvider {
         }
     }
 
-    /** BouncyCastle and protobuf use the module, and would miss it with an error that names only a class. */
+    /** BouncyCastle and protobuf need this module, and without it would fail with an error that names only a class. */
     public static void requireLogging() {
         if (!HAS_LOGGING) {
             throw new LedgerException(
@@ -65,7 +65,7 @@ public enum JdkProvider {
         }
     }
 
-    /** Random numbers for secrets, from the operating system where the JDK can read them there. */
+    /** Returns a random generator for secrets, backed by the operating system where the JDK supports it. */
     public static SecureRandom random() {
         try {
             boolean direct = SUN.get().getService("SecureRandom", "NativePRNG") != null; // not on Windows

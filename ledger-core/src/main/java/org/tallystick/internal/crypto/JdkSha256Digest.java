@@ -42,7 +42,7 @@ public final class JdkSha256Digest implements ExtendedDigest, Memoable {
         return getDigestSize();
     }
 
-    /** With copies an HMAC hashes its padded key once, which halves the work of PBKDF2. */
+    /** Copying lets HMAC hash its padded key only once, which halves the cost of PBKDF2. */
     @Override
     public Memoable copy() {
         JdkSha256Digest copy = new JdkSha256Digest();

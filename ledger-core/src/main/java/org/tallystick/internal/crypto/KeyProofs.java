@@ -18,7 +18,7 @@ public final class KeyProofs {
         return node(0, key, valueHash);
     }
 
-    /** The hash of a subtree with several keys: SHA-256 of a byte 1 and the hashes of its halves. */
+    /** The hash of a subtree with several keys: SHA-256 of the byte 1 and the hashes of its children. */
     public static Hash branch(Hash zeros, Hash ones) {
         return node(1, zeros, ones);
     }
@@ -32,12 +32,12 @@ public final class KeyProofs {
     }
 
     /**
-     * The state root of every state in which a key has a value, or has none, according to a proof. The caller compares it
-     * with the root that a final header states; only if they are equal is anything proven.
+     * Computes the state root implied by an inclusion or exclusion proof. The claim is proven only if the result equals the
+     * root in a final header, which the caller must check.
      *
      * @param key the hashed key
-     * @param valueHash SHA-256 of the value, or empty for none
-     * @return empty when the proof is not one for this key, or not one of what is claimed
+     * @param valueHash SHA-256 of the value, or empty to prove absence
+     * @return the root, or empty if the proof does not match the key or the claim
      */
     public static Optional<Hash> root(KeyProof proof, Hash key, Optional<Hash> valueHash) {
         List<Hash> siblings = proof.siblings();

@@ -11,7 +11,7 @@ import org.tallystick.model.Hash;
  * that is set in its size, largest first. Immutable; appending and the root cost at most 63 hashes each.
  */
 public final class MerkleFrontier {
-    /** The tree without leaves. */
+    /** The empty tree. */
     public static final MerkleFrontier EMPTY = new MerkleFrontier(0, new Hash[0]);
 
     private final long size;
@@ -33,13 +33,13 @@ public final class MerkleFrontier {
     }
 
     /**
-     * The tree with one more leaf at its end.
+     * Returns a new frontier with the leaf appended.
      *
      * @throws ArithmeticException when the tree has 2⁶³ − 1 leaves
      */
     public MerkleFrontier append(Hash leafHash) {
         long grown = Math.addExact(size, 1);
-        // Adding one clears the trailing ones of the size: those subtrees are now halves of a larger one.
+        // Incrementing the size clears its trailing one bits: those subtrees merge into a larger one.
         int merged = Long.numberOfTrailingZeros(grown);
         int kept = peaks.length - merged;
         Hash peak = leafHash;
@@ -80,7 +80,7 @@ public final class MerkleFrontier {
     }
 
     /**
-     * Reads {@link #encode()}.
+     * Decodes the output of {@link #encode()}.
      *
      * @throws IllegalArgumentException when the bytes are not the encoding of a frontier
      */

@@ -12,7 +12,7 @@ final class MerkleHasher {
 
     private final MessageDigest digest = Sha256.digest();
 
-    // The prefix of a node and its two children; the first 32 bytes after the prefix also take results.
+    // Buffer for a node's prefix and two children. The first 32 bytes after the prefix also receive results.
     private final byte[] node = new byte[1 + 2 * Hash.SIZE];
 
     MerkleHasher() {
@@ -41,17 +41,17 @@ final class MerkleHasher {
         return Hash.of(node, 1);
     }
 
-    /** Writes the hash of a leaf into a row of hashes. */
+    /** Writes a leaf hash into a packed array of hashes. */
     void leaf(Bytes data, byte[] row, int index) {
         digest.update(LEAF);
         data.updateDigest(digest);
         Sha256.finish(digest, row, index * Hash.SIZE);
     }
 
-    /** Reduces a row of leaf hashes, in place, to the root of its tree. */
+    /** Reduces a packed array of leaf hashes to the root, in place. */
     Hash reduce(byte[] row, int leaves) {
-        // Pairing neighbours level by level, an odd last one moving up as it is, gives the tree that RFC 6962 defines
-        // by splitting at the largest power of two: both join complete subtrees from the left.
+        // Pairing neighbours level by level and promoting an odd last node unchanged yields the same tree as RFC 6962's
+        // split at the largest power of two: both join complete subtrees from the left.
         for (int count = leaves; count > 1; count = (count + 1) >>> 1) {
             int pairs = count >>> 1;
             for (int i = 0; i < pairs; i++) {

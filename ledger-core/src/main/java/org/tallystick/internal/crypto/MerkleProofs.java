@@ -17,14 +17,14 @@ public final class MerkleProofs {
     @FunctionalInterface
     public interface SubtreeRoots {
         /**
-         * The root over the leaves from {@code from} to {@code to}, exclusive. Asked only for parts that the tree itself
-         * joins: {@code from} is a multiple of the part's size rounded up to a power of two.
+         * Returns the root of the leaves from {@code from} to {@code to}, exclusive. Called only for actual subtrees:
+         * {@code from} is a multiple of the range's size rounded up to a power of two.
          */
         Hash root(long from, long to);
     }
 
     /**
-     * The hashes that lead from the leaf at {@code index} to the root, lowest first.
+     * Builds the inclusion proof for the leaf at {@code index}, ordered from leaf to root.
      *
      * @throws IndexOutOfBoundsException when there is no such leaf
      */
@@ -34,7 +34,7 @@ public final class MerkleProofs {
     }
 
     /**
-     * The same from the parts of a tree of {@code size} leaves.
+     * Builds an inclusion proof from the subtree roots of a tree with {@code size} leaves.
      *
      * @throws IndexOutOfBoundsException when there is no such leaf
      */
@@ -58,8 +58,8 @@ public final class MerkleProofs {
     }
 
     /**
-     * Whether {@code proof} shows that the tree of {@code size} leaves with this root has this leaf at {@code index}.
-     * Bad input of any kind is a false proof.
+     * Verifies that the leaf is at {@code index} in the tree with the given root and {@code size}. Returns false for any
+     * invalid input.
      *
      * @param size from the same trusted source as the root, such as a block's header
      */
@@ -89,11 +89,11 @@ public final class MerkleProofs {
     }
 
     /**
-     * The hashes that show that the tree over the first {@code oldSize} of {@code size} leaves is the beginning of the tree
-     * over all. Empty when the sizes are equal.
+     * Builds a consistency proof that the first {@code oldSize} leaves are a prefix of the tree with {@code size} leaves. The
+     * proof is empty if the sizes are equal.
      *
-     * @throws IllegalArgumentException when {@code oldSize} is not from 1 to {@code size}; that the empty tree is a
-     *     beginning needs no proof
+     * @throws IllegalArgumentException if {@code oldSize} is not between 1 and {@code size}; the empty tree is trivially a
+     *     prefix
      */
     public static List<Hash> consistency(SubtreeRoots tree, long oldSize, long size) {
         if (oldSize < 1 || oldSize > size) {
@@ -122,9 +122,9 @@ public final class MerkleProofs {
     }
 
     /**
-     * Whether {@code proof} shows that the tree of {@code oldSize} leaves with {@code oldRoot} is the beginning of the
-     * tree of {@code newSize} leaves with {@code newRoot}. Bad input of any kind is a false proof; so is an empty older
-     * tree, of which nothing can be proven.
+     * Verifies that the tree with {@code oldSize} leaves and {@code oldRoot} is a prefix of the tree with {@code newSize}
+     * leaves and {@code newRoot}. Returns false for any invalid input, including an empty old tree, about which nothing can be
+     * proven.
      */
     public static boolean verifyConsistency(long oldSize, Hash oldRoot, long newSize, Hash newRoot, List<Hash> proof) {
         if (oldSize < 1 || oldSize > newSize || proof.size() > Long.SIZE + 1) {
@@ -133,8 +133,8 @@ public final class MerkleProofs {
         if (oldSize == newSize) {
             return proof.isEmpty() && oldRoot.equals(newRoot);
         }
-        // Climb from the last leaf of the older tree to the largest complete subtree that ends with it. When that is
-        // the whole older tree, its root begins the proof without being written in it.
+        // Climb from the old tree's last leaf to the largest complete subtree that ends there. If that is the entire
+        // old tree, its root is the implicit first element of the proof.
         int complete = Long.numberOfTrailingZeros(oldSize);
         long node = (oldSize - 1) >>> complete;
         long last = (newSize - 1) >>> complete;
@@ -164,10 +164,10 @@ public final class MerkleProofs {
     }
 
     /**
-     * How far up a node goes that has just been joined with its left neighbour: a right child one level; a last node,
-     * which had no neighbour for some levels and moved up through them unchanged, those levels as well.
+     * Returns how many levels a node rises when joined with its left sibling: one for a right child, plus any levels through
+     * which a last node was promoted without a sibling.
      *
-     * @param node not 0, which has nothing on its left
+     * @param node the node index; not 0, which has no left sibling
      */
     private static int levelsUp(long node) {
         return Long.numberOfTrailingZeros(node) + 1;

@@ -17,7 +17,7 @@ public final class MerkleTree {
     /** The maximum number of leaves of a tree built in one pass; their hashes fill 1 GiB. */
     public static final int MAX_LEAVES = 1 << 25;
 
-    /** The root of a tree without leaves: the hash of no bytes. */
+    /** The root of the empty tree: the hash of the empty string. */
     public static final Hash EMPTY_ROOT = Sha256.hash(Bytes.EMPTY);
 
     private MerkleTree() {}
@@ -27,15 +27,15 @@ public final class MerkleTree {
         return new MerkleHasher().leaf(leaf);
     }
 
-    /** The hash of a node above two others. */
+    /** Hashes an interior node from its two children. */
     public static Hash nodeHash(Hash left, Hash right) {
         return new MerkleHasher().node(left, right);
     }
 
     /**
-     * The root over the hashes of the leaves.
+     * Computes the root from leaf hashes.
      *
-     * @throws IllegalArgumentException when there are too many
+     * @throws IllegalArgumentException if there are too many leaves
      */
     public static Hash root(List<Hash> leafHashes) {
         int count = checkCount(leafHashes.size());
@@ -52,9 +52,9 @@ public final class MerkleTree {
     }
 
     /**
-     * The root over the leaves themselves; {@link #root} of the {@link #leafHash} of each, but faster.
+     * Computes the root from raw leaves. Equivalent to {@link #root} over each {@link #leafHash}, but faster.
      *
-     * @throws IllegalArgumentException when there are too many
+     * @throws IllegalArgumentException if there are too many leaves
      */
     public static Hash rootOfLeaves(List<Bytes> leaves) {
         int count = checkCount(leaves.size());
@@ -70,7 +70,7 @@ public final class MerkleTree {
         return hasher.reduce(row, count);
     }
 
-    /** Where a leaf is in a string of bytes. */
+    /** A leaf's offset and length in a byte string. */
     public record Range(int from, int length) {}
 
     /**

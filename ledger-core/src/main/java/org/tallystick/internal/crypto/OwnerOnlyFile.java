@@ -72,7 +72,7 @@ public final class OwnerOnlyFile {
      * @return the directory
      */
     public static Path directory(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) { // which it also is through a link
+        if (!Files.isDirectory(directory)) { // follows symbolic links
             Files.createDirectories(directory);
         }
         restrict(directory);
@@ -110,7 +110,7 @@ public final class OwnerOnlyFile {
      * block, and not {@linkplain #isOpenToEveryUser open to every user}. Links are followed.
      *
      * @return at most 64 KiB, which the caller may overwrite
-     * @throws IOException with a message that continues "the file", and has neither its name nor its content
+     * @throws IOException with a message to append to "the file", which includes neither the name nor the content
      */
     public static byte[] readSecret(Path file) throws IOException {
         String problem;
@@ -155,8 +155,8 @@ public final class OwnerOnlyFile {
     }
 
     /**
-     * Whether users outside the file's group have any permission. The group may have access: Kubernetes and Vault Agent hand
-     * secrets over that way, and the access list of a credential of systemd shows as such.
+     * Whether the file grants any permission to "others". Group access is allowed: Kubernetes and Vault Agent deliver secrets
+     * that way, and the ACL of a systemd credential appears as group access.
      */
     public static boolean isOpenToEveryUser(Path file) throws IOException {
         return exposure(file).stream().anyMatch(permission -> permission.name().startsWith("OTHERS_"));

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import org.bouncycastle.crypto.generators.PKCS5S2ParametersGenerator;
 import org.bouncycastle.crypto.params.KeyParameter;
 
-/** PBKDF2 with HMAC-SHA-256 (RFC 8018). It gives the same keys as the JDK's, which hashes twice as much for them. */
+/** PBKDF2 with HMAC-SHA-256 (RFC 8018). Derives the same keys as the JDK implementation with half the hashing. */
 public final class Pbkdf2 {
     private static final int KEY_BITS = 256;
 

@@ -46,12 +46,13 @@ public final class SelfSignedCertificate {
 
     private SelfSignedCertificate() {}
 
-    /** The certificate of a key, signed by that key. */
-    @SuppressWarnings({"deprecation", "unchecked"}) // the class is kept for its users, and spares twenty methods here
+    /** Creates a self-signed certificate for a key. */
+    // the class is retained for compatibility and saves twenty methods here
+    @SuppressWarnings({"deprecation", "unchecked"})
     public static X509Certificate of(PrivateKey key) {
         byte[] encoded = key.publicKey().encoded().toArray();
         X500Name name = new X500Name("CN=" + HexFormat.of().formatHex(encoded));
-        // Positive, not zero, at most 20 bytes, as RFC 5280 wants a serial number.
+        // RFC 5280 requires a positive serial number of at most 20 bytes.
         BigInteger serial = new BigInteger(1, Arrays.copyOf(encoded, 19)).setBit(152);
         X509v3CertificateBuilder builder = new X509v3CertificateBuilder(
                 name,
@@ -66,7 +67,7 @@ public final class SelfSignedCertificate {
             return new X509CertificateObject(builder.build(new KeySigner(key)).toASN1Structure()) {
                 @Override
                 public java.security.PublicKey getPublicKey() {
-                    return jdkKey; // TLS shows no other, and a certificate of the JDK has that of whichever provider is
+                    return jdkKey; // TLS presents only this key; a JDK certificate would use whichever provider is
                     // first
                 }
             };
@@ -75,7 +76,7 @@ public final class SelfSignedCertificate {
         }
     }
 
-    /** The 32 bytes of a public key as key factories take them. */
+    /** Wraps a raw 32-byte public key in a spec for key factories. */
     public static X509EncodedKeySpec keySpec(byte[] key) {
         byte[] info = Arrays.copyOf(KEY_PREFIX, KEY_PREFIX.length + key.length);
         System.arraycopy(key, 0, info, KEY_PREFIX.length, key.length);

@@ -1,2 +1,2 @@
-/** Merkle trees, ciphers, certificates and the verification of signatures, for the modules of Tallystick. */
+/** Merkle trees, ciphers, certificates and signature verification for Tallystick's modules. */
 package org.tallystick.internal.crypto;

@@ -26,17 +26,17 @@ import org.tallystick.spi.transport.MessageKind;
  * size, so a sender's messages above {@link #MAX_BYTES_PER_SECOND} are dropped. Both cases are equivalent to message loss.
  */
 public final class CompactReceiver {
-    /** A message that lacks transactions. */
+    /** A message with missing transactions. */
     @SuppressWarnings("ArrayRecordComponent") // compared by identity
     private record Waiting(CompactWire.Compact compact, Bytes[] transactions, List<Integer> missing) {}
 
-    /** The bytes restored for a sender recently. */
+    /** The number of bytes recently reconstructed for a sender. */
     private record Spent(double bytes, long atNanos) {}
 
     /** Sustained rate limit on a sender's reconstructed messages, in bytes per second. */
     static final long MAX_BYTES_PER_SECOND = 64L << 20;
 
-    /** The limit on a burst, in bytes: two of the largest messages. */
+    /** The burst limit in bytes: twice the maximum message size. */
     static final long MAX_BURST_BYTES = 2L * MessageKind.CONSENSUS.maxBytes();
 
     private final Mempool mempool;

@@ -23,7 +23,7 @@ import org.tallystick.spi.consensus.Effect;
  * missing transactions, and otherwise decays slowly. Thread-safe.
  */
 public final class CompactSender {
-    /** The kind of a consensus message between nodes; its first byte. */
+    /** The type of a consensus message, encoded in its first byte. */
     public enum Kind {
         /** A complete engine message. */
         WHOLE,
@@ -69,14 +69,14 @@ public final class CompactSender {
         this.clock = clock;
     }
 
-    /** The message for a node that cannot resolve references. */
+    /** Encodes the full message, for a node that cannot resolve references. */
     public static byte[] encodeFull(Bytes message) {
         byte[] payload = new byte[1 + message.size()];
         message.copyTo(payload, 1);
         return payload; // the first byte is zero: Kind.WHOLE
     }
 
-    /** The kind of a payload; throws when it has none. */
+    /** Returns a payload's kind; throws if it is missing or unknown. */
     public static Kind kindOf(byte[] payload) throws MalformedException {
         if (payload.length == 0 || payload[0] < 0 || payload[0] >= Kind.values().length) {
             throw new MalformedException("a consensus message must start with its kind, 0 to 3");
@@ -84,7 +84,7 @@ public final class CompactSender {
         return Kind.values()[payload[0]];
     }
 
-    /** The engine's message in a payload that is {@link Kind#WHOLE}. */
+    /** Extracts the engine message from a {@link Kind#WHOLE} payload. */
     public static Bytes messageIn(byte[] payload) {
         return Bytes.wrap(payload).view(1, payload.length - 1);
     }

@@ -62,7 +62,7 @@ public final class ConsensusDriver {
         this.status = protocol.status();
     }
 
-    /** Sets the receivers of effects; once, before the first event. */
+    /** Sets the effect handlers. Call once, before the first event. */
     public void connect(DurableEffectQueue ordered, Consumer<Effect> others) {
         outbox = ordered;
         immediate = others;
@@ -133,7 +133,7 @@ public final class ConsensusDriver {
         return since == 0 ? 0 : Math.max(0, runtime.nanoTime() - since);
     }
 
-    /** The epoch that the protocol is in; on its thread only. */
+    /** Returns the protocol's current epoch. Call only on the protocol's thread. */
     long epoch() {
         return protocol.status().epoch();
     }

@@ -51,7 +51,7 @@ public final class DurableEffectQueue {
         this.nanoTime = nanoTime;
     }
 
-    /** Takes effects in the order emitted. Called from the engine's thread only. */
+    /** Enqueues effects in emission order. Call only on the engine thread. */
     void submit(List<Effect> effects) {
         boolean wasBusy;
         boolean persists = effects.stream().anyMatch(DurableEffectQueue::isForJournal);

@@ -26,7 +26,7 @@ final class EvidenceRebroadcaster {
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private int next; // round-robin cursor; on the thread
 
-    /** Both functions are called on the thread. */
+    /** Both functions are called on {@code thread}. */
     EvidenceRebroadcaster(
             NodeRuntime runtime, Executor thread, Supplier<List<Evidence>> slashable, Consumer<Evidence> broadcast) {
         this.runtime = runtime;

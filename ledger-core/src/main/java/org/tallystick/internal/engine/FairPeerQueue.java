@@ -27,7 +27,7 @@ final class FairPeerQueue {
     private final Executor thread;
     private final long maxBytesPerPeer;
     private final long maxTotalBytes;
-    private final Map<NodeId, PeerQueue> queues = new LinkedHashMap<>(); // guarded by this; the next to be read first
+    private final Map<NodeId, PeerQueue> queues = new LinkedHashMap<>(); // guarded by this; in service order
     private long totalCost; // guarded by this
     private boolean isProcessing; // guarded by this
 

@@ -53,8 +53,8 @@ public final class ForkInquiry {
     private final boolean hasStake;
     private final RoundCertificateIndex certificateIndex;
     private final EvidenceQueue waiting;
-    private final Map<NodeId, Integer> requestCounts = new HashMap<>(); // on the thread; in this window
-    private int nonValidatorRequests; // on the thread; in this window
+    private final Map<NodeId, Integer> requestCounts = new HashMap<>(); // thread-confined; for the current window
+    private int nonValidatorRequests; // thread-confined; for the current window
     private long windowStart; // on the thread
 
     ForkInquiry(
@@ -76,7 +76,7 @@ public final class ForkInquiry {
         this.waiting = new EvidenceQueue(chain, MAX_WAITING_KIB, thread, this::runRateLimited);
     }
 
-    /** Whether a consensus message is one for {@link #received}. */
+    /** Whether a consensus message should be passed to {@link #received}. */
     public static boolean isInquiryMessage(byte[] payload) {
         return payload.length > 0 && payload[0] == ForkInquiryMessage.KIND;
     }
@@ -201,7 +201,7 @@ public final class ForkInquiry {
         return !found.isEmpty() && found.stream().allMatch(pool::addForkEvidence);
     }
 
-    /** Sends some certificates, and after them those of the last final round of each recent epoch. */
+    /** Sends the given certificates, followed by those for the last final round of each recent epoch. */
     private void sendCertificates(NodeId peer, int replies, Set<Bytes> certificates) {
         long now = chain.head().epochInfo().config().epoch();
         for (long epoch = now; epoch >= 0 && epoch > now - RoundCertificateIndex.MAX_EPOCHS; epoch--) {

@@ -9,13 +9,13 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 
 /**
- * The message of a {@link ForkInquiry}.
+ * A {@link ForkInquiry} message.
  *
- * @param replies how many more messages the exchange may have, from 0 to {@link #MAX_REPLIES}
- * @param certificates in the engine's encoding, unverified
+ * @param replies the number of replies still allowed in the exchange, 0 to {@link #MAX_REPLIES}
+ * @param certificates unverified certificates in the engine's encoding
  */
 record ForkInquiryMessage(int replies, List<Bytes> certificates) {
-    /** Its first byte among the consensus messages; beyond those of {@link CompactSender.Kind}. */
+    /** The message type byte, outside the range of {@link CompactSender.Kind}. */
     static final int KIND = 16;
 
     static final int MAX_REPLIES = 3;

@@ -28,8 +28,8 @@ final class RoundCertificateIndex {
     private final FinalChain chain;
     private final EvidenceVerifier evidenceVerifier;
     private final NavigableMap<Round, Bytes> unfinished = new TreeMap<>(); // guarded by this
-    private final NavigableMap<Round, Bytes> lastFinal = new TreeMap<>(); // guarded by this; one for each epoch
-    private long bytes; // guarded by this; of the unfinished
+    private final NavigableMap<Round, Bytes> lastFinal = new TreeMap<>(); // guarded by this; one per epoch
+    private long bytes; // guarded by this; size of the unfinished rounds
 
     RoundCertificateIndex(FinalChain chain, EvidenceVerifier evidenceVerifier) {
         this.chain = chain;
@@ -61,7 +61,7 @@ final class RoundCertificateIndex {
         return with(round, lastStored(round).filter(stored -> stored.round().equals(round)));
     }
 
-    /** All certificates of the last round of an epoch that made a block final here. */
+    /** Returns all certificates for the last round in an epoch that finalized a block on this node. */
     List<Bytes> lastOf(long epoch) {
         Optional<StoredCertificate> last = lastStored(new Round(epoch, Long.MAX_VALUE))
                 .filter(stored -> stored.round().epoch() == epoch);
@@ -77,7 +77,7 @@ final class RoundCertificateIndex {
                 .toList();
     }
 
-    /** The last stored certificate that is not of a later round, by a binary search over the heights. */
+    /** Finds the last stored certificate at or before a round, using binary search by height. */
     private Optional<StoredCertificate> lastStored(Round limit) {
         Optional<StoredCertificate> last = Optional.empty();
         long low = 1;

@@ -32,19 +32,19 @@ public final class AccountValidator {
         /** The transaction has expired. */
         record Expired(String message) implements Violation {}
 
-        /** Its valid-until time is too far ahead. */
+        /** The valid-until time is too far in the future. */
         record ValidTooLong(String message) implements Violation {}
 
-        /** Its lane is beyond the limit. */
+        /** The lane number exceeds the limit. */
         record LaneTooHigh(String message) implements Violation {}
 
         /** Its resource limit exceeds the maximum. */
         record ResourceLimit(String message) implements Violation {}
 
-        /** Its sequence number is used. */
+        /** The sequence number has already been used. */
         record SequenceUsed(String message) implements Violation {}
 
-        /** Its sequence number is not next yet. */
+        /** The sequence number is ahead of the expected one. */
         record SequenceGap(String message, long expected) implements Violation {}
 
         /** The block has reached its resource limit. */
@@ -58,10 +58,10 @@ public final class AccountValidator {
          */
         record ContractError(String message, boolean isLimitExceeded) implements Violation {}
 
-        /** Its sender may not write. */
+        /** The sender has no write access. */
         record NotAdmitted(String message) implements Violation {}
 
-        /** The quota of its payer does not cover it. */
+        /** The transaction exceeds its payer's quota. */
         record OverQuota(String message) implements Violation {}
 
         /**
@@ -71,10 +71,10 @@ public final class AccountValidator {
          */
         record Unpaid(String message, boolean isUnfunded) implements Violation {}
 
-        /** It offers a fee on a ledger without fees. */
+        /** The transaction offers a fee on a ledger without fees. */
         record NeedlessFee(String message) implements Violation {}
 
-        /** It is signed by the wrong keys. */
+        /** The transaction is signed with the wrong keys. */
         record WrongSigners(String message) implements Violation {}
     }
 
@@ -127,7 +127,7 @@ public final class AccountValidator {
         return Optional.ofNullable(violation);
     }
 
-    /** Checks that the sender and any sponsor have signed, and may write. */
+    /** Checks that the sender and any sponsor have signed and have write access. */
     public Optional<Violation> checkSender(SignedTransaction transaction, StateReads state) {
         Transaction body = transaction.body();
         Violation violation = checkSigners(body.sender(), transaction.signatures(), state);
@@ -206,7 +206,7 @@ public final class AccountValidator {
         }
     }
 
-    /** The sequence number that a lane expects. */
+    /** Returns a lane's next expected sequence number. */
     public static long nextSequence(StateReads state, AccountId account, int lane) {
         return nextSequence(state, HashedKey.of(StateKey.lane(account, lane)));
     }

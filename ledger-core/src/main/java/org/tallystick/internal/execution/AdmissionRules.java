@@ -23,7 +23,7 @@ import org.tallystick.model.Transaction;
  * <p>An exempt transaction lists no attachment commitments, which would be bytes of the sender's choice. Stateless.
  */
 final class AdmissionRules {
-    /** More resource units than a single-use call can need, and less than any ledger with governors allows. */
+    /** Above the resource needs of any single-use call, and below the limit of any ledger with governors. */
     static final long MIN_SINGLE_USE_RESOURCES = 50_000;
 
     private static final String NO_ANNOUNCEMENT =
@@ -59,8 +59,8 @@ final class AdmissionRules {
     }
 
     /**
-     * Whether an objection is free and single-use. Any other is an ordinary call, so a delegate's request never makes a
-     * pending call of an admitted account invalid.
+     * Whether an objection is free and single-use. Other objections are regular calls, so a delegate's request can never
+     * invalidate an admitted account's pending call.
      */
     static boolean isExemptObjection(Transaction body, StateReads state) {
         return isObjection(body, state) && singleUseViolation(body).isEmpty();

@@ -39,7 +39,7 @@ final class BlockFees {
         }
     }
 
-    /** Charges a call whose changes are in the block if it has succeeded, and discarded otherwise. */
+    /** Charges for a call after its changes have been applied to the block (on success) or discarded. */
     Optional<Fee.Paid> settle(Charge charge, EncodedTransaction transaction, boolean succeeded, ResourceMeter meter) {
         Transaction body = transaction.transaction().body();
         if (charge instanceof Charge.Covered covered) {

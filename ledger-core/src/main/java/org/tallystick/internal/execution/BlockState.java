@@ -48,7 +48,7 @@ public final class BlockState implements StateReads {
     public record Executed(
             EncodedReceipts receipts, Map<HashedKey, Optional<Bytes>> changes, StateTree tree, EpochInfo epochInfo) {}
 
-    /** A block executed on a parent. */
+    /** Creates the state of a block executed on top of a parent. */
     public BlockState(
             BlockState parent,
             BlockHeader header,
@@ -72,7 +72,7 @@ public final class BlockState implements StateReads {
         this.finalHashes = parent.finalHashes;
     }
 
-    /** The last final block, as found in the store; {@code finalHashes} gives the hash of a final one by height. */
+    /** Creates the state of the last final block from the store; {@code finalHashes} maps heights to final block hashes. */
     public BlockState(
             BlockHeader header,
             Hash hash,
@@ -119,7 +119,7 @@ public final class BlockState implements StateReads {
         return pendingKeys;
     }
 
-    /** The hash of this block or of one below it, by height. */
+    /** Returns the hash of this block or an ancestor, by height. */
     public Hash hashAt(long height) {
         for (BlockState state = this; state != null; state = state.parent) {
             if (state.height() == height) {
@@ -153,7 +153,7 @@ public final class BlockState implements StateReads {
         return same ? header.nextConfigHash() : ConfigCodec.hash(next.config());
     }
 
-    /** The store now holds this block's state, so the references to its parents are dropped. */
+    /** Drops the parent references once this block's state is persisted. */
     public void becameFinal() {
         parent = null;
     }
@@ -179,12 +179,12 @@ public final class BlockState implements StateReads {
         return body;
     }
 
-    /** The transactions; empty for the block that the store was opened at. */
+    /** Returns the transactions; empty for the head block loaded when the store was opened. */
     public List<EncodedTransaction> transactions() {
         return transactions;
     }
 
-    /** The receipts, in order; empty for the block that the store was opened at. */
+    /** Returns the receipts in order; empty for the head block loaded when the store was opened. */
     public List<Receipt> receipts() {
         return receipts.receipts();
     }

@@ -69,7 +69,7 @@ public final class BuiltInContracts {
             .toList();
 
     private static final Map<ContractId, Bytes> SCHEMAS =
-            new ConcurrentHashMap<>(); // of those that a ledger has listed
+            new ConcurrentHashMap<>(); // only for contracts that a ledger has listed
 
     private BuiltInContracts() {}
 

@@ -10,7 +10,7 @@ public interface CodeConsent {
     /**
      * Whether the node may load a version.
      *
-     * @param approvers the governors that approved its release, as the state has them
+     * @param approvers the governors that approved its release, as recorded in the state
      */
     boolean covers(String name, int version, Hash code, List<AccountId> approvers);
 }

@@ -65,7 +65,7 @@ final class ContractCallContext implements SystemContext {
     private final StateKeys.Hasher keys;
     private final List<ContractEvent> events;
     private HashedKey last; // a contract usually writes the key that it just read
-    private Optional<Decision> decision = Optional.empty(); // present in the context that makes its calls
+    private Optional<Decision> decision = Optional.empty(); // set in the context that makes the decision's calls
     private boolean isAttachmentCall;
     private Optional<ApprovedOrder> stepOf = Optional.empty(); // present in the context that makes a step's calls
     private Throwable localFailure; // a failure that may not occur on other nodes
@@ -386,7 +386,7 @@ final class ContractCallContext implements SystemContext {
             throw new IllegalArgumentException("a state value has at most 65536 bytes, not " + value.size());
         }
         meter.write(key.size() + value.size());
-        state.put(hashed(key), value.compact()); // it may be a view of the call, which would stay in memory
+        state.put(hashed(key), value.compact()); // a view would keep the whole call data in memory
     }
 
     @Override

@@ -38,9 +38,9 @@ public final class ContractResolver implements AutoCloseable {
     private record Selection(Versions of, ContractSet contracts, List<MissingVersion> missing) {}
 
     /**
-     * Loads nothing yet.
+     * Creates a resolver; code is loaded lazily.
      *
-     * @param natives what runs from the host's classes: the built-in contracts, and those of the library's own tests
+     * @param natives contracts that run from the host's classes: the built-in ones and those in the library's own tests
      */
     public ContractResolver(
             Genesis genesis, List<Contract<?>> natives, LoadedVersions loaded, SignatureVerifier verifier) {
@@ -110,7 +110,7 @@ public final class ContractResolver implements AutoCloseable {
         return runs ? Optional.empty() : Optional.of(missing);
     }
 
-    /** Drops the code that neither this final block nor a later one needs. */
+    /** Unloads code that is not needed by this final block or any later one. */
     public void dropUnused(BlockState head) {
         Versions versions = versionsAfter(head);
         Set<Hash> needed = new HashSet<>();

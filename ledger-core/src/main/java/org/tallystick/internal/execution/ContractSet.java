@@ -28,9 +28,9 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 
 /**
- * The contracts that execute a block, each in one version. Immutable.
+ * The contract versions in effect for a block. Immutable.
  *
- * @param byQueryName those that have a query, by the binary name of its class
+ * @param byQueryName the contracts that handle each query, keyed by the query's binary class name
  */
 public record ContractSet(
         Map<ContractId, Contract<?>> byId,
@@ -106,9 +106,9 @@ public record ContractSet(
     }
 
     /**
-     * The contract that a call, query or event belongs to. A query may also be another contract's copy of the class.
+     * Returns the contract that declares a call, query or event. A query may also be another contract's copy of the class.
      *
-     * @throws IllegalArgumentException when the ledger lists none, or several for a copy
+     * @throws IllegalArgumentException if no contract matches, or a copy matches several
      */
     public RecordContract of(Class<?> type) {
         RecordContract contract = byRecord.get(type);
@@ -123,7 +123,7 @@ public record ContractSet(
         return matches.get(0);
     }
 
-    /** The contract with an id, or empty when the ledger lists none. */
+    /** Looks up a contract by id; empty if the ledger does not have it. */
     public Optional<Contract<?>> find(ContractId id) {
         return Optional.ofNullable(byId.get(id));
     }
@@ -138,7 +138,7 @@ public record ContractSet(
                                 .anyMatch(known -> known.type().name().equals(call)));
     }
 
-    /** The codec of a contract that is written with records. */
+    /** Returns the codec of a record-based contract. */
     ContractCodec codecOf(ContractId id) {
         return find(id).flatMap(Contract::asRecords)
                 .orElseThrow(() -> new IllegalStateException("contract " + id + " is not a RecordContract"))

@@ -43,7 +43,7 @@ public record ContractStateReader(
         int depth,
         Optional<AccountId> reader)
         implements StateReader {
-    /** The resource units of a query: about 150,000 reads of small values. */
+    /** The resource limit per query: about 150,000 reads of small values. */
     public static final long QUERY_LIMIT = 2_000_000;
 
     /** Maximum nesting depth of cross-contract queries. */
@@ -119,7 +119,7 @@ public record ContractStateReader(
                 .stoppedFor(new ContractStateReader(contracts, AccessContract.ID, state, meter, depth), contract, now);
     }
 
-    /** The encoded calls that the contract's {@link DueQuery} lists at a time; none without such a query. */
+    /** Returns the encoded calls that the contract's {@link DueQuery} reports at the given time; empty if it has no such query. */
     List<Bytes> dueCalls(Instant time) throws ContractRevert {
         Optional<Contract<?>> target = contracts.find(contract);
         Optional<DueQuery> query = target.flatMap(Contract::asRecords)

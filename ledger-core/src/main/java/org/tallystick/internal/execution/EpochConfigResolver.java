@@ -48,7 +48,7 @@ public final class EpochConfigResolver {
         return new EpochInfo(config, boundary > height ? boundary : 0);
     }
 
-    /** The governance contract's part of a state. */
+    /** Returns a reader for the governance contract's state. */
     public static StateReader reader(StateReads state) {
         return state.of(GovernanceContract.ID);
     }

@@ -97,7 +97,7 @@ public final class Execution {
     /** @param limits the per-transaction limits, from which the block limits are derived */
     public Execution(ContractSet contracts, BlockState parent, long timestamp, ExecutionLimits limits) {
         this.limits = limits;
-        // The last transaction may still take all its steps.
+        // The last transaction may still use its full step budget.
         this.stepLimit =
                 limits.equals(ExecutionLimits.NONE) ? Long.MAX_VALUE : (BLOCK_STEPS_FACTOR - 1) * limits.steps();
         Parameters parameters = parent.epochInfo().config().parameters();
@@ -256,7 +256,7 @@ public final class Execution {
         return stepLimit;
     }
 
-    /** The resource units that the block has used so far, with those of group operations weighted. */
+    /** Returns the resource units used by the block so far, with group operations weighted. */
     public long unitsUsed() {
         return used;
     }
@@ -332,7 +332,7 @@ public final class Execution {
         } catch (ResourceMeter.Exhausted e) {
             lastThrown = e;
             outcome = new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES);
-        } catch (Exception e) { // a checked one too, which not every compiler rejects
+        } catch (Exception e) { // includes checked exceptions, which not every compiler enforces
             lastThrown = e;
             logFailure(body, call.transactionId(), e);
             outcome = new Outcome.Failed(Outcome.Cause.EXCEPTION);
@@ -354,7 +354,7 @@ public final class Execution {
         try {
             OptionalInt call = called.equals(BatchContract.ID) ? revert.call() : OptionalInt.empty();
             return new Outcome.Reverted(revert.contract().orElse(called), revert.code(), revert.values(), call);
-        } catch (RuntimeException e) { // a code or values out of bounds, or null: as deterministic as a revert
+        } catch (RuntimeException e) { // null or out-of-bounds code or values: as deterministic as a revert
             lastThrown = e;
             return new Outcome.Failed(Outcome.Cause.EXCEPTION);
         }
@@ -395,7 +395,7 @@ public final class Execution {
         return Collections.unmodifiableMap(ascending);
     }
 
-    /** The changes as the authenticated tree takes them, in ascending order of the hashed keys. */
+    /** Converts the changes for the authenticated tree, sorted by ascending hashed key. */
     public static List<StateTree.Change> treeChanges(Map<HashedKey, Optional<Bytes>> changes) {
         List<StateTree.Change> ascending = new ArrayList<>(changes.size());
         MessageDigest digest = Sha256.digest();

@@ -36,7 +36,7 @@ public record FeeQuoter(ContractSet contracts, BlockState head, StateReads state
     private static final int SIGNATURE_BYTES = 100;
     private static final int UNITS_TO_VERIFY = 500;
 
-    /** Empty when the call needs no fee: on a ledger without an economy, and within an allowance. */
+    /** Quotes a fee; empty if the ledger has no economy or an allowance covers the call. */
     public Optional<Fee.Quote> quote(AccountId sender, ContractId contract, Bytes call) {
         if (!contracts.has(FeesContract.ID)) {
             return Optional.empty();
@@ -78,7 +78,7 @@ public record FeeQuoter(ContractSet contracts, BlockState head, StateReads state
             meter.call(body.call().size());
             ExecutionLimiter.forQuery().run(() -> ContractSet.run(contract, body.call(), context));
             return true;
-        } catch (ContractRevert | RuntimeException | Error e) { // of the contract, as in a block
+        } catch (ContractRevert | RuntimeException | Error e) { // thrown by the contract, as in block execution
             context.error(); // throws if the store has failed
             return false;
         }

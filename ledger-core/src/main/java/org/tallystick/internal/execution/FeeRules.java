@@ -86,7 +86,7 @@ public final class FeeRules {
                 .orElseThrow();
     }
 
-    /** Why a transaction that offers a fee is invalid on a ledger without fees. */
+    /** Returns the violation for offering a fee on a ledger without fees. */
     public static Violation needlessFee() {
         return new Violation.NeedlessFee("this ledger has no fees; send the transaction without one");
     }

@@ -15,7 +15,7 @@ import org.tallystick.model.Transaction;
 public final class InitialStakes {
     private InitialStakes() {}
 
-    /** For a genesis with staking. */
+    /** Builds the initial staking state. The genesis must have staking enabled. */
     public static Map<HashedKey, Optional<Bytes>> of(Genesis genesis) {
         Transaction none = Transaction.builder(Hash.ZERO, StakingContract.ACCOUNT)
                 .laneAndSequence(0, 0)

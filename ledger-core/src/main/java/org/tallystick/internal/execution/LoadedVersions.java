@@ -51,7 +51,7 @@ public final class LoadedVersions {
         private volatile Attempt result;
     }
 
-    /** @param loader checks and loads code; throws a {@link RuntimeException} with the problems */
+    /** @param loader validates and loads code; throws a {@link RuntimeException} listing any problems */
     public LoadedVersions(Genesis genesis, CodeConsent consent, Function<ContractCode, Contract<?>> loader) {
         this.consent = consent;
         this.loader = loader;
@@ -108,7 +108,7 @@ public final class LoadedVersions {
         }
     }
 
-    /** Drops all other versions, and with them their class loaders. */
+    /** Unloads all other versions and releases their class loaders. */
     void retainOnly(Set<Hash> needed) {
         slots.keySet().retainAll(needed);
     }

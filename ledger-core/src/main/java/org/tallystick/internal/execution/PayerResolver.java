@@ -38,7 +38,7 @@ import org.tallystick.model.Transaction;
  * no account can exhaust the capacity of a role that it lacks. Thread-safe.
  */
 public final class PayerResolver {
-    /** For a ledger without members, governors and roles. */
+    /** The resolver for a ledger without members, governors or roles. */
     public static final PayerResolver NONE = new PayerResolver(() -> ContractSet.NONE, false);
 
     private static final Payer EVERYONE = Payer.of("");
@@ -131,7 +131,7 @@ public final class PayerResolver {
         return body.contract().equals(Genesis.STAKING_CONTRACT) && isOneOf(STAKING_MAINTENANCE_CALLS, body.call());
     }
 
-    /** Whether a transaction signs a round of staking. */
+    /** Whether a transaction is an attestation for a staking round. */
     static boolean isAttestation(Transaction body) {
         return body.contract().equals(Genesis.STAKING_CONTRACT) && isOneOf(ATTESTATION, body.call());
     }
@@ -141,7 +141,7 @@ public final class PayerResolver {
         return body.contract().equals(AccountsContract.ID) && isOneOf(RECOVERY_REQUEST, body.call());
     }
 
-    /** Whether the ledger has organisations, and so quotas. */
+    /** Whether the ledger has organisations, and therefore quotas. */
     public boolean hasMembers() {
         return hasMembers;
     }
@@ -271,7 +271,7 @@ public final class PayerResolver {
         }
         AccessContract.Veto veto =
                 call instanceof AccessContract.Stop stop ? stop.veto() : ((AccessContract.Resume) call).veto();
-        boolean isSubScope = veto.organisation().contains("/"); // the role covers any number of them
+        boolean isSubScope = veto.organisation().contains("/"); // a role covers any number of sub-scopes
         return !isSubScope && hasRole(body.sender(), AccessContract.STOPPER, veto.organisation(), state, time)
                 ? Optional.of(new Payer(Purpose.STOP, veto.organisation(), Optional.empty()))
                 : Optional.empty();

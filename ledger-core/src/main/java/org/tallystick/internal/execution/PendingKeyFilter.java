@@ -14,7 +14,7 @@ final class PendingKeyFilter {
 
     private static final int MIN_BITS_PER_KEY = 8;
 
-    private final long[] bits; // a power of two of words
+    private final long[] bits; // length is a power of two
     private final int keys;
 
     private PendingKeyFilter(long[] bits, int keys) {

@@ -45,7 +45,7 @@ final class PrivilegedSenders {
     private final StateMemo<Map<Release, Progress>> pendingReleases =
             new StateMemo<>(RegistryContract.ID, RegistryState::pendingReleases);
 
-    /** Only for a ledger with governors. */
+    /** Requires a ledger with governors. */
     boolean isGovernor(AccountId account, StateReads state) {
         return governors.in(state).contains(account);
     }
@@ -55,7 +55,7 @@ final class PrivilegedSenders {
         return validators.in(state).containsKey(account);
     }
 
-    /** Whether an account is that of the voting key of a candidate which the latest round has called. */
+    /** Whether an account belongs to the voting key of a candidate called up in the latest round. */
     boolean isCalled(AccountId account, StateReads state) {
         return called.in(state).contains(account);
     }

@@ -8,7 +8,7 @@ import org.tallystick.internal.schema.EventFormat;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Turns a contract's {@code accept} of a proven event into a call of the contract {@code bridge}. */
+/** Translates a contract's {@code accept} of a proven event into a call to the {@code bridge} contract. */
 final class ProvenEvents {
     /** Cached per event class. An entry references no contract class, and is collected with its key. */
     private static final ClassValue<AtomicReference<EventFormat>> FORMS = new ClassValue<>() {
@@ -21,11 +21,11 @@ final class ProvenEvents {
     private ProvenEvents() {}
 
     /**
-     * The encoded call, after the checks that need the event's record.
+     * Runs the checks that need the event record, and returns the encoded call.
      *
-     * @param ledger the name of the ledger from which the contract expects the event
-     * @param emitter the id of the contract there that must have emitted it
-     * @param here this ledger's chain id
+     * @param ledger the name of the expected source ledger
+     * @param emitter the id of the expected emitting contract on that ledger
+     * @param here the local chain id
      */
     static Bytes acceptance(Proven<?> proven, String ledger, String emitter, Hash here) throws ContractRevert {
         if (!proven.ledger().equals(ledger)) {

@@ -27,7 +27,7 @@ public record QuotaCharge(Payer payer, List<QuotaUse> quotas) {
     /** Bytes charged per transaction for its index entries, in addition to its own size and its receipt. */
     public static final int OVERHEAD = 128;
 
-    /** The state that the first transaction of a lane adds, whatever its outcome: a key of 35 bytes and a value of 8. */
+    /** State growth from a lane's first transaction, regardless of outcome: a 35-byte key and an 8-byte value. */
     public static final int LANE_BYTES = StateOverlay.CHANGE_OVERHEAD + 35 + 8;
 
     /**
@@ -46,7 +46,7 @@ public record QuotaCharge(Payer payer, List<QuotaUse> quotas) {
         return 4_096 + ofBlock(validators);
     }
 
-    /** The state that a transaction adds even if it fails. */
+    /** Returns the state growth that a transaction causes even if it fails. */
     static int laneGrowth(Transaction body) {
         return body.sequence() == 0 ? LANE_BYTES : 0;
     }
@@ -107,7 +107,7 @@ public record QuotaCharge(Payer payer, List<QuotaUse> quotas) {
         return payer.account().isPresent() ? ", or ask a gatekeeper for more" : ", or ask the governors for more";
     }
 
-    /** The outcome of a call that would grow the state by more than a quota allows; empty when it fits. */
+    /** Returns the outcome for a call that would exceed a state quota; empty if it is within quota. */
     Optional<Outcome> stateExceeded(Transaction body, long growthByCall) {
         long needed = growthByCall + laneGrowth(body);
         for (QuotaUse use : quotas) {

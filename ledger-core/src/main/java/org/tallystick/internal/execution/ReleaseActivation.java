@@ -29,7 +29,7 @@ final class ReleaseActivation {
 
     private ReleaseActivation() {}
 
-    /** The versions after a block that has made some changes. */
+    /** Returns the contract versions after applying a block's changes. */
     static Versions versions(BlockState parent, Map<HashedKey, Optional<Bytes>> changes) {
         return changesVersions(changes) ? RegistryState.versions(key -> changes.get(VERSIONS)) : parent.versions();
     }

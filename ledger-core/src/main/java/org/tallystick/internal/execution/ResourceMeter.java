@@ -6,7 +6,7 @@ package org.tallystick.internal.execution;
  * call data. Once the limit is exceeded the outcome is fixed, even if the contract catches the exception.
  */
 public final class ResourceMeter {
-    /** Thrown through the contract when the limit is passed. */
+    /** Unwinds the contract when the resource limit is exceeded. */
     public static final class Exhausted extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -49,7 +49,7 @@ public final class ResourceMeter {
         use(500 + bytes / 32);
     }
 
-    /** Operations of {@link org.tallystick.contract.group.Group}, which has their prices. */
+    /** Charges for a {@link org.tallystick.contract.group.Group} operation; that class defines the costs. */
     void group(long units) {
         use(units);
         usedByGroup += units;
@@ -66,7 +66,7 @@ public final class ResourceMeter {
         return used > limit;
     }
 
-    /** Units used, at most the limit. */
+    /** Returns the units used, capped at the limit. */
     long used() {
         return Math.min(used, limit);
     }

@@ -28,7 +28,7 @@ final class Salts {
         return finish();
     }
 
-    /** Adds a row with a salt to each subtree of the state that a block has changed, and that has none yet. */
+    /** Adds a salt row to each state subtree that the block changed and that is not yet salted. */
     void addToSubtrees(StateOverlay block, Receipt lastOfBlock, StateKeys.Hasher keys) {
         Set<Integer> changed = new HashSet<>();
         block.changes().keySet().forEach(key -> changed.add(StateKeys.subtreeOf(key.hash())));

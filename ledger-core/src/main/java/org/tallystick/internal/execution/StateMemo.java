@@ -22,7 +22,7 @@ final class StateMemo<T> {
     private final Function<StateReader, T> derive;
     private volatile Derived<T> last; // null until the first lookup
 
-    /** @param derive depends only on the rows that it reads by their keys */
+    /** @param derive must depend only on the rows it reads by key */
     StateMemo(ContractId contract, Function<StateReader, T> derive) {
         this.contract = contract;
         this.derive = derive;

@@ -19,7 +19,7 @@ import org.tallystick.model.Hash;
  * sum overflows.
  */
 public record TokenBalances(Hash asset) {
-    /** For a state of a ledger that has an economy. */
+    /** Requires a ledger with an economy. */
     public static TokenBalances of(StateReads state) {
         return new TokenBalances(FeeRules.tariff(state).asset());
     }
@@ -48,7 +48,7 @@ public record TokenBalances(Hash asset) {
         return get(state, keyOf(account));
     }
 
-    /** The balance under a key of {@link #keyOf}. */
+    /** Reads the balance for a key returned by {@link #keyOf}. */
     public static Amount get(StateReads state, HashedKey key) {
         Bytes stored = state.get(key);
         try {

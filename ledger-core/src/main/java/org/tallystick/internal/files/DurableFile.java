@@ -131,7 +131,7 @@ public final class DurableFile {
     private static void syncDirectoryEntry(Path file) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
         if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            return; // only POSIX systems let a directory be synced
+            return; // directories can be synced only on POSIX systems
         }
         try {
             sync(directory, StandardOpenOption.READ); // the directory entry must also survive a power loss
@@ -161,7 +161,7 @@ public final class DurableFile {
             if (Files.exists(file)) {
                 throw new FileAlreadyExistsException(file.toString());
             }
-            // No hard links here. Only a file that appears between the check and the move could be replaced.
+            // Hard links are unsupported. This can only overwrite a file created between the check and the move.
             Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);
         }
     }

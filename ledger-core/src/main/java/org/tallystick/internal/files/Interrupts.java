@@ -11,7 +11,7 @@ public final class Interrupts {
 
     private Interrupts() {}
 
-    /** Work that opens its own channels, so that it can be repeated. */
+    /** An I/O action that opens its own channels, so that it can be retried. */
     @FunctionalInterface
     public interface Work<T, E extends Exception> {
         /** Runs the work from the start. */
@@ -19,8 +19,8 @@ public final class Interrupts {
     }
 
     /**
-     * Runs the work on this thread without its interrupt flag, and repeats it when an interrupt has closed its channel, at
-     * most 1,000 times. The flag is set afterwards if the thread was interrupted.
+     * Runs the action on this thread with the interrupt flag cleared, retrying up to 1,000 times if an interrupt closes its
+     * channel. Restores the flag afterwards if the thread was interrupted.
      */
     public static <T, E extends Exception> T shield(Work<T, E> work) throws E {
         boolean interrupted = Thread.interrupted();

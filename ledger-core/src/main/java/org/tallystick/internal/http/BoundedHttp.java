@@ -32,14 +32,14 @@ public final class BoundedHttp {
 
     private record Content(String type, Bytes bytes) {}
 
-    /** @param purpose names the threads */
+    /** @param purpose used in thread names */
     public BoundedHttp(String purpose, int maxResponseBytes, Duration timeout) {
         this.purpose = purpose;
         this.maxResponseBytes = maxResponseBytes;
         this.timeoutMillis = Math.toIntExact(timeout.toMillis());
     }
 
-    /** Whether an address has a host, and the scheme http or https. */
+    /** Whether a URI has a host and an http or https scheme. */
     public static boolean isSupported(URI address) {
         return address.getHost() != null && ("http".equals(address.getScheme()) || "https".equals(address.getScheme()));
     }
@@ -49,12 +49,12 @@ public final class BoundedHttp {
         return address.getHost() + (address.getPort() < 0 ? "" : ":" + address.getPort());
     }
 
-    /** Gets a resource. A user and password in the address are sent by basic authentication. */
+    /** Sends a GET request. Credentials in the URI are sent using basic authentication. */
     public Response get(URI address) throws IOException {
         return execute(address, Optional.empty());
     }
 
-    /** Posts once; otherwise as {@link #get}. */
+    /** Sends a POST request without retrying; otherwise like {@link #get}. */
     public Response post(URI address, String contentType, byte[] request) throws IOException {
         return execute(address, Optional.of(new Content(contentType, Bytes.wrap(request))));
     }

@@ -1,2 +1,2 @@
-/** Requests to HTTP servers that may be hostile. */
+/** HTTP client for untrusted servers. */
 package org.tallystick.internal.http;

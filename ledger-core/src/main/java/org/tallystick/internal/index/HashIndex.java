@@ -78,7 +78,7 @@ public final class HashIndex {
     }
 
     private static int[] emptyTable(int capacity) {
-        int[] table = new int[4 * Integer.highestOneBit(capacity)]; // more than twice as many
+        int[] table = new int[4 * Integer.highestOneBit(capacity)]; // more than twice the capacity
         Arrays.fill(table, ABSENT);
         return table;
     }

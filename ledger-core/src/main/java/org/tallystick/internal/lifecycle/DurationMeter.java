@@ -38,7 +38,7 @@ public final class DurationMeter {
         };
     }
 
-    /** The histogram so far. */
+    /** Returns a snapshot of the histogram. */
     public Metrics.Durations read() {
         List<Long> counts = new ArrayList<>();
         long sum = 0;

@@ -91,6 +91,6 @@ public final class HostEnvironment {
         return "the class path or the Java runtime lacks a class: " + error;
     }
 
-    /** A library that applications may bring in another version; the probe is a class that every version has. */
+    /** A dependency whose version applications may override; the probe is a class present in every version. */
     private record Library(String packages, String probe, String needed, String property) {}
 }

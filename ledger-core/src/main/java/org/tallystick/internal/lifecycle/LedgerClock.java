@@ -88,7 +88,7 @@ public final class LedgerClock {
         long limit = host() + MAX_AHEAD_MS;
         long early = block.timestamp() - Math.max(Math.max(limit, parentTime + 1), steady + newest());
         boolean confirms = certified && block.timestamp() > limit;
-        if (confirms || (!certified && early <= 0)) { // others that are certified may be old
+        if (confirms || (!certified && early <= 0)) { // other certified blocks may be old
             observe(block);
             highest = confirms ? Math.max(highest, block.timestamp() - steady) : highest;
         }

@@ -48,7 +48,7 @@ public final class NodeLifecycle {
         return now instanceof Phase.Running || now instanceof Phase.Starting;
     }
 
-    /** The node has started. */
+    /** Marks the node as started. */
     public void started() {
         Phase now = phase.get();
         if (now instanceof Phase.Starting) {
@@ -99,7 +99,7 @@ public final class NodeLifecycle {
     /** Fails the node because of an exception. */
     public void fail(Throwable thrown) {
         if (failure().filter(Failure.KeyFailed.class::isInstance).isPresent()) {
-            return; // the key's exception has only unwound the engine
+            return; // the signing exception only served to unwind the engine
         }
         try {
             LOG.error("node {} stops after an unexpected error", name, SafeText.thrown(thrown));

@@ -1,2 +1,2 @@
-/** The phases of a node from start to close or failure, and the thread that executes blocks. */
+/** The node lifecycle, from startup to shutdown or failure, and the block execution thread. */
 package org.tallystick.internal.lifecycle;

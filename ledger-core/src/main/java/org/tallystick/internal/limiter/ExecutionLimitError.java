@@ -34,7 +34,7 @@ public final class ExecutionLimitError extends Error {
     }
 
     @Override
-    @SuppressWarnings("OverrideThrowableToString") // callers of a contract read it, and need no name of a class
+    @SuppressWarnings("OverrideThrowableToString") // shown to contract callers, who do not need the class name
     public String toString() {
         return getMessage();
     }

@@ -21,7 +21,7 @@ public final class ExecutionLimiter {
     private static final int BYTES_PER_LINK = 64;
     private static final int BYTES_PER_TRACED_FRAME = 128;
 
-    /** Has a value only while {@link #run} runs. */
+    /** Set only for the duration of {@link #run}. */
     private static final ThreadLocal<ExecutionLimiter> CURRENT = new ThreadLocal<>();
 
     private final ExecutionLimits limits;
@@ -196,7 +196,7 @@ public final class ExecutionLimiter {
         return Sizes.deep(value, this, 1, true);
     }
 
-    /** How many stages, comparators, predicates or collectors of the JDK an object is made of. */
+    /** Returns the number of JDK stream stages, comparators, predicates or collectors chained in an object. */
     public long links(Object chain) {
         return chains == null ? 0 : chains.getOrDefault(chain, 0L);
     }
@@ -207,22 +207,22 @@ public final class ExecutionLimiter {
         if (chains == null) {
             chains = new IdentityHashMap<>();
         }
-        if (chains.putIfAbsent(chain, others + 1) == null) { // reversing a comparator twice gives the first again
+        if (chains.putIfAbsent(chain, others + 1) == null) { // reversing a comparator twice returns the original
             nest(others + 1);
         }
     }
 
-    /** The bytes that an array of one more dimension takes, where an array of {@code inner} bytes is each element. */
+    /** Returns the size in bytes of an outer array whose elements are arrays of {@code inner} bytes each. */
     public static long arraySize(long inner, int length) {
         return Sizes.HEADER + Math.min(inner, Integer.MAX_VALUE) * Math.max(length, 0);
     }
 
-    /** The work of comparing each part of one value with each of another. */
+    /** Returns the cost of comparing the parts of two values pairwise. */
     public static long product(long first, long second) {
         return Math.min(first + 1, Integer.MAX_VALUE) * Math.min(second + 1, Integer.MAX_VALUE);
     }
 
-    /** The bytes of the numbers from one to another, should they be collected. */
+    /** Returns the size in bytes that a number range would have if collected. */
     public static long rangeSize(long first, long last) {
         long count = last - first;
         return last <= first

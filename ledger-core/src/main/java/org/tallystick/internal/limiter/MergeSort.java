@@ -32,7 +32,7 @@ final class MergeSort {
         return runs;
     }
 
-    /** Merges the run of some length at an index with the next. */
+    /** Merges the run at the given index with the following run. */
     private static <T> void merge(List<T> runs, List<T> merged, int from, int length, Comparator<? super T> order) {
         int middle = Math.min(from + length, runs.size());
         int end = Math.min(middle + length, runs.size());

@@ -33,7 +33,7 @@ public final class Replacements {
         return ((Comparable<Object>) compared(first)).compareTo(second);
     }
 
-    /** Charges for comparing a value. A {@code compareTo} of the contract's own is counted when it runs. */
+    /** Charges for comparing a value. A contract-defined {@code compareTo} is metered as it runs. */
     private static <T> T compared(T value) {
         if (value instanceof CharSequence || value instanceof Bytes) {
             ExecutionLimiter.current().scan(Sizes.shallow(value));
@@ -83,10 +83,10 @@ public final class Replacements {
         sort(list, null);
     }
 
-    /** For {@link List#sort}; see {@link MergeSort}. */
+    /** Replaces {@link List#sort}; see {@link MergeSort}. */
     public static <T> void sort(List<T> list, Comparator<? super T> order) {
         if (list.size() < 2) {
-            list.sort(order); // compares nothing, and throws if the list cannot be changed
+            list.sort(order); // no comparisons, but throws if the list is unmodifiable
             return;
         }
         List<T> sorted = MergeSort.sorted(list, order == null ? NATURAL_ORDER : order);
@@ -105,14 +105,14 @@ public final class Replacements {
         return MergeSort.<T>sorted(stream.toList(), order).stream();
     }
 
-    /** For {@link Collection#stream}. The collection may grow before the stream runs. */
+    /** Replaces {@link Collection#stream}. The collection may grow before the stream runs. */
     public static <T> Stream<T> stream(Collection<T> items) {
         ExecutionLimiter limiter = ExecutionLimiter.current();
         limiter.allocate(Sizes.shallow(items));
         return items.stream().peek(item -> limiter.step(STEPS_PER_ELEMENT));
     }
 
-    /** For {@link Stream#collect(Collector)}, which may fill a sorted set. */
+    /** Replaces {@link Stream#collect(Collector)}, which may fill a sorted set. */
     public static <T> Object collect(Stream<T> stream, Collector<T, ?, ?> collector) {
         return stream.map(Replacements::compared).collect(collector);
     }
@@ -122,7 +122,7 @@ public final class Replacements {
         return linked(Collectors.mapping(comparedResults(mapper), next), next);
     }
 
-    /** For {@link Collectors#groupingBy(Function, Supplier, Collector)}. */
+    /** Replaces {@link Collectors#groupingBy(Function, Supplier, Collector)}. */
     public static <T, K, D> Collector<T, ?, ?> groupingBy(
             Function<T, K> key, Supplier<Map<K, D>> maps, Collector<T, ?, D> next) {
         Collector<T, ?, D> charging = Collectors.mapping(Replacements::compared, next);
@@ -135,7 +135,7 @@ public final class Replacements {
         return outer;
     }
 
-    /** For {@link Collectors#toMap(Function, Function, BinaryOperator, Supplier)}. */
+    /** Replaces {@link Collectors#toMap(Function, Function, BinaryOperator, Supplier)}. */
     public static <T, K, V> Collector<T, ?, ?> toMap(
             Function<T, K> key, Function<T, V> value, BinaryOperator<V> merge, Supplier<Map<K, V>> maps) {
         return Collectors.toMap(comparedResults(key), value, merge, maps);
@@ -158,20 +158,20 @@ public final class Replacements {
                 Collectors.joining(between));
     }
 
-    /** For {@link List#subList}; see {@link SubList}. Of the lists that a contract can have, only an ArrayList can grow. */
+    /** Replaces {@link List#subList}; see {@link SubList}. ArrayList is the only growable list available to contracts. */
     public static <T> List<T> subList(List<T> list, int from, int to) {
         return list instanceof ArrayList<T> || list instanceof SubList<T>
                 ? new SubList<>(list, from, to)
                 : list.subList(from, to);
     }
 
-    /** For {@link List#addAll(Collection)}, whose cost does not grow with the list. */
+    /** Replaces {@link List#addAll(Collection)}, whose cost is independent of the target list's size. */
     public static <T> boolean addAll(List<T> list, Collection<T> items) {
         ExecutionLimiter.current().allocate(Sizes.shallow(items));
         return list.addAll(items);
     }
 
-    /** For {@link Collection#size}. A part of a sorted set or map has to count its elements. */
+    /** Replaces {@link Collection#size}. A range view of a sorted set or map has to count its elements. */
     public static int size(Collection<?> items) {
         boolean isKnown = items instanceof List<?>
                 || items instanceof Deque<?>
@@ -189,14 +189,14 @@ public final class Replacements {
         return size;
     }
 
-    /** For {@link String#substring(int, int)}, whose cost is that of the part. */
+    /** Replaces {@link String#substring(int, int)}; charges for the substring only. */
     public static String substring(String text, int from, int to) {
         String part = text.substring(from, to);
         ExecutionLimiter.current().allocate(part.length());
         return part;
     }
 
-    /** For {@link Bytes#slice}, likewise. */
+    /** Replaces {@link Bytes#slice}; charges for the slice only. */
     public static Bytes slice(Bytes bytes, int from, int count) {
         Bytes part = bytes.slice(from, count);
         ExecutionLimiter.current().allocate(count);

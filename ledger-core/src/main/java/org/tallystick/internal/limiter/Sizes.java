@@ -18,26 +18,26 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 
 /**
- * Estimates the bytes of values that a contract hands to the JDK or the core. Runs no code of a contract: its own objects
- * count as small, since their methods are counted when they run.
+ * Estimates the size of values that a contract passes to the JDK or the core. Never runs contract code: contract-defined
+ * objects count as small, since their methods are metered as they run.
  */
 public final class Sizes {
-    /** The bytes of an object without its fields. */
+    /** The object header size in bytes. */
     public static final int HEADER = 16;
 
-    /** The bytes of a field or an element. */
+    /** The size of a field or element in bytes. */
     public static final int ELEMENT = 8;
 
-    /** The bytes of a number in a list. */
+    /** The size of a boxed number in a list, in bytes. */
     public static final int BOXED_ELEMENT = HEADER + ELEMENT;
 
-    /** Comparing two elements of the group takes four products in the field, which is as much as reading this many bytes. */
+    /** Comparing two group elements takes four field multiplications, equivalent to reading this many bytes. */
     private static final int GROUP_ELEMENT = 256;
 
     /** Referenced by name, as in the allow list, because this package must not depend on the contract API. */
     private static final String GROUP_ELEMENT_CLASS = "org.tallystick.contract.group.Group$Element";
 
-    /** The accessors of those fields of a record of the core that hold objects. */
+    /** The accessors of a core record's reference-typed fields. */
     private static final ClassValue<List<Method>> ACCESSORS = new ClassValue<>() {
         @Override
         protected List<Method> computeValue(Class<?> type) {
@@ -94,7 +94,7 @@ public final class Sizes {
     private static void requireValue(Object value, ExecutionLimiter limiter) {
         if (value instanceof Enum<?> || value instanceof Record) {
             return;
-        } else if (value instanceof Throwable) { // once code is hot, the JVM throws the same exception every time
+        } else if (value instanceof Throwable) { // in hot code, the JVM reuses a preallocated exception
             throw limiter.noValue("an exception");
         } else if (value.getClass().isArray()) {
             throw limiter.noValue("an array");

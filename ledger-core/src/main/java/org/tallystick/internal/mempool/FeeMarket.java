@@ -56,7 +56,7 @@ final class FeeMarket {
         private final HashedKey payer;
         private final long arrival = arrivals++;
         private final int replacements;
-        private long rank; // while it is ready: the lowest tip of its lane up to it
+        private long rank; // while ready: the minimum tip in its lane up to this transaction
 
         private Bid(MempoolEntry held, PendingLane lane, HashedKey payer, int replacements) {
             this.held = held;
@@ -82,7 +82,7 @@ final class FeeMarket {
 
     private final int maxPerPayer;
     private final PayerCredit credit = new PayerCredit();
-    private final Map<HashedKey, PayerBids> bidsByPayer = new LinkedHashMap<>(); // by the state key of the balance
+    private final Map<HashedKey, PayerBids> bidsByPayer = new LinkedHashMap<>(); // keyed by the balance's state key
     private final Set<Bid> parked = new LinkedHashSet<>();
 
     /** Cheapest first; on a tie the newest, which is the last of its lane. */
@@ -199,7 +199,7 @@ final class FeeMarket {
         return List.of();
     }
 
-    /** Counts a transaction before it enters its lane; {@code replaced} may be null. */
+    /** Accounts for a transaction before it is added to its lane; {@code replaced} may be null. */
     void add(MempoolEntry held, PendingLane lane, Prices prices, MempoolEntry replaced) {
         HashedKey key = prices.balanceKey(held.body().feePayer());
         held.bid = new Bid(held, lane, key, replaced == null ? 0 : replaced.bid.replacements + 1);

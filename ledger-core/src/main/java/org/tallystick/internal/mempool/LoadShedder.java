@@ -59,7 +59,7 @@ public final class LoadShedder {
         rate = new Rate(now, perSecond, MAX_WAIT_SECONDS + MAX_WAIT_BLOCKS * blockIntervalMillis.getAsInt() / 1e3);
     }
 
-    /** Whether a transaction behind this many others would wait too long. */
+    /** Whether a transaction would wait too long at this queue depth. */
     boolean isOverloaded(int waiting) {
         Rate lately = rate;
         if (waiting < MIN_QUEUE_SIZE || waiting <= lately.maxQueueSize()) {

@@ -83,7 +83,7 @@ public final class Mempool {
     private int organisations = 1; // as of the last transaction that was offered
     private long earliestExpiry = Long.MAX_VALUE; // a lower bound
 
-    /** For a ledger on which all transactions have one payer. */
+    /** Creates a mempool in which all transactions share one payer. */
     public Mempool(MempoolLimits limits, AccountValidator rules) {
         this(limits, rules, PayerResolver.NONE);
     }
@@ -244,7 +244,7 @@ public final class Mempool {
             }
         }
         for (PendingLane.Key key :
-                touched) { // to the back of the queue; order within the pool decides nothing that is hashed
+                touched) { // move to the back of the queue; mempool order affects no hashed data
             PendingLane lane = lanes.remove(key);
             if (!lane.held.isEmpty()) {
                 lanes.put(key, lane);
@@ -407,9 +407,9 @@ public final class Mempool {
     }
 
     /**
-     * Drops a transaction that no block can include now.
+     * Evicts a transaction that no block can currently include.
      *
-     * @return the later ones of its lane that were dropped with it
+     * @return the later transactions in its lane that were evicted with it
      */
     public synchronized List<Dropped> evict(Hash id) {
         MempoolEntry removed = byId.get(id);

@@ -238,7 +238,7 @@ final class MempoolFairShares {
 
     private int maxPerSender(Payer payer) {
         if (payer.purpose() == Payer.Purpose.OBJECTION) {
-            return 1; // the first ends the exemption
+            return 1; // the first transaction uses up the exemption
         }
         return payer.isReserved() ? Math.min(maxPerSender, RESERVED.count() / 2) : maxPerSender;
     }
@@ -299,7 +299,7 @@ final class MempoolFairShares {
         return new Share(payer, new MempoolUsage(payer.isReserved() ? reserved : ordinary), new HashMap<>());
     }
 
-    /** Counts a transaction, as not ready. */
+    /** Accounts for a new transaction, initially not ready. */
     MempoolEntry add(EncodedTransaction transaction, Payer payer, long since) {
         Share share = shares.computeIfAbsent(payer, this::newShare);
         Sender sender =
@@ -383,7 +383,7 @@ final class MempoolFairShares {
         for (Share share : shares.values()) {
             Set<AccountId> senders = new HashSet<>(charged);
             senders.retainAll(share.senders().keySet());
-            senders.add(share.senders().keySet().iterator().next()); // any gives the payer's own quota
+            senders.add(share.senders().keySet().iterator().next()); // any sender yields the payer's quota
             for (AccountId sender : senders) {
                 for (QuotaUse use : quotaSource.of(share.payer(), sender).quotas()) {
                     boolean ofShare = use.payer().equals(share.payer());
@@ -403,7 +403,7 @@ final class MempoolFairShares {
                 && use.stateLeft() >= QuotaCharge.LANE_BYTES;
     }
 
-    /** See {@link Mempool#candidates}. The order depends on that of the lanes alone. */
+    /** See {@link Mempool#candidates}. The result order depends only on the lane order. */
     List<List<EncodedTransaction>> candidates(Collection<PendingLane> lanes, int max) {
         Map<Payer, List<Sender>> byPayer = new LinkedHashMap<>();
         for (PendingLane lane : lanes) {

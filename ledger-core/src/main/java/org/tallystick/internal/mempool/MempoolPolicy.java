@@ -65,8 +65,8 @@ record MempoolPolicy(
     }
 
     /**
-     * @param known the transaction's lane; null if nothing of it is held
-     * @param isOwn whether it comes from this node's application or clients
+     * @param known the transaction's lane; null if the mempool has no transactions in it
+     * @param isOwn whether the transaction comes from this node's application or clients
      */
     Verdict evaluate(
             EncodedTransaction transaction,

@@ -25,7 +25,7 @@ final class MempoolUsage {
         }
     }
 
-    /** Counts a held transaction as ready ({@code +1}), or no longer ({@code -1}). */
+    /** Marks a pooled transaction as ready ({@code +1}) or no longer ready ({@code -1}). */
     void adjustReady(int change, int size) {
         ready += change;
         readyBytes += (long) change * size;

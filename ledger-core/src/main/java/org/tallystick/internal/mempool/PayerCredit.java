@@ -27,7 +27,7 @@ final class PayerCredit {
 
     private record Credit(long value, long since) {}
 
-    private final Map<AccountId, Credit> credits = new LinkedHashMap<>(); // the least recently changed first
+    private final Map<AccountId, Credit> credits = new LinkedHashMap<>(); // least recently updated first
     private long now;
     private long pressureUntil = Long.MIN_VALUE;
 

@@ -69,7 +69,7 @@ final class PeerSpamLimiter {
         return Treatment.REPORT;
     }
 
-    /** A large transaction counts as several, since it costs as much. */
+    /** Weights a transaction by size, since a large one costs as much as several small ones. */
     private static int weightOf(int size) {
         return 1 + size / BYTES_PER_UNPAID;
     }

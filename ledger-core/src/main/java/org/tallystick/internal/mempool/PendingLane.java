@@ -44,12 +44,12 @@ final class PendingLane {
         this.readyEnd = expected;
     }
 
-    /** The sequence number that the final state expects. */
+    /** Returns the next sequence number according to the final state. */
     long expected() {
         return expected;
     }
 
-    /** The first sequence number that is missing; all before it could be ordered now, one after another. */
+    /** Returns the first missing sequence number; all earlier transactions are ready for ordering. */
     long readyEnd() {
         return readyEnd;
     }

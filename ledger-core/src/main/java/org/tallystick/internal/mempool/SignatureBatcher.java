@@ -122,7 +122,7 @@ final class SignatureBatcher {
             check(nextBatch());
         } finally {
             activeWorkers.decrementAndGet();
-            if (waiting.get() > 0) { // checked after leaving, so that entries added meanwhile need not wait
+            if (waiting.get() > 0) { // rechecked on exit, so that concurrently added entries are not delayed
                 startWorkerIfNeeded();
             }
         }
@@ -130,7 +130,7 @@ final class SignatureBatcher {
 
     private List<Entry> nextBatch() {
         int all =
-                Math.max(0, waiting.get()); // below zero while one that was just added has been taken, but not counted
+                Math.max(0, waiting.get()); // briefly negative if an entry is dequeued before it is counted
         int threads = usefulThreads(all);
         int maxBatchSize = Math.min(MAX_CONCURRENT, (all + threads - 1) / threads);
         List<Entry> batch = new ArrayList<>(maxBatchSize);

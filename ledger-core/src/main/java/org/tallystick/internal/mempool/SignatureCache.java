@@ -16,7 +16,7 @@ final class SignatureCache {
     private final int salt;
     private HashIndex index; // its positions form a ring buffer; guarded by this
     private int size; // guarded by this
-    private int oldest; // where the next goes, once the ring is full; guarded by this
+    private int oldest; // next slot to overwrite once the ring is full; guarded by this
 
     /** Creates a cache of at most {@code bound} entries. See {@link HashIndex} for the salt. */
     SignatureCache(int bound, int salt) {

@@ -138,7 +138,7 @@ public final class TransactionAdmission {
         Object source = client.isPresent() ? new Client(client.get(), payer.isReserved()) : payer;
         if (isOverloaded(payer, signed.body(), source)) { // first, since it is the cheapest check
             if (source instanceof Client && isOwn(payer) && isOverloaded(payer, signed.body(), payer)) {
-                rejections.warn(Reason.BUSY, payer); // the payer is overloaded, whatever this client has sent
+                rejections.warn(Reason.BUSY, payer); // the payer is overloaded, regardless of this client's traffic
             }
             return busy(source, "the node is overloaded: too many pending transactions; retry later");
         }
@@ -279,7 +279,7 @@ public final class TransactionAdmission {
         return feeFilter == null || feeFilter.acceptsFrom(peer, payload.length);
     }
 
-    /** The nodes of an organisation are one source, so that it gains nothing by running many. */
+    /** Treats all of an organisation's nodes as one source, so running more nodes gives no advantage. */
     public Object sourceOf(NodeId peer) {
         if (!payers.hasMembers()) {
             return peer;
@@ -455,7 +455,7 @@ public final class TransactionAdmission {
             mempool.evict(id).forEach(submissions::drop);
         }
         submissions.complete(id, new SubmitResult.Indeterminate(id, reason));
-        notifyEngine(); // fewer wait, and others may be tried again
+        notifyEngine(); // fewer are pending, and others may be retried
     }
 
     /** Drops transactions that their quotas no longer cover after a final block. Runs on the ledger thread. */
@@ -480,7 +480,7 @@ public final class TransactionAdmission {
     public void notifyEngine() {
         if (notificationPending.compareAndSet(false, true)) {
             engine.accept(() -> {
-                notificationPending.set(false); // before reading, so that later arrivals are reported again
+                notificationPending.set(false); // clear before reading, so that later arrivals notify again
                 return new EngineEvent.PendingTransactions(mempool.ready());
             });
         }

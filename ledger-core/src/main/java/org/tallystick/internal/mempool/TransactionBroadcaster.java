@@ -145,13 +145,13 @@ public final class TransactionBroadcaster {
                 }
                 publish(next.transaction());
             }
-            delayed.remove(); // one that is final already needs no timer
+            delayed.remove(); // already final, so no timer is needed
             next = delayed.peek();
         }
         if (next == null) {
             scheduled.set(false);
             if (delayed.isEmpty() || !scheduled.compareAndSet(false, true)) {
-                return; // the next addition schedules it
+                return; // rescheduled on the next addition
             }
         }
         long untilDue = next == null ? 0 : next.due() - now;

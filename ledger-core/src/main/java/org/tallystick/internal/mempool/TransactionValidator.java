@@ -138,7 +138,7 @@ public final class TransactionValidator {
     public boolean[] verifySignatures(List<EncodedTransaction> transactions) {
         boolean[] valid = new boolean[transactions.size()];
         List<SignatureCheck> checks = new ArrayList<>(valid.length);
-        int[] ends = new int[valid.length]; // where each transaction's part of the checks ends
+        int[] ends = new int[valid.length]; // end index of each transaction's checks
         for (int i = 0; i < valid.length; i++) {
             EncodedTransaction transaction = transactions.get(i);
             valid[i] = true; // until a signature fails

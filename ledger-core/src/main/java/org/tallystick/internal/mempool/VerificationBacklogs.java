@@ -10,7 +10,7 @@ import org.tallystick.internal.codec.TransactionEncoder;
  * unauthenticated clients. Thread-safe.
  */
 final class VerificationBacklogs {
-    /** Enough for a call that signs a round of staking, and for a report of evidence. */
+    /** Large enough for a staking attestation or an evidence report. */
     static final int MAX_FREE_BYTES = 2_048;
 
     /** Slots per peer for small calls without a fee. */
@@ -34,7 +34,7 @@ final class VerificationBacklogs {
     /** For the application's own reserved calls when clients have exhausted the capacity. */
     private final VerificationBacklog spare = new VerificationBacklog(256, 4L << 20);
 
-    /** By the organisation of the peer. Separate, so that the application is served however busy peers are. */
+    /** Keyed by the peer's organisation. Kept separate so that peer traffic cannot starve the application. */
     private final VerificationBacklog ofPeers = new VerificationBacklog(12_288, 48L << 20);
 
     /** Has slots for several times the maximum number of connected peers. */

@@ -41,7 +41,7 @@ final class BlockSubscriptions {
     private final Executor callbacks;
     private final List<Feed> feeds = new CopyOnWriteArrayList<>();
 
-    /** The subscriptions that ended on a lost block and have not been closed, with that block's height. */
+    /** Unclosed subscriptions that stopped at a lost block, mapped to that block's height. */
     private final Map<Feed, Long> mismatched = new ConcurrentHashMap<>();
 
     BlockSubscriptions(NodeSupervisor supervisor, NodeRuntime runtime) {
@@ -92,7 +92,7 @@ final class BlockSubscriptions {
     private final class Feed implements Subscription {
         private final BlockListener listener;
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
-        private final AtomicInteger woken = new AtomicInteger(); // 0 while it waits for a new block
+        private final AtomicInteger woken = new AtomicInteger(); // 0 while waiting for a new block
         private volatile boolean terminated;
         private volatile Position seen; // this and the next field are written by one thread at a time
         private volatile int attempts;

@@ -18,10 +18,10 @@ final class ChainProgress {
     }
 
     /**
-     * Counts a round.
+     * Records a round.
      *
-     * @param waiting whether calls wait for a block
-     * @param confirming whether this validator still waits for the others to confirm its vote journal
+     * @param waiting whether transactions are waiting for a block
+     * @param confirming whether this validator is still waiting for the others to confirm its vote journal
      */
     synchronized void round(long currentHeight, boolean waiting, boolean confirming) {
         boolean advanced = currentHeight != height;
@@ -50,7 +50,7 @@ final class ChainProgress {
         return isRecent(currentHeight) && roundsExcluded < RECENT_ROUNDS;
     }
 
-    /** The number of rounds in which calls have waited and no block came. */
+    /** Returns the number of rounds with pending transactions but no new block. */
     synchronized int roundsWaited(long currentHeight) {
         return currentHeight == height ? roundsWaited : 0;
     }

@@ -46,7 +46,7 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
         }
     }
 
-    /** Checks the checkpoint against the ledger, and against the stored chain if that has reached its height. */
+    /** Validates the checkpoint against the ledger and, if it has reached that height, the stored chain. */
     void requireConsistent(Genesis genesis, FinalChain chain, ConsensusEngine engine) {
         Hash chainId = chain.head().header().chainId();
         if (!trusted.chainId().equals(chainId)) {

@@ -29,7 +29,7 @@ public record CodePolicy(
         Set<Hash> accepted,
         boolean acceptsAll,
         Function<ContractCode, Contract<?>> loader) {
-    /** Consent by the genesis and by the node's own governor only. */
+    /** Accepts only genesis code and code approved by the node's own governor. */
     public static final CodePolicy DEFAULT = new CodePolicy(List.of(), Optional.empty(), Set.of(), false);
 
     public CodePolicy {
@@ -37,7 +37,7 @@ public record CodePolicy(
         accepted = Set.copyOf(accepted);
     }
 
-    /** With a class loader for each version and node. */
+    /** Creates a policy that uses one class loader per version per node. */
     public CodePolicy(
             List<Contract<?>> hostCopies, Optional<AccountId> governor, Set<Hash> accepted, boolean acceptsAll) {
         this(hostCopies, governor, accepted, acceptsAll, LoadedCode::load);

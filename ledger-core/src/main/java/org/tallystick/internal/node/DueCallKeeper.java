@@ -168,7 +168,7 @@ public final class DueCallKeeper implements LedgerService {
                     if (calls.isEmpty()) {
                         problems.remove(contract);
                     } else {
-                        account(); // so that a missing key is reported here
+                        account(); // fail early if the key is missing
                     }
                     return calls;
                 })

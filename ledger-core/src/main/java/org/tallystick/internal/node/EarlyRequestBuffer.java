@@ -19,7 +19,7 @@ final class EarlyRequestBuffer {
     private record EarlyRequest(NodeId from, Bytes payload) {}
 
     private final List<EarlyRequest> buffered = new ArrayList<>(); // guarded by this
-    private BiConsumer<NodeId, byte[]> receiver; // guarded by this; null until it is open
+    private BiConsumer<NodeId, byte[]> receiver; // guarded by this; null until opened
 
     /** Forwards or buffers a message. Messages above the limits are dropped, as if lost. */
     void received(NodeId from, byte[] payload) {

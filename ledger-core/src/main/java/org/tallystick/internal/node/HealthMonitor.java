@@ -61,7 +61,7 @@ record HealthMonitor(
     private static final Duration CLOCK_STEP = Duration.ofSeconds(10);
 
     private static final long MIN_STALL_TIMEOUT_MS = 3_000;
-    /** An engine with random block intervals may need many times its usual time for a block. */
+    /** With random block intervals, a block may take many times longer than average. */
     private static final int MAX_BLOCK_TIMES = 20;
 
     private static final long STUCK_NANOS = 1_000_000_000;
@@ -89,12 +89,12 @@ record HealthMonitor(
         releases.round(() -> health().isRunning());
     }
 
-    /** The status for a peer that has just connected. */
+    /** Returns the status message for a newly connected peer. */
     byte[] status() {
         return synchronizer.liveness().status(chain.head(), self, votes(), /* isIdle= */ false);
     }
 
-    /** Whether the node waits for a block, or for its disk. */
+    /** Whether the node is waiting for a block or for disk I/O. */
     boolean isWaiting() {
         return driver.status().waiting()
                 || isStuck()
@@ -136,7 +136,7 @@ record HealthMonitor(
                 .orElse(own);
     }
 
-    /** Peers that have followed a recovery report on its validators, so they do not count. */
+    /** Excludes peers that have applied a recovery, since they report on the new validator set. */
     private boolean hasQuorumAtHead() {
         BlockState head = chain.head();
         ValidatorSet validators = head.epochInfo().config().validators();

@@ -38,7 +38,7 @@ record HealthWatch(NodeRuntime runtime, Executor callbacks, RetryDelays retryDel
         runtime.scheduleRoutine(POLL_INTERVAL, () -> callbacks.execute(() -> poll(listener, seen)));
     }
 
-    /** See {@code Ledger.ready}; each caller gets a future of its own. */
+    /** See {@code Ledger.ready}. Each caller gets a separate future. */
     CompletableFuture<Void> ready() {
         CompletableFuture<Void> ready = new CompletableFuture<>();
         completeWhenReady(ready);
@@ -53,7 +53,7 @@ record HealthWatch(NodeRuntime runtime, Executor callbacks, RetryDelays retryDel
             ready.completeExceptionally(new LedgerException(failed.failure().suggestion()));
         } else if (now instanceof Health.Closed) {
             ready.completeExceptionally(new LedgerClosedException());
-        } else if (!ready.isDone()) { // else the caller has cancelled it
+        } else if (!ready.isDone()) { // otherwise the caller has cancelled it
             retryDelays.afterRoutine(POLL_INTERVAL).thenRun(() -> completeWhenReady(ready));
         }
     }

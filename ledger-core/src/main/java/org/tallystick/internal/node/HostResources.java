@@ -79,7 +79,7 @@ public final class HostResources implements AutoCloseable {
         Reference<Contract<?>> known = loaded.get(hash);
         Contract<?> contract = known == null ? null : known.get();
         if (contract
-                == null) { // without a lock, so that no tenant waits for another; at worst the code is loaded twice
+                == null) { // lock-free, so tenants never block each other; at worst the code is loaded twice
             contract = LoadedCode.load(code);
             loaded.values().removeIf(old -> old.refersTo(null));
             loaded.put(hash, new WeakReference<>(contract));

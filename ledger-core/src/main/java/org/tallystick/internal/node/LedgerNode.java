@@ -326,7 +326,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     @Override
     public Keeper keeper(
             AccountClient account, Duration every, Keeper.DueQueryFactory agenda, Consumer<CallResult<?>> report) {
-        state.codec(agenda.dueAt(now()).getClass()); // so that an unknown query fails here, not in each round
+        state.codec(agenda.dueAt(now()).getClass()); // fail early on an unknown query, rather than in every round
         return new PollingKeeper(
                         account::call,
                         MAX_CALLS_PER_KEEPER,
@@ -407,7 +407,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
         return supervisor.health();
     }
 
-    /** Whether the {@link #health} is running, without the cost of its warnings. */
+    /** Whether {@link #health} would report running, without the cost of computing warnings. */
     boolean isRunning() {
         return supervisor.healthOfNode().isRunning();
     }

@@ -34,7 +34,7 @@ import org.tallystick.schema.SchemaDecoder;
 final class LedgerSchemas {
     private final Genesis genesis;
     private final Versions first;
-    /** Every ledger has this contract without listing it. */
+    /** This contract is implicitly present on every ledger. */
     private final SchemaDecoder batch =
             new SchemaDecoder(BuiltInContracts.BATCH.codec().schema());
 
@@ -94,7 +94,7 @@ final class LedgerSchemas {
 
     private List<InForce> activeVersionsAfter(BlockState block) {
         List<InForce> listed = block.versions().inForce();
-        return listed.isEmpty() ? first.inForce() : listed; // a ledger without a registry keeps those of its genesis
+        return listed.isEmpty() ? first.inForce() : listed; // without a registry, the genesis versions stay in effect
     }
 
     private synchronized SchemaSet reload(FinalChain chain) {
@@ -125,7 +125,7 @@ final class LedgerSchemas {
         if (known != null
                 && known.version() == version.version()
                 && version.code().isEmpty()) {
-            return Optional.of(known.codec().schema()); // the state has it too, but without labels
+            return Optional.of(known.codec().schema()); // the copy in the state has no labels
         }
         return first.inForce().contains(version) ? Optional.empty() : released(version, chain);
     }

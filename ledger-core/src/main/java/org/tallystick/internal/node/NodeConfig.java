@@ -92,10 +92,10 @@ public record NodeConfig(
     @FunctionalInterface
     public interface RuntimeFactory {
         /**
-         * A runtime that this node owns and closes.
+         * Creates a runtime that the node owns and closes.
          *
-         * @param name of the node, for its threads
-         * @param uncaught receives everything that a task throws
+         * @param name the node name, used in thread names
+         * @param uncaught the handler for anything thrown by a task
          */
         NodeRuntime create(String name, Thread.UncaughtExceptionHandler uncaught);
 

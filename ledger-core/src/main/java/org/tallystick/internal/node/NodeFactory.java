@@ -72,7 +72,7 @@ import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.NetworkContext;
 
-/** Creates and starts a node. When that fails, everything opened is closed again. */
+/** Creates and starts a node. On failure, closes all resources opened so far. */
 public final class NodeFactory {
     /** The version of the peer-to-peer protocol. */
     public static final int PROTOCOL_VERSION = 2;
@@ -163,7 +163,7 @@ public final class NodeFactory {
         config.check(self);
         lifecycle = new NodeLifecycle(self.shortHex());
         runtime = config.runtime().create(threadPrefix(self), (thread, thrown) -> lifecycle.fail(thrown));
-        opened.add(runtime); // first, so that no task of it finds the store closed
+        opened.add(runtime); // closed first, so that its tasks never see a closed store
         store = config.storage().open(chainId, FinalChain.SCHEMA_VERSION);
         opened.add(store);
         chain = FinalChain.open(
@@ -441,7 +441,7 @@ public final class NodeFactory {
                                 permissioning::isListed,
                                 runtime),
                         router);
-        opened.add(0, network); // as when a node closes: first the network
+        opened.add(0, network); // close the network first, as in a normal shutdown
         peers.connect(network);
         router.onNetworkOpen();
         lifecycle.started();

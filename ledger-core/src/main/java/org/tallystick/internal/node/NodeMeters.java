@@ -135,7 +135,7 @@ final class NodeMeters {
         return List.copyOf(all);
     }
 
-    /** Refilled to the time of the last block, so that all nodes report the same. */
+    /** Returns the quotas refilled to the last block's timestamp, so that all nodes report the same values. */
     private static List<QuotaUse> quotas(BlockState head) {
         try {
             return QuotaState.all(head.of(MembersContract.ID)).stream()

@@ -76,7 +76,7 @@ public final class NodeSupervisor {
     private volatile NodeParts node;
     private final EarlyRequestBuffer attachmentRequests = new EarlyRequestBuffer();
     private volatile Optional<AttachmentService> attachments = Optional.empty();
-    private volatile boolean awaitsAttachments; // the other services run already, and may need them
+    private volatile boolean awaitsAttachments; // the other services are already running and may need attachments
     private volatile boolean closed; // written under this
     private volatile boolean restarting; // no node is open
     private volatile TransientFailure transientFailure = new TransientFailure("");
@@ -309,7 +309,7 @@ public final class NodeSupervisor {
             transientFailure = new TransientFailure(why.getMessage());
             LOG.warn("storage is still unavailable: {}", transientFailure.message());
             scheduleRestart();
-        } else { // such as an address that is in use by now
+        } else { // e.g. the address is now in use
             transientFailure = new TransientFailure(why.toString());
             LOG.warn("reopening the node failed; it will be retried", why);
             scheduleRestart();
@@ -432,7 +432,7 @@ public final class NodeSupervisor {
         return code;
     }
 
-    /** The current node, perhaps closed. */
+    /** Returns the current node, which may be closed. */
     NodeParts node() {
         return node;
     }
@@ -467,7 +467,7 @@ public final class NodeSupervisor {
         return new RetryDelays(runtime, delayDispatcher);
     }
 
-    /** Releases ports and files, and completes open futures. Does not wait for callbacks that block. */
+    /** Releases ports and files, and completes pending futures. Does not wait for blocked callbacks. */
     void close() {
         try {
             config.runtime().tenant().ifPresent(Tenant::disableThrottling);
@@ -491,7 +491,7 @@ public final class NodeSupervisor {
         }
     }
 
-    /** Waits for a node that is being opened. */
+    /** Closes the node, first waiting for any open in progress. */
     private synchronized void closeNode() {
         if (closed) {
             return;

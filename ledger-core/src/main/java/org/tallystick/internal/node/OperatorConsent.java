@@ -32,7 +32,7 @@ final class OperatorConsent {
     private final NodeId self;
     private final Optional<AccountId> governor;
     private final Set<Hash> accepted = ConcurrentHashMap.newKeySet();
-    /** By the index of a host's copy; empty for one that cannot be packaged. */
+    /** Code hashes of the host's copies, by index; empty if a copy cannot be packaged. */
     private final Map<Integer, Optional<Hash>> hashesOfCopies = new ConcurrentHashMap<>();
 
     OperatorConsent(CodePolicy policy, Genesis genesis, NodeId self) {
@@ -42,7 +42,7 @@ final class OperatorConsent {
         accepted.addAll(policy.accepted());
     }
 
-    /** The consent of a node with this store. */
+    /** Returns the consent check for a node that uses the given store. */
     CodeConsent with(LedgerStore store) {
         return (name, version, code, approvers) -> {
             if (governor.filter(approvers::contains).isPresent() || store.get(ColumnFamily.META, key(code)) != null) {

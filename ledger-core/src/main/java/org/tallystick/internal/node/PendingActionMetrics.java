@@ -25,7 +25,7 @@ final class PendingActionMetrics {
 
     private PendingActionMetrics() {}
 
-    /** The approved proposals that have not run; nothing on a ledger without governors. */
+    /** Reports approved but unexecuted proposals; empty on a ledger without governors. */
     static List<Metrics.Series> decisions(BlockState head) {
         if (head.epochInfo().config().governance().isEmpty()) {
             return List.of();
@@ -38,7 +38,7 @@ final class PendingActionMetrics {
         return List.of(gauge("decisions_waiting", "Approved proposals that have not run yet", Map.of(), waiting));
     }
 
-    /** Pending orders and the last shortening, for each organisation that has a class or a quota, so that none hides another's. */
+    /** Reports pending orders and the last retention reduction per organisation with a class or quota, so that none masks another. */
     static List<Metrics.Series> erasures(BlockState head, List<QuotaUse> quotas) {
         SortedMap<String, Integer> counts = Register.TABLES.countPendingOrders(head.of(AttachmentsContract.ID));
         quotas.forEach(use -> counts.putIfAbsent(use.organisation(), 0));

@@ -172,7 +172,7 @@ final class ReleaseWatch {
             for (Release release : view.head().versions().coming()) {
                 Optional<MissingVersion> missing = verdicts.get(release);
                 if (missing == null) {
-                    continue; // released a moment ago
+                    continue; // only just released
                 }
                 RegistryContract.Progress progress =
                         RegistryState.progress(state.of(RegistryContract.ID), release.name());

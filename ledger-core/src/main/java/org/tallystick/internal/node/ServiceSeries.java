@@ -14,7 +14,7 @@ final class ServiceSeries {
 
     private ServiceSeries() {}
 
-    /** A service that repeats a series of earlier ones gets the label {@code ordinal}, from 2 on, on all of its series. */
+    /** If a service duplicates an earlier service's series, all its series get an {@code ordinal} label, starting at 2. */
     static List<Series> of(Iterable<LedgerService> services) {
         List<Series> all = new ArrayList<>();
         Map<SeriesName, Integer> counts = new HashMap<>();

@@ -96,7 +96,7 @@ final class StakingCallPlanner {
         };
     }
 
-    /** A validator signs only while it votes, and a candidate only if it would vote from the start of the next epoch. */
+    /** A validator attests only while it is voting, and a candidate only if it could vote from the start of the next epoch. */
     private Optional<Call<Void>> attestation(Situation situation, PublicKey key) {
         ValidatorSet active = situation.config().validators();
         return STAKING.attestation(situation.staking(), active, key)

@@ -16,7 +16,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 record TenantMemory(Tenant tenant, NodeRuntime runtime, Supplier<NodeParts> node, RecentChanges recent) {
     private static final Duration REBALANCE_INTERVAL = Duration.ofSeconds(1);
 
-    /** The mempool gets two parts. Unchecked transactions, peers' messages, both caches and the recent changes get one each. */
+    /** The mempool gets two parts; unverified transactions, peer messages, each of the two caches and recent changes get one each. */
     private static final int PARTS = 7;
 
     /** Minimum buffer per peer: this many full blocks plus {@link #VOTE_BYTES_PER_PEER} bytes. */

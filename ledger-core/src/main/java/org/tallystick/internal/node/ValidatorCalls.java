@@ -17,7 +17,7 @@ final class ValidatorCalls {
 
     private ValidatorCalls() {}
 
-    /** The next transaction of the key's account; {@code now} is the ledger's time in milliseconds. */
+    /** Builds the next transaction for the key's account; {@code now} is the ledger time in milliseconds. */
     static Transaction of(ChainView view, PublicKey key, ContractId contract, Bytes call, long now) {
         AccountId account = AccountCodec.idOf(key);
         Parameters limits = view.head().epochInfo().config().parameters();

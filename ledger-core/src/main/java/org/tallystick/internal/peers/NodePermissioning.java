@@ -30,7 +30,7 @@ public final class NodePermissioning {
     private final FinalChain chain;
     private final LongSupplier now;
     private final boolean hasMembers;
-    private volatile Set<NodeId> listed; // by the members contract, or else by the genesis
+    private volatile Set<NodeId> listed; // from the members contract, or else the genesis
     private volatile Set<NodeId> scheduled = Set.of();
     private volatile List<Invitation> invitations = List.of();
 
@@ -62,12 +62,12 @@ public final class NodePermissioning {
         return genesis.openNetwork() || listed.contains(node) || (!hasMembers && isOfValidator(node));
     }
 
-    /** Whether the members contract or the genesis lists a node, which an open or hybrid network does not require. */
+    /** Whether the members contract or the genesis lists a node. Listing is optional on open and hybrid networks. */
     public boolean isListed(NodeId node) {
         return listed.contains(node);
     }
 
-    /** Whether it is the node of a validator, or of one that is about to become one. */
+    /** Whether the node belongs to a current or incoming validator. */
     public boolean isOfValidator(NodeId node) {
         return scheduled.contains(node)
                 || invitations.stream().anyMatch(invitation -> invitation.admits(node, now))
@@ -84,7 +84,7 @@ public final class NodePermissioning {
                 .anyMatch(key -> key.key().space().equals(GovernanceContract.ID.name())
                         || (key.key().space().equals(MembersContract.ID.name())
                                 && !QuotaState.isUsage(key.key().key())));
-        boolean endsEpoch = blocks.stream() // which voids proposals, without a change of the state
+        boolean endsEpoch = blocks.stream() // an epoch end voids proposals without changing the state
                 .anyMatch(block ->
                         !block.header().configHash().equals(block.header().nextConfigHash()));
         if (touched || endsEpoch) {
@@ -92,7 +92,7 @@ public final class NodePermissioning {
         }
     }
 
-    /** Reads the permissions from the state again. */
+    /** Reloads the permissions from the state. */
     public void refresh() {
         if (genesis.governance().isEmpty()) {
             return;

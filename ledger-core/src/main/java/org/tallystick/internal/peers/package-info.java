@@ -1,2 +1,2 @@
-/** Permissioning of nodes, and sending to peers. */
+/** Node permissioning and outbound peer messaging. */
 package org.tallystick.internal.peers;

@@ -38,7 +38,7 @@ public final class AccountLanes {
         private final long validUntil;
         volatile int lane;
         volatile long sequence;
-        private volatile boolean submitted; // so that its outcome will be reported here
+        private volatile boolean submitted; // if set, its outcome will be reported here
 
         private Slot(AccountId account, long validUntil) {
             this.account = account;
@@ -79,7 +79,7 @@ public final class AccountLanes {
         return highest - retryDelays.runtime().random().nextLong(highest / 16 + 1);
     }
 
-    /** A resource limit a little above a quoted one, for the same reason. */
+    /** Returns a random resource limit slightly above the quoted one, for the same reason. */
     long randomLimitAbove(long quoted) {
         return Fee.units(quoted, retryDelays.runtime().random().nextLong(1_024));
     }
@@ -141,7 +141,7 @@ public final class AccountLanes {
         });
     }
 
-    /** Releases a lane, unless another call holds it by now. */
+    /** Releases a lane, unless another call has since acquired it. */
     void release(Slot slot) {
         synchronized (this) {
             Account account = accounts.get(slot.account);
@@ -201,6 +201,6 @@ public final class AccountLanes {
         unheard.forEach(this::read);
         busy.forEach(this::assign);
         RuntimeException reason = closed ? new LedgerClosedException() : rejected(Rejection.Reason.EXPIRED);
-        ended.forEach(slot -> slot.taken.completeExceptionally(reason)); // unless it had its lane in time
+        ended.forEach(slot -> slot.taken.completeExceptionally(reason)); // no-op if it already acquired its lane
     }
 }

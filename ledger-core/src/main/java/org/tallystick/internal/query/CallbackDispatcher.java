@@ -21,7 +21,7 @@ public final class CallbackDispatcher {
         this.callbacks = callbacks;
     }
 
-    /** Wraps a request in a future for the application, which fails when the node is closed. */
+    /** Wraps a request in an application-facing future that fails when the node closes. */
     public <T> CompletableFuture<T> submit(Supplier<CompletableFuture<T>> request) {
         RuntimeException reason = closeReason;
         return reason == null
@@ -65,7 +65,7 @@ public final class CallbackDispatcher {
             open.put(future, giveUp);
         }
         if (closeReason != null && untrack(future)) {
-            giveUp.run(); // on this thread, as the application does not have it yet
+            giveUp.run(); // safe on this thread, as the application does not have the future yet
             return future;
         }
         found.whenComplete((value, fault) -> {

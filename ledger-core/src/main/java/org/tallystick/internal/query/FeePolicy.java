@@ -45,9 +45,9 @@ public record FeePolicy(Fee offer, List<Signer> sponsorKeys) {
     }
 
     /**
-     * Sets the fee and the resource limit of a transaction, and signs it.
+     * Sets a transaction's fee and resource limit, and signs it.
      *
-     * @throws SubmitException when the present price is above the limit
+     * @throws SubmitException if the current price exceeds the limit
      */
     SignedTransaction sign(Transaction.Builder body, Fee.Quote quote, long maxResourceLimit, List<Signer> signers) {
         int ofSponsor = offer.sponsor().isPresent() && sponsorKeys.isEmpty() ? EXTERNAL_SIGNATURES : sponsorKeys.size();

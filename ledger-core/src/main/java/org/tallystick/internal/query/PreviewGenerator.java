@@ -107,7 +107,7 @@ final class PreviewGenerator {
             return Optional.empty();
         } catch (ContractRevert e) {
             return Optional.of(e);
-        } catch (RuntimeException | Error e) { // of an unknown contract, or of a call that the run has not reached
+        } catch (RuntimeException | Error e) { // unknown contract, or a call that the dry run did not reach
             return Optional.empty();
         }
     }
@@ -129,7 +129,7 @@ final class PreviewGenerator {
                         .map(PreviewGenerator::declaredSchema));
     }
 
-    /** The voters of a release saw the labels that it declares. Its classes may have others. */
+    /** Uses the labels declared in the release, which the voters saw. Those in its classes may differ. */
     private static ContractSchema declaredSchema(RecordContract contract) {
         return LoadedCode.codeOf(contract)
                 .map(code -> SchemaHistory.parse(code.schema()))
@@ -140,7 +140,7 @@ final class PreviewGenerator {
         return schema(contract).orElseThrow(() -> new MalformedException(contract + " has no records"));
     }
 
-    /** A label leaves out values, such as keys. A proposal that reverts shows no changes either, but may run later. */
+    /** Labels omit values such as keys. A reverting proposal shows no state changes either, yet may execute later. */
     private String describe(EncodedCall call, boolean withValues) {
         try {
             ContractSchema schema = requireSchema(call.contract());
@@ -179,7 +179,7 @@ final class PreviewGenerator {
             return;
         }
         Optional<SchemaDecoder.Entry> old = decoder.get().entry(key.key(), before);
-        if (old.isPresent()) { // else part of an index
+        if (old.isPresent()) { // otherwise it is part of an index
             String path = key.space() + "." + old.get().table().name()
                     + (old.get().key() == null
                             ? ""

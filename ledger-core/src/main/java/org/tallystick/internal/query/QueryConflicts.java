@@ -21,7 +21,7 @@ import org.tallystick.model.ContractId;
 record QueryConflicts(List<Party> active, List<Party> pending) {
     /** A contract version, with the names of all its classes and of the queries that it handles. */
     record Party(ContractId id, Set<String> classes, Set<String> handledQueries) {
-        /** For code that has passed the check. */
+        /** The code must have passed the code check. */
         static Party of(ContractCode code) {
             Set<String> handledQueries =
                     code.schema().size() == 0 ? Set.of() : QueryNames.of(code, SchemaHistory.parse(code.schema()));

@@ -57,7 +57,7 @@ import org.tallystick.model.Receipt;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
 
-/** Executes the application's reads on a separate thread, since they may wait for the disk. */
+/** Executes application reads on a separate thread, since they may block on disk I/O. */
 public final class QueryService {
     private static final int MAX_WAITING = 10_000;
 
@@ -127,7 +127,7 @@ public final class QueryService {
         }
     }
 
-    /** The code with a hash: of the genesis, or released or completely uploaded as of the last final block. */
+    /** Looks up code by hash: genesis code, or code released or fully uploaded as of the last final block. */
     public CompletableFuture<Optional<ContractCode>> code(Hash hash) {
         return read(() -> {
             try (ChainView view = chain.view()) {
@@ -166,7 +166,7 @@ public final class QueryService {
         }
     }
 
-    /** The keys that the last final state has for an account; to be called inside a read. */
+    /** Returns an account's keys in the last final state. Must be called within a read. */
     public Optional<AccountRecord> keysOf(AccountId account) {
         try (ChainView view = chain.view()) {
             return new ContractStateReader(ContractSet.NONE, AccountsContract.ID, view::state).account(account);

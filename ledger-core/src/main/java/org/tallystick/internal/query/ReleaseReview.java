@@ -54,7 +54,7 @@ record ReleaseReview(ContractResolver contracts, Versions versions, StateReads s
     /** Reviews code that is released together and need not be on-chain. Results are in input order. */
     List<Preview.CodeReview> ofCode(List<ContractCode> together, Locale reader) {
         List<List<String>> ownProblems = together.stream().map(this::problems).toList();
-        Map<Integer, QueryConflicts.Party> validated = new TreeMap<>(); // only checked code is read further
+        Map<Integer, QueryConflicts.Party> validated = new TreeMap<>(); // only validated code is analysed further
         for (int i = 0; i < together.size(); i++) {
             if (ownProblems.get(i).isEmpty()) {
                 validated.put(i, QueryConflicts.Party.of(together.get(i)));
@@ -126,7 +126,7 @@ record ReleaseReview(ContractResolver contracts, Versions versions, StateReads s
                     ? SchemaDifference.inWords(next, reader.getLanguage())
                     : SchemaDifference.inWords(ContractSchema.parse(json.get().toUtf8()), next, reader.getLanguage());
         } catch (MalformedException e) {
-            return List.of(); // a contract without records; else the problems say so
+            return List.of(); // not record-based, or already reported as a problem
         }
     }
 }

@@ -58,7 +58,7 @@ public record SigningAccountClient(
         }
     }
 
-    /** For a ledger without an economy. */
+    /** Creates a client for a ledger without an economy. */
     public SigningAccountClient(
             Ledger ledger, AccountLanes lanes, RetryDelays retryDelays, AccountId id, List<Signer> signers) {
         this(ledger, lanes, retryDelays, id, signers, Optional.empty());
@@ -190,9 +190,9 @@ public record SigningAccountClient(
         return soFar;
     }
 
-    /** A call with attachments can be encoded only when they are deposited. */
+    /** Attachments must be deposited before a call that uses them can be encoded. */
     private <T> CompletableFuture<T> afterDeposits(List<Call<?>> calls, Supplier<CompletableFuture<T>> send) {
-        Set<Attachment<?>> attached = new LinkedHashSet<>(); // several calls may name the same one
+        Set<Attachment<?>> attached = new LinkedHashSet<>(); // several calls may share an attachment
         for (Call<?> call : calls) {
             ledger.state().codec(call.getClass()).attachments(call).forEach(entry -> attached.add(entry.getKey()));
         }

@@ -1,2 +1,2 @@
-/** Queries by the application, and clients that sign for accounts. */
+/** Application queries and signing account clients. */
 package org.tallystick.internal.query;

@@ -98,7 +98,7 @@ public final class BackupService {
         }
     }
 
-    /** Reads a backup into a storage; see {@code LedgerStores.restore}. */
+    /** Restores a backup into the given storage; see {@code LedgerStores.restore}. */
     public static Path restore(Path file, Storage storage, Hash chainId) {
         try (InputStream in = DurableFile.openFileOrPipe(file)) {
             Backup.restore(in, storage, chainId, FinalChain.SCHEMA_VERSION);

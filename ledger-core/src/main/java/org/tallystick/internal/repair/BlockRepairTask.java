@@ -58,7 +58,7 @@ public final class BlockRepairTask {
 
     private static final long BYTES_PER_BATCH = 1 << 20;
 
-    /** The dependencies of a walk. */
+    /** The repair task's dependencies. */
     public record Dependencies(
             FinalChain chain,
             BlockRecordChecker records,
@@ -210,7 +210,7 @@ public final class BlockRepairTask {
         });
     }
 
-    /** Requests this block from a peer, with those below it that cannot be read either. */
+    /** Requests this block from a peer, along with any unreadable blocks preceding it. */
     private boolean request(boolean withBody) {
         Set<NodeId> except = new HashSet<>(tried);
         failures.forEach((peer, times) -> {

@@ -15,7 +15,7 @@ import org.tallystick.api.StoreReport.Finding;
  */
 public final class StoreCorruptionTracker {
     private final Consumer<StoreCorruption> changed;
-    private volatile StoreCorruption now = StoreCorruption.NONE; // written with this held
+    private volatile StoreCorruption now = StoreCorruption.NONE; // writes guarded by this
 
     /** @param changed receives each change, in order; must neither block nor throw */
     public StoreCorruptionTracker(Consumer<StoreCorruption> changed) {
@@ -50,7 +50,7 @@ public final class StoreCorruptionTracker {
         set(List.of(), 0);
     }
 
-    /** Returns whether that changes anything. */
+    /** Returns whether the state changed. */
     private boolean set(List<Finding> unrepaired, long more) {
         int listed = Math.min(unrepaired.size(), StoreReport.MAX_FINDINGS);
         StoreCorruption next = new StoreCorruption(unrepaired.subList(0, listed), more + unrepaired.size() - listed);

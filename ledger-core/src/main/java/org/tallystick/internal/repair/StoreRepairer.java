@@ -74,7 +74,7 @@ public final class StoreRepairer {
     private boolean closed; // guarded by jobs
     private boolean checkedRecently; // guarded by jobs
     private final Supplier<Optional<LedgerStore.Snapshot>> quarantine;
-    private volatile Optional<LedgerStore.Snapshot> reading = Optional.empty(); // written on the thread
+    private volatile Optional<LedgerStore.Snapshot> reading = Optional.empty(); // written only on the executor thread
     private boolean busy; // on the thread
     private boolean retryScheduled; // on the thread
     private boolean historyChecked; // on the thread; by the run in progress
@@ -220,14 +220,14 @@ public final class StoreRepairer {
         walk[0].run();
     }
 
-    /** The hash of a block, according to the header above. */
+    /** Returns a block's hash as recorded in its child's header. */
     private Optional<Hash> hashOf(long height, BlockState head) {
         return height >= head.height()
                 ? Optional.of(head.hash())
                 : dependencies.records().indexedHeader(height + 1).map(BlockHeader::parent);
     }
 
-    /** After the store was replaced by a snapshot, the blocks below it are in the quarantined store. */
+    /** After a snapshot replaces the store, earlier blocks remain in the quarantined store. */
     private void addOldBlocks(CompletableFuture<RepairReport> future) {
         long from = chain.retainedFrom() - 1;
         Optional<Hash> expected = lacksOldBlocks() ? hashOf(from, chain.head()) : Optional.empty();
@@ -253,7 +253,7 @@ public final class StoreRepairer {
                         walk[0].unrepaired().findings());
             }
             if (lacksOldBlocks()) {
-                runtime.schedule(RETRY_DELAY, () -> startJob(OLD_BLOCKS)); // other peers may be connected then
+                runtime.schedule(RETRY_DELAY, () -> startJob(OLD_BLOCKS)); // other peers may have connected by then
             }
             completeHistory(chain.historyCheck(), walk[0], () -> onWalkFinished(OLD_BLOCKS, walk[0], future));
         });
@@ -272,7 +272,7 @@ public final class StoreRepairer {
         }
     }
 
-    /** The quarantined store may fail in any way: this node does not depend on it. */
+    /** Tolerates any failure of the quarantined store, since the node does not depend on it. */
     private Optional<LedgerStore.Snapshot> openOld() {
         try {
             return quarantine.get();
@@ -282,7 +282,7 @@ public final class StoreRepairer {
         }
     }
 
-    /** Once all headers are present, repairs the history tree, some blocks at a time. */
+    /** Repairs the history tree in batches once all headers are present. */
     private void completeHistory(HistoryCheck check, BlockRepairTask walk, Runnable then) {
         if (check.isFinished()) {
             then.run();
@@ -336,7 +336,7 @@ public final class StoreRepairer {
         }
     }
 
-    /** Searches again later for blocks that no peer had, as other peers may be connected then. */
+    /** Schedules a retry for blocks that no peer had, as other peers may connect later. */
     private void recordResult(long jobKey, BlockRepairTask walk, RepairReport report) {
         boolean news = jobKey == FULL_CHECK
                 ? known.onFullCheck(report.left(), report.more())

@@ -44,7 +44,7 @@ final class CallbackThreads implements Executor {
     private long checkInterval; // guarded by this; in milliseconds
     private boolean full; // guarded by this
 
-    /** @param maxThreads when this many tasks block, those behind them wait until one returns */
+    /** @param maxThreads the thread limit; if this many tasks block, queued tasks wait until one returns */
     CallbackThreads(Tenant tenant, TaskQueue queue, int maxThreads) {
         this.tenant = tenant;
         this.queue = queue;
@@ -91,7 +91,8 @@ final class CallbackThreads implements Executor {
             replaced = replaceBlockedThread();
         } finally {
             watched =
-                    !runningTasks.isEmpty() || checkInterval < MAX_CHECK_INTERVAL_MS; // else the next task restarts it
+                    // otherwise the next task restarts the check
+                    !runningTasks.isEmpty() || checkInterval < MAX_CHECK_INTERVAL_MS;
             watched |= queue.isInUse(); // by a task that arrived before it could see that
             if (watched) {
                 scheduleCheck(replaced ? MIN_CHECK_INTERVAL_MS : Math.min(2 * checkInterval, MAX_CHECK_INTERVAL_MS));

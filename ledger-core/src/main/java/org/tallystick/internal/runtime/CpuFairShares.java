@@ -73,7 +73,7 @@ final class CpuFairShares {
         this.settledAt = new AtomicLong(clock.getAsLong());
     }
 
-    /** A sum of nanoseconds, and its moving average. */
+    /** A running total in nanoseconds, and its moving average. */
     private static final class Rate {
         final AtomicLong total = new AtomicLong();
         volatile long settled; // this and the average are written under the outer lock
@@ -94,8 +94,8 @@ final class CpuFairShares {
         private final Rate used = new Rate();
         private volatile long overdrawnNanos;
         private volatile long debt; // this and the following fields are written under the outer lock
-        private volatile long earned; // the sum of its allowances
-        private volatile long credit; // the burst, and the allowance for the present period
+        private volatile long earned; // cumulative allowance
+        private volatile long credit; // the burst plus the current period's allowance
         private volatile boolean limited; // whether other tenants are busy
 
         Account newAccount() {
@@ -130,7 +130,7 @@ final class CpuFairShares {
      */
     final class Account {
         private final Share share;
-        private final AtomicLong paidAt = new AtomicLong(); // when the share has earned this much
+        private final AtomicLong paidAt = new AtomicLong(); // paid off once the earned total reaches this value
 
         private Account(Share share) {
             this.share = share;

@@ -40,7 +40,7 @@ public final class HostBudget implements AutoCloseable {
     final boolean isShared;
     final Set<Tenant> tenants = ConcurrentHashMap.newKeySet();
 
-    /** The queues whose tasks had not returned when their runtime was closed. */
+    /** Queues with tasks still running when their runtime was closed. */
     private final Set<TaskQueue> abandoned = ConcurrentHashMap.newKeySet();
 
     private final long memoryBytes;

@@ -29,7 +29,7 @@ final class HostThreadPool {
     private final String name;
     private final int coreSize;
     private final ScheduledThreadPoolExecutor timer;
-    private final List<Thread> started = new ArrayList<>(); // guarded by this; some may have ended
+    private final List<Thread> started = new ArrayList<>(); // guarded by this; may include terminated threads
     private final Deque<Carrier> free = new ArrayDeque<>(); // guarded by this; most recently returned last
     private int carriers; // guarded by this
     private volatile boolean closed; // written under this
@@ -52,7 +52,7 @@ final class HostThreadPool {
         return timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /** Runs the work of a lease as soon as its quota allows, also after {@link #close}. Throws if no thread can be started. */
+    /** Runs a lease's work as soon as its quota allows, even after {@link #close}. Throws if no thread can be started. */
     void lend(Lease lease) {
         synchronized (this) {
             if (!lease.allocation.acquireOrQueue(lease)) {

@@ -58,7 +58,7 @@ public final class SystemRuntime implements NodeRuntime {
     private final Duration drain;
     private final RandomGenerator random = () -> ThreadLocalRandom.current().nextLong();
     private final Object lock = new Object();
-    private final List<TaskQueue> queues = new ArrayList<>(); // guarded by lock; without those for callbacks
+    private final List<TaskQueue> queues = new ArrayList<>(); // guarded by lock; excludes callback queues
     private final List<CallbackThreads> callbacks = new ArrayList<>(); // guarded by lock
     private final Set<TimerEntry> timerEntries = ConcurrentHashMap.newKeySet();
     private final TaskQueue parallel;
@@ -262,7 +262,7 @@ public final class SystemRuntime implements NodeRuntime {
                 stopping.forEach(queue -> queue.others().forEach(this::reportStuck));
             }
         }
-        List<CallbackThreads> last; // as the others may have given them tasks
+        List<CallbackThreads> last; // last, as the others may have submitted tasks to them
         synchronized (lock) {
             last = List.copyOf(callbacks);
         }

@@ -20,10 +20,10 @@ import org.tallystick.internal.runtime.ThreadQuota.Lease;
  * host lock. A thread is throttled between tasks while the tenant exceeds its {@linkplain CpuFairShares fair share}.
  */
 final class TaskQueue implements Executor {
-    /** How long the thread of a busy queue waits for the next task. Without other tenants it waits until the queue stops. */
+    /** How long a busy queue's thread waits for the next task. With no other tenants, it waits until the queue stops. */
     private static final long LINGER_NANOS = 50_000_000;
 
-    /** A queue is busy when it has been empty for less than {@link #LINGER_NANOS} this many times in a row. */
+    /** A queue counts as busy after this many consecutive idle gaps shorter than {@link #LINGER_NANOS}. */
     private static final int SHORT_GAPS = 3;
 
     private static final long THROTTLE_NANOS = 20_000_000;
@@ -31,7 +31,7 @@ final class TaskQueue implements Executor {
 
     /** The concurrency and blocking behaviour of a queue's tasks. */
     enum Kind {
-        /** One at a time; they may block. */
+        /** Tasks run one at a time and may block. */
         SERIAL,
         /** One per CPU at a time; they never block. */
         PARALLEL,
@@ -133,7 +133,7 @@ final class TaskQueue implements Executor {
         }
         try {
             owner.tenant().threads().lend(new Lease(allocation, this::serve));
-        } catch (RuntimeException | Error e) { // the next task tries again
+        } catch (RuntimeException | Error e) { // retried with the next task
             synchronized (this) {
                 activeWorkers--;
                 startingWorkers--;
@@ -180,7 +180,7 @@ final class TaskQueue implements Executor {
         while (true) {
             long pause;
             synchronized (this) {
-                Thread.interrupted(); // an interrupt is meant for one task
+                Thread.interrupted(); // an interrupt must not leak into the next task
                 if (worker.replaced) {
                     return false;
                 } else if (worker.isActive && !tasks.isEmpty()) {
@@ -298,12 +298,12 @@ final class TaskQueue implements Executor {
         return tasks.size();
     }
 
-    /** Whether a task runs or waits. */
+    /** Whether any task is running or queued. */
     synchronized boolean isInUse() {
         return !tasks.isEmpty() || workers.stream().anyMatch(worker -> worker.task != null);
     }
 
-    /** Whether tasks wait because the host has no thread for this tenant, or could not start one. */
+    /** Whether tasks are waiting because the host has no thread for this tenant, or failed to start one. */
     synchronized boolean isStarved() {
         return startingWorkers > 0 ? allocation.shouldYield() : activeWorkers == 0 && !tasks.isEmpty();
     }
@@ -314,7 +314,7 @@ final class TaskQueue implements Executor {
         workers.stream().filter(worker -> worker.task == null).forEach(worker -> LockSupport.unpark(worker.thread));
     }
 
-    /** Interrupts the tasks that run now, but not the caller's. */
+    /** Interrupts all running tasks except the caller's. */
     synchronized void interrupt() {
         others().forEach(Thread::interrupt);
     }
@@ -323,7 +323,7 @@ final class TaskQueue implements Executor {
         return others().size() < workers.size();
     }
 
-    /** The threads that serve this queue now, without the calling one. */
+    /** Returns the threads currently serving this queue, except the calling thread. */
     synchronized List<Thread> others() {
         return workers.stream()
                 .map(worker -> worker.thread)

@@ -59,7 +59,7 @@ public final class Tenant implements AutoCloseable {
         return runtime;
     }
 
-    /** A runtime has been closed; the tasks that its queues still run may never return. */
+    /** Called when a runtime has closed. Tasks still running on its queues may never return. */
     void closed(SystemRuntime runtime, List<TaskQueue> queues) {
         runtimes.remove(runtime);
         queues.forEach(budget::abandon);
@@ -80,7 +80,7 @@ public final class Tenant implements AutoCloseable {
         return share.overdrawnNanos();
     }
 
-    /** The bytes that the tenant may use for pending transactions and caches now, or as soon as it is no longer idle. */
+    /** Returns the tenant's memory budget for pending transactions and caches; if it is idle, the budget it would get when active. */
     public long allowedBytes() {
         return budget.memoryOf(this);
     }
@@ -137,7 +137,7 @@ public final class Tenant implements AutoCloseable {
         share.close();
     }
 
-    /** Closes the runtimes that are still open, and leaves the budget to the other tenants. Idempotent. */
+    /** Closes any open runtimes and releases the budget to other tenants. Idempotent. */
     @Override
     public void close() {
         List.copyOf(runtimes).forEach(SystemRuntime::close);

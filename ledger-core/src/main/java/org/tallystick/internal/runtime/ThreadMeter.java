@@ -15,7 +15,7 @@ final class ThreadMeter {
     private final CpuFairShares.Account account;
     private final boolean isCpuBound;
     private final Thread thread;
-    private final AtomicLong charged = new AtomicLong(); // the thread's clock as far as it was charged
+    private final AtomicLong charged = new AtomicLong(); // thread clock reading at the last charge
     private long readAt;
     private long awakeSince;
     private long awakeNanos; // since the last reading, excluding the current interval

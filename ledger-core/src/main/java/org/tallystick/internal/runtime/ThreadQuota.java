@@ -68,7 +68,7 @@ final class ThreadQuota {
         }
     }
 
-    /** The use of one thread, from the request until the work returns. */
+    /** A lease on one thread, from the request until the work completes. */
     static final class Lease {
         final Consumer<Lease> work;
         volatile Allocation allocation;

@@ -19,7 +19,7 @@ import org.tallystick.model.SafeText;
 public final class ThrottledErrorLog {
     static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    /** Further kinds count as one. */
+    /** Error kinds beyond this limit are grouped together. */
     static final int MAX_KINDS = 256;
 
     private static final String OTHER_KINDS = "";
@@ -55,7 +55,7 @@ public final class ThrottledErrorLog {
         return of(owner, SystemRuntime::now);
     }
 
-    /** Writes to the logger of a class. */
+    /** Creates a log that writes to the given class's logger. */
     public static ThrottledErrorLog of(Class<?> owner, LongSupplier nanoTime) {
         Logger log = LoggerFactory.getLogger(owner);
         return new ThrottledErrorLog(nanoTime, log::warn, log::debug);

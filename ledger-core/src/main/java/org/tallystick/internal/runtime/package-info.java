@@ -1,2 +1,2 @@
-/** The runtime of a real node: the system clock, threads and randomness. */
+/** The production runtime: system clock, threads and randomness. */
 package org.tallystick.internal.runtime;

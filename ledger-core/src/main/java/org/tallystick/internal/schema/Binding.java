@@ -8,15 +8,15 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
 
-/** Connects the types of a schema with the Java classes that hold their values. */
+/** Maps schema types to the Java classes that represent their values. */
 public interface Binding {
-    /** Holds every record as a {@link RecordValue}, and a value of an enum as its name. */
+    /** Represents records as {@link RecordValue} and enum constants as their names. */
     Binding GENERIC = new GenericBinding();
 
     /** Returns a handle that constructs a record, with one parameter per field. */
     MethodHandle constructor(RecordType type);
 
-    /** Takes the value of a field from a record. */
+    /** Returns a handle that reads a field from a record. */
     MethodHandle accessor(RecordType type, int field);
 
     /** The values of an enum, in order. */

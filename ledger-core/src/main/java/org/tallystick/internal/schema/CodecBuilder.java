@@ -39,7 +39,7 @@ final class CodecBuilder {
         this.binding = binding;
     }
 
-    /** A codec of two functions, neither of which sees null. */
+    /** A codec built from a writer and a reader function. Neither receives null. */
     private record Simple<T>(
             String what, BiConsumer<T, CanonicalWriter> writer, CanonicalReader.Part<T> reader, int expectedSize)
             implements ValueCodec<T> {
@@ -157,7 +157,7 @@ final class CodecBuilder {
         return new TransactionSignature(key, in.raw(what, key.scheme().signatureSize()));
     }
 
-    /** The number of 10⁻¹⁸ths in 128 bits, with the sign bit inverted as in every signed integer. */
+    /** Writes a 128-bit integer in units of 10⁻¹⁸, with the sign bit flipped as for all signed integers. */
     private static void writeDecimal(Decimal value, CanonicalWriter out) {
         BigInteger scaled =
                 value.toBigDecimal().movePointRight(Decimal.MAX_PLACES).toBigIntegerExact();
@@ -206,7 +206,7 @@ final class CodecBuilder {
                     if (value.size() > max) {
                         throw new IllegalArgumentException(what + " has " + value.size() + " items, at most " + max);
                     }
-                    if (value.size() >= MIN_ITEMS_FOR_LIMITER) { // empty records take time, and no bytes
+                    if (value.size() >= MIN_ITEMS_FOR_LIMITER) { // empty records cost time but no bytes
                         ExecutionLimiter.allocateIfActive((long) Sizes.ELEMENT * value.size());
                     }
                     out.u16(value.size());
@@ -227,7 +227,7 @@ final class CodecBuilder {
                 (value, out) -> {
                     int index = constants.indexOf(value);
                     if (index < 0) {
-                        // the text of any other object could be endless
+                        // any other object's string representation could be unbounded
                         Object shown = value instanceof String || value instanceof Enum<?> ? value : value.getClass();
                         throw new IllegalArgumentException(what + " is one of " + type.values() + ", not " + shown);
                     }

@@ -19,7 +19,7 @@ public final class FieldPath {
      */
     record Found(RecordValue owner, RecordType.Field field, Optional<?> value) {}
 
-    /** The field at a path. Of a variant, the first record that has the rest of the path counts. */
+    /** Resolves the field at a path. For a variant, uses the first record that contains the rest of the path. */
     public static Optional<RecordType.Field> field(RecordType record, String path) {
         String[] steps = path.split("\\.", 2);
         Optional<RecordType.Field> first = record.fields().stream()

@@ -12,7 +12,7 @@ import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
 
 /** The binding for readers without a contract's classes: a record is a {@link RecordValue}, an enum's value its name. */
-@SuppressWarnings("UnusedMethod") // they are found by name
+@SuppressWarnings("UnusedMethod") // looked up by reflection
 final class GenericBinding implements Binding {
     private static final MethodHandle MAKE;
     private static final MethodHandle GET;

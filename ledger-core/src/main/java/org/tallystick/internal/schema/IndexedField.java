@@ -9,17 +9,17 @@ import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
 
 /**
- * A field by which an index orders the entries of a table.
+ * A field by which an index sorts a table's entries.
  *
- * @param isOfKey whether it is part of the key, and not of the value
- * @param names of the fields that lead to it from there
- * @param type never optional
+ * @param isOfKey whether the field is in the key rather than the value
+ * @param names the path to the field from the key or value
+ * @param type the field type; never optional
  */
 public record IndexedField(boolean isOfKey, List<String> names, FieldType type) {
     /**
      * Finds a path such as {@code value.terms.until} in a table.
      *
-     * @throws IllegalArgumentException when the table has no such field, or its records give it several types
+     * @throws IllegalArgumentException when the table has no such field, or its type differs between records
      */
     public static IndexedField of(ContractSchema.Table table, String path) {
         List<String> steps = List.of(path.split("\\.", -1));
@@ -62,7 +62,7 @@ public record IndexedField(boolean isOfKey, List<String> names, FieldType type) 
                 : fields.stream().flatMap(field -> paths(path + "." + field.name(), field.type()));
     }
 
-    /** The fields of all records that a value of the type can be. */
+    /** Returns the fields of every record that the type can hold. */
     private static Stream<RecordType.Field> fieldsOf(FieldType type) {
         if (type instanceof FieldType.Maybe maybe) {
             return fieldsOf(maybe.of());
@@ -73,9 +73,9 @@ public record IndexedField(boolean isOfKey, List<String> names, FieldType type) 
     }
 
     /**
-     * The field's value; empty when it is an absent {@code Optional}, or the record is one without this field.
+     * Returns the field's value, or empty if it is an absent {@code Optional} or the record lacks the field.
      *
-     * @param keyOrValue as {@link Binding#GENERIC} reads it
+     * @param keyOrValue the key or value as decoded by {@link Binding#GENERIC}
      */
     public Optional<Object> valueIn(Object keyOrValue) {
         Optional<Object> found = present(keyOrValue);

@@ -15,7 +15,7 @@ import org.tallystick.schema.ValueJson;
 public final class JsonValueReader {
     private JsonValueReader() {}
 
-    /** Reads a value. Lengths of texts and bytes are checked when it is encoded. */
+    /** Reads a value. Text and byte lengths are checked later, during encoding. */
     public static Object read(FieldType type, JsonNode json) throws MalformedException {
         if (type instanceof RecordType record) {
             return record(record, json);
@@ -35,7 +35,7 @@ public final class JsonValueReader {
         return json.create(() -> ValueJson.parse(type, isUnquoted ? json.value().toString() : json.text()));
     }
 
-    /** The record that an object names. The name may be left out where only one record is possible. */
+    /** Resolves the record type named in an object. The name is optional if there is only one candidate. */
     private static RecordType optionNamedIn(JsonNode json, FieldType.Variant variant) throws MalformedException {
         JsonNode name = json.members().get(ValueJson.TYPE);
         if (name == null && variant.options().size() == 1) {

@@ -18,18 +18,18 @@ import org.tallystick.schema.RecordValue;
  * @param language of the reader
  */
 public record LabelRenderer(ContractSchema schema, String language) {
-    /** A path in braces, as group 2. Group 1 is the quotation mark that a label may have on both sides of it. */
+    /** Matches a path in braces (group 2), optionally enclosed in quotation marks (group 1). */
     private static final Pattern PLACEHOLDER = Pattern.compile("(\"?)\\{([\\w.]+)}\\1");
 
-    /** A label can name one nested record many times, at each depth; so the sentences in one line are counted. */
+    /** Limits expansions per line, since a label can reference a nested record many times at each depth. */
     private static final int MAX_SENTENCES = 32;
 
-    /** The paths in the braces of a label. */
+    /** Returns the placeholder paths in a label. */
     public static List<String> placeholders(String label) {
         return PLACEHOLDER.matcher(label).results().map(match -> match.group(2)).toList();
     }
 
-    /** One line that is safe to print. */
+    /** Renders a record as a single line that is safe to print. */
     public String of(RecordValue record) {
         return of(record, new AtomicInteger());
     }
@@ -43,7 +43,7 @@ public record LabelRenderer(ContractSchema schema, String language) {
         }
         return SafeText.line(PLACEHOLDER.matcher(label.get()).replaceAll(placeholder -> {
             String text = at(record, placeholder.group(2), used);
-            String quote = text.startsWith("\"") ? "" : placeholder.group(1); // a quoted text gets no second pair
+            String quote = text.startsWith("\"") ? "" : placeholder.group(1); // avoid double quoting
             return Matcher.quoteReplacement(quote + text + quote);
         }));
     }
@@ -82,7 +82,7 @@ public record LabelRenderer(ContractSchema schema, String language) {
                 .map(RecordValue.class::cast);
     }
 
-    /** Empty for all but whole numbers, and for the one that stands for no limit. */
+    /** Returns empty for non-integers and for the value that means "unlimited". */
     private static Optional<Long> count(Object value) {
         Object number = value instanceof Amount amount ? amount.units() : value;
         return number instanceof Long || number instanceof Integer

@@ -34,7 +34,7 @@ final class NamedTypes {
         return byName;
     }
 
-    /** The names that stand for more than one type. */
+    /** Returns the names that refer to more than one type. */
     SortedSet<String> ambiguous() {
         return ambiguous;
     }

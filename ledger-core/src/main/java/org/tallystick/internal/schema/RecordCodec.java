@@ -42,14 +42,14 @@ final class RecordCodec implements ValueCodec<Object> {
         }
     }
 
-    /** The accessor of a field, and the codec of its value; none for a {@code long}. */
+    /** A field's accessor and codec. A {@code long} field has no codec. */
     private record FieldPart(String path, MethodHandle accessor, ValueCodec<?> codec) {}
 
     private final String what;
     private final MethodHandle constructor;
     private final List<FieldPart> fields = new ArrayList<>();
     private final int expectedSize;
-    private volatile MethodHandle writer; // null until the first use; threads that race make equal ones
+    private volatile MethodHandle writer; // lazily initialised; the race is benign
     private volatile MethodHandle reader; // likewise
 
     /** Reads everything from the binding eagerly, to fail fast and to avoid retaining the binding. */
@@ -70,10 +70,10 @@ final class RecordCodec implements ValueCodec<Object> {
         return binding.codec(type, what, () -> new RecordCodec(builder, binding, type, what));
     }
 
-    /** For a record {@code R(a, b)} it amounts to {@code writeA(value.a(), out); writeB(value.b(), out);}. */
+    /** For a record {@code R(a, b)}, equivalent to {@code writeA(value.a(), out); writeB(value.b(), out);}. */
     private MethodHandle joinWriter() {
         MethodHandle joined = MethodHandles.empty(methodType(void.class, Object.class, CanonicalWriter.class));
-        for (int i = fields.size() - 1; i >= 0; i--) { // what is folded in runs first
+        for (int i = fields.size() - 1; i >= 0; i--) { // the folded-in handle runs first
             FieldPart field = fields.get(i);
             Class<?> javaType = constructor.type().parameterType(i);
             MethodHandle write = field.codec() == null
@@ -85,7 +85,7 @@ final class RecordCodec implements ValueCodec<Object> {
         return joined;
     }
 
-    /** For a record {@code R(a, b)} it amounts to {@code return new R(readA(in), readB(in));}. */
+    /** For a record {@code R(a, b)}, equivalent to {@code return new R(readA(in), readB(in));}. */
     private MethodHandle joinReader() {
         MethodHandle joined = MethodHandles.dropArguments(constructor, fields.size(), CanonicalReader.class);
         for (int i = fields.size() - 1; i >= 0; i--) {

@@ -27,7 +27,7 @@ public final class SchemaDifference {
     private final String language;
     private final List<String> sentences = new ArrayList<>();
 
-    /** The new records whose fields a sentence has given. */
+    /** New records whose fields have already been described. */
     private final Set<String> introduced = new HashSet<>();
 
     private SchemaDifference(ContractSchema before, ContractSchema next, String language) {
@@ -37,10 +37,10 @@ public final class SchemaDifference {
     }
 
     /**
-     * The difference in sentences, at least one. Each is one line that is safe to print. Whether the change is allowed is
-     * for {@link SchemaEvolution} to say.
+     * Describes the difference in one or more sentences, each a single line that is safe to print. {@link SchemaEvolution}
+     * decides whether the change is allowed.
      *
-     * @param language {@code nl} for Dutch; any other gives English
+     * @param language {@code nl} for Dutch; anything else for English
      */
     public static List<String> inWords(ContractSchema before, ContractSchema next, String language) {
         List<String> sentences = new SchemaDifference(before, next, language).describe();
@@ -196,7 +196,7 @@ public final class SchemaDifference {
         }
     }
 
-    /** The labels of every language: the reader's own is not the only one that signers see. */
+    /** Compares labels in all languages, because signers may use a different language from the reader. */
     private void labels() {
         Set<String> present = new NamedTypes(next).byName().keySet();
         Set<String> languages = new TreeSet<>(before.labels().keySet());
@@ -225,7 +225,7 @@ public final class SchemaDifference {
         }
     }
 
-    /** A schema that is written by hand can have any text as the path or the language of a label. */
+    /** A hand-written schema can use arbitrary text as a label's path or language. */
     private static String shown(String name) {
         return name.matches("[A-Za-z0-9_.-]+") ? name : SafeText.quote(name);
     }

@@ -41,7 +41,7 @@ public final class SchemaEvolution {
     private final ContractSchema next;
     private final Map<String, FieldType> types;
 
-    /** By what they are about, so that each thing is reported once: against the latest version that it differs from. */
+    /** Keyed by subject, so that each problem is reported once, against the latest version that differs. */
     private final Map<String, String> problems = new LinkedHashMap<>();
 
     private SchemaEvolution(ContractSchema next) {
@@ -50,8 +50,8 @@ public final class SchemaEvolution {
     }
 
     /**
-     * As {@link #problems(List, ContractSchema)}, for schemas as the ledger holds them: JSON, or no bytes for a contract
-     * without records. Also checks that the schema can be read, and names the contract and version that it comes with.
+     * Like {@link #problems(List, ContractSchema)}, but for schemas as stored on the ledger: JSON, or empty for a contract
+     * without records. Also checks that the schema parses and matches the given contract and version.
      */
     public static List<String> problems(List<Bytes> earlierSchemas, ContractId contract, int version, Bytes next) {
         boolean isRaw = next.size() == 0;
@@ -222,7 +222,7 @@ public final class SchemaEvolution {
                         + (old.listed() ? "listed" : "not listed") + "; make new tables after all others");
     }
 
-    /** The state holds each index under its number, and only the index that was declared there keeps it true. */
+    /** Indexes are stored by number, so only the original declaration keeps the stored entries consistent. */
     private void compareIndexes(ContractSchema.Table old, ContractSchema.Table now, String when) {
         int kept = Math.min(old.indexes().size(), now.indexes().size());
         if (!now.indexes().subList(0, kept).equals(old.indexes())) {
@@ -276,7 +276,7 @@ public final class SchemaEvolution {
         return true;
     }
 
-    /** Whether a type reads all values of an earlier one, given that the records and enums that it names do. */
+    /** Whether a type can read all values of an earlier type, assuming that the referenced records and enums can. */
     private static boolean reads(FieldType now, FieldType before) {
         if (before instanceof FieldType.Maybe old && now instanceof FieldType.Maybe maybe) {
             return reads(maybe.of(), old.of());

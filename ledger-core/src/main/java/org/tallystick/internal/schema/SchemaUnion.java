@@ -14,8 +14,8 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
 /**
- * Joins the schemas of a contract's versions into one that reads what any of them wrote. This relies on {@link
- * SchemaEvolution}: the latest type of a name reads all values of its earlier types.
+ * Merges the schemas of all versions of a contract into one that can read data written by any of them. Relies on the
+ * {@link SchemaEvolution} rule that the latest type with a name can read all values of its predecessors.
  */
 public final class SchemaUnion {
     /** The maximum number of records, types and enum values in a fully expanded schema. */
@@ -26,7 +26,7 @@ public final class SchemaUnion {
     private final Map<String, RecordType> renewed = new HashMap<>();
     private final Map<String, Integer> partsByRecord = new HashMap<>();
 
-    /** The records and fields so far, written out in full. Small schemas can multiply one another. */
+    /** Running count of fully expanded records and fields. Merging small schemas can multiply their sizes. */
     private int parts;
 
     private SchemaUnion(List<ContractSchema> versions) {
@@ -67,7 +67,7 @@ public final class SchemaUnion {
                 .toList();
     }
 
-    /** The entries of all versions in the order of their names; of several with one name the latest. */
+    /** Returns the entries of all versions sorted by name, keeping the latest for each name. */
     private <T> List<T> latestOf(Function<ContractSchema, List<T>> part, Function<T, RecordType> typeOf) {
         SortedMap<String, T> byName = new TreeMap<>();
         for (ContractSchema version : versions) {
@@ -86,7 +86,7 @@ public final class SchemaUnion {
         return labels;
     }
 
-    /** A type with the latest meaning of each name in it: a dropped event may hold an enum that has grown since. */
+    /** Resolves each name in a type to its latest definition: a dropped event may contain an enum that has since grown. */
     private FieldType renew(FieldType type) {
         if (type instanceof FieldType.Maybe maybe) {
             return new FieldType.Maybe(renew(maybe.of()));
@@ -103,7 +103,7 @@ public final class SchemaUnion {
 
     private RecordType renew(RecordType type) {
         RecordType record = latest.get(type.name()) instanceof RecordType last ? last : type;
-        RecordType known = renewed.putIfAbsent(type.name(), record); // first, so that no history makes this endless
+        RecordType known = renewed.putIfAbsent(type.name(), record); // register first to prevent infinite recursion
         if (known != null) {
             count(partsByRecord.getOrDefault(type.name(), 1));
             return known;

@@ -45,7 +45,7 @@ final class SchemaValidator {
         return validator.problems;
     }
 
-    /** Clients read a contract's whole history as one schema, so that must keep to the bounds of one. */
+    /** Clients merge a contract's history into one schema, which must also respect the schema size limits. */
     static List<String> problemsOfSize(List<ContractSchema> earlier, ContractSchema next) {
         try {
             ContractSchema.parse(next.withHistory(earlier).toJson());

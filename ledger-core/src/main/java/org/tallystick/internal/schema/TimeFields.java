@@ -9,15 +9,15 @@ import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.MalformedException;
 
 /**
- * The ranges, numbers and texts of dates, months and durations. The parameter {@code what} names a value in messages. A
- * value out of range throws {@link IllegalArgumentException}; so does a wrong text, unless the JDK throws its
+ * Range checks and numeric and text conversions for dates, months and durations. The {@code what} parameter names the value in
+ * error messages. Out-of-range values throw {@link IllegalArgumentException}, as does malformed text unless the JDK throws
  * {@link java.time.DateTimeException}.
  */
 public final class TimeFields {
-    /** The texts of months. */
+    /** Regular expression for months. */
     public static final String MONTH = "[0-9]{4}-(0[1-9]|1[0-2])";
 
-    /** The texts of durations: ISO 8601 without years, months and weeks, and with a sign only in front. */
+    /** Regular expression for durations: ISO 8601 without years, months or weeks, and with only a leading sign. */
     public static final String DURATION = "-?P([0-9]+D)?(T([0-9]+H)?([0-9]+M)?([0-9]+([.][0-9]{1,3})?S)?)?";
 
     private static final Pattern DURATION_TEXT = Pattern.compile(DURATION);
@@ -40,7 +40,7 @@ public final class TimeFields {
         return (int) EPOCH_MONTH.until(month, ChronoUnit.MONTHS);
     }
 
-    /** The whole milliseconds of a duration. */
+    /** Converts a duration to milliseconds, rejecting fractions. */
     static long millis(Duration duration, String what) {
         if (duration.toNanosPart() % NANOS_PER_MILLI != 0) {
             throw new IllegalArgumentException(
@@ -69,7 +69,7 @@ public final class TimeFields {
         return month;
     }
 
-    /** Reads a text such as {@code 2026-01-31}. */
+    /** Parses a date such as {@code 2026-01-31}. */
     public static LocalDate parseDate(String text) {
         LocalDate date = LocalDate.parse(text);
         requireYear(date.getYear(), "the date");
@@ -77,7 +77,7 @@ public final class TimeFields {
         return date;
     }
 
-    /** Reads a text such as {@code 2026-01}. */
+    /** Parses a month such as {@code 2026-01}. */
     public static YearMonth parseMonth(String text) {
         YearMonth month = YearMonth.parse(text);
         requireYear(month.getYear(), "the month");
@@ -92,7 +92,7 @@ public final class TimeFields {
         }
     }
 
-    /** Reads a text such as {@code P30D} or {@code -PT1H30M}. */
+    /** Parses a duration such as {@code P30D} or {@code -PT1H30M}. */
     public static Duration parseDuration(String text) {
         if (!DURATION_TEXT.matcher(text).matches()) {
             throw new IllegalArgumentException("expected a duration such as PT1H30M or P14D, in whole milliseconds");
@@ -102,7 +102,7 @@ public final class TimeFields {
         return duration;
     }
 
-    /** A duration in hours, minutes and seconds. The JDK would give each part of a negative one its own sign. */
+    /** Formats a duration in hours, minutes and seconds. Unlike the JDK, uses a single leading sign for negative values. */
     public static String text(Duration duration) {
         return duration.isNegative() ? "-" + duration.negated() : duration.toString();
     }

@@ -6,13 +6,13 @@ import org.tallystick.schema.ContractSchema.PersonalRecord;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
-/** Writes types in one line, for people of any language: {@code Write(text: text(200), fee: amount ["EUR/100"])}. */
+/** Formats types in a language-neutral one-line notation: {@code Write(text: text(200), fee: amount ["EUR/100"])}. */
 final class TypeNotation {
     private static final int MAX_UNIT = 40;
 
     private TypeNotation() {}
 
-    /** A type as a field has it; records and enums by name. */
+    /** Formats a field's type, referring to records and enums by name. */
     static String of(FieldType type) {
         if (type instanceof FieldType.Text text) {
             return "text(" + text.maxBytes() + ")";

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.tallystick.model.SafeText;
 import org.tallystick.schema.RecordValue;
 
-/** Reads the text of a {@link org.tallystick.contract.Unit}, and shows numbers in it. */
+/** Parses {@link org.tallystick.contract.Unit} strings and formats numbers with them. */
 public final class Units {
     private static final Pattern FRACTION = Pattern.compile("(.+)/1(0{1,18})");
     private static final Pattern DEPENDENT = Pattern.compile("([\\w.]+): (\\w+=.+)");
@@ -23,12 +23,12 @@ public final class Units {
     /**
      * A unit that depends on an enum, such as {@code measure: MONEY=EUR/100, USES=uses}.
      *
-     * @param path of the enum's field, from the record that has the number
+     * @param path the path to the enum field, relative to the record that contains the number
      * @param byValue the unit for each value of the enum
      */
     public record Dependent(String path, Map<String, String> byValue) {}
 
-    /** Empty for a fixed unit. */
+    /** Parses an enum-dependent unit. Returns empty for a fixed unit. */
     public static Optional<Dependent> dependent(String unit) {
         Matcher parts = DEPENDENT.matcher(unit);
         if (!parts.matches()) {
@@ -44,7 +44,7 @@ public final class Units {
         return Optional.of(new Dependent(parts.group(1), Map.copyOf(byValue)));
     }
 
-    /** The fixed unit that holds in a record; empty if the record does not tell. */
+    /** Resolves the fixed unit that applies to a record, or empty if the record does not determine it. */
     public static Optional<String> resolve(String unit, RecordValue owner) {
         Optional<Dependent> dependent = dependent(unit);
         if (dependent.isEmpty()) {
@@ -61,7 +61,7 @@ public final class Units {
         return fraction.matches() ? fraction.group(1) : unit;
     }
 
-    /** A whole number in a fixed unit, such as {@code 300.00 EUR}; without separators of thousands. */
+    /** Formats an integer in a fixed unit, such as {@code 300.00 EUR}, without thousands separators. */
     static String show(long count, String unit, String language, UnaryOperator<String> translation) {
         Matcher fraction = FRACTION.matcher(unit);
         int digits = fraction.matches() ? fraction.group(2).length() : 0;
@@ -72,7 +72,7 @@ public final class Units {
     /** The JDK caches locale data permanently, and a client can name any locale, so only those of labels are looked up. */
     private static char decimalSeparator(String language) {
         if (language.equals("nl")) {
-            return ','; // a reduced runtime knows only English
+            return ','; // a minimal runtime has only English locale data
         }
         Locale locale = language.length() == LANGUAGE_CODE_LENGTH ? Locale.forLanguageTag(language) : Locale.ROOT;
         return DecimalFormatSymbols.getInstance(locale).getDecimalSeparator();

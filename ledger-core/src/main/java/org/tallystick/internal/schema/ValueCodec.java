@@ -20,24 +20,24 @@ public interface ValueCodec<T> {
     /**
      * Appends a value.
      *
-     * @throws IllegalArgumentException when it does not fit the type, with the field and the limit
+     * @throws IllegalArgumentException if the value does not fit the type; the message names the field and the limit
      */
     void write(T value, CanonicalWriter out);
 
-    /** The bytes that a value is likely to take, for the first size of a buffer. */
+    /** Estimates a value's encoded size, for use as the initial buffer capacity. */
     int expectedSize();
 
     /** Reads a value at the reader's position. */
     T read(CanonicalReader in) throws MalformedException;
 
-    /** The bytes of a value; throws as {@link #write}. */
+    /** Encodes a value. Throws the same exceptions as {@link #write}. */
     default Bytes encode(T value) {
         CanonicalWriter out = new CanonicalWriter(expectedSize());
         write(value, out);
         return out.toBytes();
     }
 
-    /** The value that fills some bytes exactly. */
+    /** Decodes a value, rejecting trailing bytes. */
     default T decode(Bytes encoded) throws MalformedException {
         CanonicalReader in = CanonicalReader.of(encoded);
         T value = read(in);

@@ -1,2 +1,2 @@
-/** The encoding of values by their schema, their binding to Java records, and the rules by which a schema may change. */
+/** Schema-driven value encoding, binding to Java records, and schema evolution rules. */
 package org.tallystick.internal.schema;

@@ -13,7 +13,7 @@ public record HashedKey(Hash hash, StateKey key) implements Comparable<HashedKey
         return new HashedKey(hasher.hash(key.space(), key.key()), key);
     }
 
-    /** Keeps hash maps fast for keys that an attacker chose to have the same hash code. */
+    /** Keeps hash maps fast under hash-flooding attacks. */
     @Override
     public int compareTo(HashedKey other) {
         return hash.compareTo(other.hash);

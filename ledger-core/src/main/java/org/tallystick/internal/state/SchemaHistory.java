@@ -25,7 +25,7 @@ public final class SchemaHistory {
 
     private SchemaHistory() {}
 
-    /** The versions of a contract, the oldest first; none for a contract that the ledger does not have. */
+    /** Returns a contract's versions, oldest first; empty for an unknown contract. */
     public static List<InForce> versions(StateReads state, ContractId contract) {
         ByteBuffer rows = rows(state, contract).toBuffer();
         List<InForce> versions = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class SchemaHistory {
         return Optional.ofNullable(state.get(key(StateKeys.schema(contract, version))));
     }
 
-    /** The schemas of all versions, the oldest first; none for a contract without records. */
+    /** Returns the schemas of all versions, oldest first; empty if the contract is not record-based. */
     public static List<ContractSchema> schemas(StateReads state, ContractId contract) {
         List<ContractSchema> schemas = new ArrayList<>();
         for (InForce version : versions(state, contract)) {
@@ -54,7 +54,7 @@ public final class SchemaHistory {
         return schemas;
     }
 
-    /** The schemas of all versions as the state has them, the oldest first; no bytes for a version without records. */
+    /** Returns the raw stored schemas of all versions, oldest first; zero-length for versions that are not record-based. */
     public static List<Bytes> texts(StateReads state, ContractId contract) {
         return versions(state, contract).stream()
                 .map(version -> schema(state, contract, version.version()).orElse(Bytes.EMPTY))

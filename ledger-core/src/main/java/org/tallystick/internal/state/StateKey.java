@@ -17,7 +17,7 @@ public record StateKey(String space, Bytes key) {
         return new StateKey(contract.name(), key);
     }
 
-    /** The key of an account's record, if it has more than its first key. */
+    /** Returns the key of an account record, which is absent if the account has only its initial key. */
     public static StateKey account(AccountId account) {
         return new StateKey(StateKeys.LEDGER, StateKeys.account(account));
     }

@@ -11,7 +11,7 @@ public interface StateReads {
     /** The value, or null when there is none. */
     Bytes get(HashedKey key);
 
-    /** A contract's part of this state. */
+    /** Returns a view of one contract's state. */
     default StateReader of(ContractId contract) {
         return key -> Optional.ofNullable(get(HashedKey.of(StateKey.of(contract, key))));
     }

@@ -1,2 +1,2 @@
-/** Keys of the state, and the rows in which it is stored. */
+/** State keys and the storage format of state rows. */
 package org.tallystick.internal.state;

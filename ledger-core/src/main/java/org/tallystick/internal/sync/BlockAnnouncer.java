@@ -33,7 +33,7 @@ public final class BlockAnnouncer {
         this.otherValidators = otherValidators;
     }
 
-    /** Announces blocks, oldest first, with the certificate of the last. */
+    /** Announces blocks, oldest first, with the last block's certificate. */
     public void announce(List<BlockState> blocks, Bytes certificate) {
         boolean first = pending.getAndSet(new Announcement(blocks, certificate)) == null;
         List<NodeId> validators = otherValidators.get();

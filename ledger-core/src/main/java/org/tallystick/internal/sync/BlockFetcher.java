@@ -36,11 +36,11 @@ public final class BlockFetcher {
     private final ChainSynchronizer.Sender sender;
     private final TreeSet<NodeId> peers = new TreeSet<>();
     private Optional<NodeId> last = Optional.empty();
-    private volatile Optional<PendingRequest> inFlight = Optional.empty(); // written on the thread
+    private volatile Optional<PendingRequest> inFlight = Optional.empty(); // written only on the executor thread
     private final AtomicInteger unread = new AtomicInteger();
     private long lastId = FIRST_ID;
 
-    /** @param thread runs one task at a time */
+    /** @param thread a serial executor */
     public BlockFetcher(NodeRuntime runtime, Executor thread, ChainSynchronizer.Sender sender) {
         this.runtime = runtime;
         this.thread = thread;

@@ -12,7 +12,7 @@ import org.tallystick.spi.consensus.ProposedBlock;
 public interface BlockImporter {
     /** The result of an import. */
     sealed interface Result {
-        /** The last block is final here. */
+        /** The last block is now final on this node. */
         record Done() implements Result {}
 
         /** A block does not extend this node's chain, or violates a rule. */
@@ -20,11 +20,11 @@ public interface BlockImporter {
     }
 
     /**
-     * Imports blocks of which the last is proven final.
+     * Imports a run of blocks ending in one that is proven final.
      *
-     * @param blocks in order, each the parent of the next
-     * @param certificate of the last
-     * @param done receives the result, on an unspecified thread
+     * @param blocks consecutive blocks, in chain order
+     * @param certificate the last block's certificate
+     * @param done receives the result on an unspecified thread
      */
     void importFinal(List<ProposedBlock> blocks, Bytes certificate, Consumer<Result> done);
 

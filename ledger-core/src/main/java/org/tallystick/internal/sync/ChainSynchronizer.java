@@ -62,10 +62,10 @@ public final class ChainSynchronizer {
     private static final long MAX_GOSSIP_BYTES = 2 * MAX_WAITING_PER_PEER;
     private static final long MAX_RESPONSE_BYTES = DownloadScheduler.MAX_REQUESTS * MAX_WAITING_PER_PEER;
 
-    /** The delay before another search for a snapshot when no peer offered one. */
+    /** The delay before retrying snapshot discovery if no peer offered one. */
     private static final Duration SNAPSHOT_RETRY_DELAY = Duration.ofMinutes(2);
 
-    /** Sends requests of the synchronizer. */
+    /** Sends the synchronizer's requests. */
     public interface Sender {
         /** Sends a request for blocks. */
         void request(NodeId to, byte[] payload);
@@ -179,7 +179,7 @@ public final class ChainSynchronizer {
         });
     }
 
-    /** The engine has learned of a higher final block. */
+    /** Called when the engine learns of a higher final block. */
     public void catchUp(NodeId peer, long height) {
         thread.execute(() -> {
             claims.raiseHeight(peer, height);
@@ -214,7 +214,7 @@ public final class ChainSynchronizer {
         return blocksRemoved;
     }
 
-    /** Runs a task on the thread after a delay. */
+    /** Schedules a task on the sync thread. */
     private void later(Duration delay, Runnable task) {
         dependencies.runtime().schedule(delay, () -> thread.execute(task));
     }
@@ -367,7 +367,7 @@ public final class ChainSynchronizer {
         requestedPeers.remove(request.peer());
     }
 
-    /** The peer failed to deliver blocks that it claims to have. */
+    /** Handles a peer's failure to deliver blocks it claims to have. */
     private void failRequest(DownloadScheduler.PendingRequest request, String reason) {
         completeRequest(request);
         backOff(request.peer(), reason);
@@ -462,7 +462,7 @@ public final class ChainSynchronizer {
 
     /** Verifies and returns the leading blocks that the active validators can attest; empty if there are none. */
     private Optional<Range.Part> firstPart(Range range) throws MalformedException {
-        LedgerConfig activeConfig = dependencies.config().get(); // once, as an epoch may end meanwhile
+        LedgerConfig activeConfig = dependencies.config().get(); // read once, as the epoch may change concurrently
         Optional<Range.Part> part = range.part(
                 range.first() - 1,
                 ConfigCodec.hash(activeConfig),

@@ -34,7 +34,7 @@ final class DownloadScheduler {
 
     private final Map<Long, PendingRequest> inFlight = new HashMap<>();
     private final Set<NodeId> busy = new HashSet<>();
-    private final Set<Long> overdue = new HashSet<>(); // ids of open requests
+    private final Set<Long> overdue = new HashSet<>(); // ids of in-flight requests
     private final TreeMap<Long, Range> buffered = new TreeMap<>();
     private long bufferedBytes;
     private long expected = MIN_EXPECTED_BYTES;
@@ -83,7 +83,7 @@ final class DownloadScheduler {
         return inFlight.containsKey(request.id()) && overdue.add(request.id());
     }
 
-    /** The height after the one range, open or held, that covers a height; the height itself when none does. */
+    /** Returns the height following the in-flight or buffered range that covers the given height, or that height if none does. */
     private long after(long height) {
         Map.Entry<Long, Range> below = buffered.floorEntry(height);
         long after = below != null && below.getValue().last() >= height

@@ -31,7 +31,7 @@ final class ImportPipeline {
     private final DownloadScheduler scheduler;
     private final BiConsumer<NodeId, String> onUnusablePeer;
     private final Runnable onPartCompleted;
-    private Range active; // what is being imported, part by part
+    private Range active; // the range being imported incrementally
     private int inFlight;
     private long submittedHeight; // the last height in flight
     private boolean draining; // until nothing is in flight
@@ -62,7 +62,7 @@ final class ImportPipeline {
         return inFlight == 0;
     }
 
-    /** Whether some blocks come next: after those in this pipeline, or after the last final one if it is empty. */
+    /** Whether a range directly follows the blocks in the pipeline, or the last final block if the pipeline is empty. */
     boolean isContinuedBy(Range range) {
         if (inFlight > 0 || active != null) {
             return range.first() == reach() + 1;
@@ -74,7 +74,7 @@ final class ImportPipeline {
                 .equals(dependencies.chain().head().hash());
     }
 
-    /** Up to this height blocks are final or in this pipeline, without a gap. */
+    /** Returns the height up to which all blocks are either final or in the pipeline. */
     long reach() {
         return active == null ? reached() : Math.max(reached(), active.last());
     }

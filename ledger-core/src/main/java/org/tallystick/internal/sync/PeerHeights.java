@@ -23,7 +23,7 @@ final class PeerHeights {
     private static final long NONE = -1;
     private static final long SMALL_RESPONSE_BYTES = 1 << 20;
 
-    /** A peer this far above a requested block that does not have it has pruned it. */
+    /** A peer that lacks a requested block is assumed to have pruned it if it is this far ahead. */
     private static final int PRUNED_DISTANCE = 64;
 
     private static final class Claim {
@@ -54,7 +54,7 @@ final class PeerHeights {
         Optional.ofNullable(claims.get(peer)).ifPresent(claim -> claim.faultlessSince = ++faultClock);
     }
 
-    /** Of the peers that have a height and are not busy, the one that has gone longest without a fault. */
+    /** Among idle peers that have the height, selects the one with the longest time since a failure. */
     Optional<NodeId> mostReliable(long height, Set<NodeId> busy) {
         return claims.entrySet().stream()
                 .filter(entry -> isUseful(entry.getValue(), height) && !busy.contains(entry.getKey()))

@@ -29,7 +29,7 @@ public final class PeerTaskQueue {
     private static final class PeerQueue {
         final Deque<Message> messages = new ArrayDeque<>();
         long cost;
-        int submittedTasks; // tasks on the thread, each of which reads the oldest message
+        int submittedTasks; // executor tasks, each of which consumes the oldest message
     }
 
     /**

@@ -17,7 +17,7 @@ final class PowerByHeight {
 
     PowerByHeight(ValidatorSet validators) {
         this.validators = validators;
-        this.maxByzantinePower = validators.totalPower() / 3; // with more power than this, at least one is honest
+        this.maxByzantinePower = validators.totalPower() / 3; // any set with more power includes an honest validator
     }
 
     /** Returns whether it uses the given validator set. */
@@ -26,7 +26,7 @@ final class PowerByHeight {
         return validators == others;
     }
 
-    /** Counts a peer's claim. A peer has one claim at a time. */
+    /** Records a peer's claimed height. Each peer has one claim at a time. */
     void add(NodeId peer, long height) {
         validators.indexOf(peer).ifPresent(index -> change(height, validators.power(index)));
     }

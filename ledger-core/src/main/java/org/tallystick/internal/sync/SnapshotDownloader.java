@@ -79,7 +79,7 @@ final class SnapshotDownloader {
         /** Returns the peers that report being far enough ahead. */
         Set<NodeId> ahead();
 
-        /** Runs a task on the thread after a delay. */
+        /** Schedules a task on the sync thread. */
         void later(Duration delay, Runnable task);
 
         /** Called when all chunks are downloaded. */
@@ -98,10 +98,10 @@ final class SnapshotDownloader {
     private final Deque<ChunkRequest> stack = new ArrayDeque<>();
     private final List<TriePrefix> done = new ArrayList<>();
     private Snapshot chosen;
-    private Checkpoint newest; // of all offers; null before the first
+    private Checkpoint newest; // newest among all offers; null until the first
     private long lastId;
     private int rounds;
-    private int queueRound; // counts the rounds of all snapshots
+    private int queueRound; // round counter across all snapshots
     private boolean ended;
     private volatile SnapshotProgress progress = new SnapshotProgress(0, 0, 0);
 
@@ -359,7 +359,7 @@ final class SnapshotDownloader {
             return;
         }
         try {
-            server.id = 0; // one offer for one request
+            server.id = 0; // one offer per request
             Verified verified = verify(message);
             if (!isAcceptable.test(verified)) {
                 return; // not misbehaviour: its operator may trust another checkpoint

@@ -7,7 +7,7 @@ final class SnapshotPeerStats {
     /** The number of parts that a peer may list before sending any records: enough to descend a large trie. */
     private static final int FREE_PARTS = 256;
 
-    /** An honest peer splits only what exceeds the size of a part, and then into 16. This allows four times as many. */
+    /** An honest peer splits only oversized parts, into 16 each. This limit allows four times as many. */
     private static final int MIN_BYTES_PER_PART = SnapshotServer.BYTES_PER_PART / 64;
 
     private long bytes;
@@ -27,7 +27,7 @@ final class SnapshotPeerStats {
         }
     }
 
-    /** Whether it splits the state into far more parts than its records explain. */
+    /** Whether the peer splits the state into far more parts than the data size justifies. */
     boolean isWasteful() {
         return partsNamed > FREE_PARTS + bytes / MIN_BYTES_PER_PART;
     }

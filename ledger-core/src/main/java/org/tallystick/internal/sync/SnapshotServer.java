@@ -69,14 +69,14 @@ public final class SnapshotServer {
     private final FinalChain chain;
     private final Executor thread;
     private final int bytesPerPart;
-    private final Deque<RetainedView> retained = new ArrayDeque<>(); // on the thread; newest first
-    private final Map<Object, Claim> claims = new HashMap<>(); // on the thread; by party
+    private final Deque<RetainedView> retained = new ArrayDeque<>(); // thread-confined; newest first
+    private final Map<Object, Claim> claims = new HashMap<>(); // thread-confined; keyed by party
     private boolean cleanupScheduled; // on the thread; whether a cleanup is scheduled
     private volatile long wantedUntil;
     private volatile long lastBlock;
     private volatile long lastSlot;
 
-    /** On the thread on which blocks are served. */
+    /** Creates a server that runs on the block-serving thread. */
     SnapshotServer(NodeRuntime runtime, FinalChain chain, Executor thread, int bytesPerPart) {
         this.runtime = runtime;
         this.chain = chain;
@@ -126,7 +126,7 @@ public final class SnapshotServer {
         claims.put(party, new Claim(view, now));
     }
 
-    /** A view keeps deleted data in the store, so it is also closed when requests end. */
+    /** An open view pins deleted data in the store, so it must be closed even if no more requests arrive. */
     private void scheduleCleanup() {
         if (cleanupScheduled || retained.isEmpty()) {
             return;
@@ -178,7 +178,7 @@ public final class SnapshotServer {
                 : OfferMessage.none(id);
     }
 
-    /** Proves a view's block, and if that history is kept here, the root with which the peer compares its own blocks. */
+    /** Proves a view's block and, if that history is retained, the root that the peer checks its own blocks against. */
     private static ProofResult prove(ChainView view, long sinceEpoch, long blocksOfPeer) {
         if (blocksOfPeer > 1) {
             ProofRequest withHistory = ProofRequest.history(blocksOfPeer).since(sinceEpoch);

@@ -49,13 +49,13 @@ record SnapshotTrust(ChainSynchronizer.Dependencies tools) {
         return true;
     }
 
-    /** Whether the operator agrees with an offer that follows from the head. A checkpoint vouches for earlier recoveries. */
+    /** Whether the operator's trust settings allow an offer verified from the head. A checkpoint vouches for earlier recoveries. */
     private boolean isTrusted(Verified offer) {
         Optional<Checkpoint> checkpoint = checkpointAhead();
         if (checkpoint.isEmpty()) {
             return hasConsent(offer);
         } else if (offer.attested().equals(checkpoint.get().block())) {
-            return true; // also the last block of an epoch, which the checkpoint's validators have not signed
+            return true; // includes an epoch's last block, which the checkpoint's validators did not sign
         }
         List<Hash> recoveries =
                 offer.recoveries().stream().map(RecoveryNotice::id).toList();

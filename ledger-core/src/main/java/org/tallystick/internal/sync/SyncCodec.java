@@ -25,17 +25,17 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.ValidatorSet;
 
-/** The messages of synchronization, as protobuf around canonical encodings. */
+/** Codec for sync messages, which wrap canonical encodings in protobuf. */
 final class SyncCodec {
     /** The maximum number of blocks per response. */
     static final int MAX_BLOCKS = 1_024;
 
     record StatusMessage(long height, Hash head, BitSet takingPart, boolean isIdle) {}
 
-    /** A request of a peer. */
+    /** A request from a peer. */
     sealed interface Request {}
 
-    /** The response to it. */
+    /** A response to a request. */
     sealed interface Response {}
 
     record RequestMessage(long id, long from, int maxBlocks, boolean receipts) implements Request {}

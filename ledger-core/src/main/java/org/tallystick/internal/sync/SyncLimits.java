@@ -57,10 +57,10 @@ public record SyncLimits(
         this(snapshotGap, DEFAULT_BATCH_BYTES);
     }
 
-    /** Below a thousand blocks, fetching them all is quicker than looking for a snapshot. */
+    /** For fewer than 1,000 blocks, downloading them all is faster than snapshot discovery. */
     public static final SyncLimits DEFAULT = new SyncLimits(1_000);
 
-    /** The height of the checkpoint; 0 without one. */
+    /** Returns the checkpoint height, or 0 if there is no checkpoint. */
     public long checkpointHeight() {
         return checkpoint.map(Checkpoint::height).orElse(0L);
     }

@@ -38,7 +38,7 @@ final class SyncRequestScheduler {
     private long creditedAt;
     private boolean throttled;
 
-    /** @param thread runs one task at a time */
+    /** @param thread a serial executor */
     SyncRequestScheduler(NodeRuntime runtime, Executor thread) {
         this.runtime = runtime;
         this.thread = thread;

@@ -26,9 +26,9 @@ public final class ValidatorLiveness {
 
     private static final BitSet NONE = new BitSet();
 
-    private final Map<NodeId, Long> lastSeen = new ConcurrentHashMap<>(); // in which round; of the connected peers
-    private final Map<NodeId, Long> connectedIn = new ConcurrentHashMap<>(); // which round; of the connected peers
-    private final Map<NodeId, BitSet> reports = new ConcurrentHashMap<>(); // of the connected peers
+    private final Map<NodeId, Long> lastSeen = new ConcurrentHashMap<>(); // round number, per connected peer
+    private final Map<NodeId, Long> connectedIn = new ConcurrentHashMap<>(); // round number, per connected peer
+    private final Map<NodeId, BitSet> reports = new ConcurrentHashMap<>(); // per connected peer
     private final Map<NodeId, Long> heights = new ConcurrentHashMap<>(); // of those reports
     private final Set<NodeId> idle = ConcurrentHashMap.newKeySet(); // by those reports
     private final AtomicLong round = new AtomicLong();
@@ -150,7 +150,7 @@ public final class ValidatorLiveness {
         return present;
     }
 
-    /** The power of some peers; an observer counts as 1. */
+    /** Returns the total voting power of the given peers; an observer counts as 1. */
     private static long weight(Stream<NodeId> peers, ValidatorSet validators) {
         return peers.mapToInt(peer -> validators.indexOf(peer).orElse(-1))
                 .mapToLong(index -> index < 0 ? 1 : validators.power(index))

@@ -23,7 +23,7 @@ public final class Names {
 
     private static final String SHAPES = "aaaaaaceeeellllnoooooouuuuyyaaaaaaceeeellllnoooooouuuuylllo";
 
-    /** The shape of each character of Latin-1. Every read of a configuration checks up to 464 names, at no extra price. */
+    /** Precomputed shapes of all Latin-1 characters, since every configuration read checks up to 464 names at no extra charge. */
     private static final String SHAPE_BY_CHARACTER = IntStream.range(0, 256)
             .mapToObj(c -> String.valueOf(findShape((char) c)))
             .collect(Collectors.joining());
@@ -31,10 +31,10 @@ public final class Names {
     private Names() {}
 
     /**
-     * Rejects a text that is not a name.
+     * Validates a name.
      *
-     * @param what begins the message, such as "a validator's name"
-     * @throws IllegalArgumentException with the rule
+     * @param what the error message prefix, such as "a validator's name"
+     * @throws IllegalArgumentException if the name is invalid; the message states the rule
      */
     public static void require(String name, String what) {
         TextBounds.requireUtf8(name, 1, MAX_BYTES, what);
@@ -57,10 +57,10 @@ public final class Names {
     }
 
     /**
-     * Rejects a list in which two names are equal or look alike.
+     * Rejects a list containing equal or confusable names.
      *
-     * @param what the bearers, such as "validators"
-     * @throws IllegalArgumentException with both names
+     * @param what what the names identify, such as "validators"
+     * @throws IllegalArgumentException on a clash; the message includes both names
      */
     public static void requireDistinct(List<String> names, String what) {
         Map<String, String> seen = new HashMap<>();
@@ -73,7 +73,7 @@ public final class Names {
         }
     }
 
-    /** The same text for all names that look alike. */
+    /** Returns the skeleton of a name, which is identical for all confusable names. */
     public static String skeleton(String name) {
         char[] shapes = new char[2 * name.length()];
         int length = 0;
@@ -92,7 +92,7 @@ public final class Names {
         return new String(shapes, 0, length);
     }
 
-    /** The lower-case letter or digit that a character looks like; 0 if it is no letter or digit of a name. */
+    /** Returns the lower-case letter or digit that a character resembles; 0 if it is not a letter or digit allowed in names. */
     private static char shapeOf(char c) {
         return c < SHAPE_BY_CHARACTER.length() ? SHAPE_BY_CHARACTER.charAt(c) : 0;
     }

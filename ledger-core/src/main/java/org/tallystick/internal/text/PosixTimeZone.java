@@ -10,12 +10,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A time zone as the text of the POSIX variable TZ, such as {@code CET-1CEST,M3.5.0,M10.5.0/3}. It is evaluated by arithmetic
- * alone, never by the host's tables, and holds for all years alike. Days are given as {@code Mmonth.week.weekday} only;
- * their times may be from −167 to 167 hours (RFC 9636, section 3.3.1). Immutable.
+ * A time zone in POSIX TZ format, such as {@code CET-1CEST,M3.5.0,M10.5.0/3}. The rule is evaluated arithmetically, without the
+ * host's time zone database, and applies to all years. Transition days must use the {@code Mmonth.week.weekday} form;
+ * transition times may range from −167 to 167 hours (RFC 9636, section 3.3.1). Immutable.
  */
 public final class PosixTimeZone {
-    /** The rule of a ledger that states none. */
+    /** The default rule, for a ledger that specifies none. */
     public static final String UTC = "UTC0";
 
     /** The maximum length of a rule. */
@@ -36,17 +36,17 @@ public final class PosixTimeZone {
     private static final int START_GROUP = 3;
     private static final int END_GROUP = 7;
 
-    /** In seconds east of Greenwich, as are all offsets here; the text counts to the west. */
+    /** Seconds east of Greenwich, like all offsets in this class; the TZ string counts westward. */
     private final int standardOffset;
 
-    /** None, or the start and the end of daylight saving time. */
+    /** The start and end of daylight saving time; empty if there is none. */
     private final List<YearlyChange> changes;
 
     /**
-     * A change of the clocks in each year.
+     * An annual clock transition.
      *
-     * @param week from 1; 5 is the last of the month
-     * @param time seconds after the day's midnight, on the clock before the change
+     * @param week the 1-based week of the month; 5 means the last
+     * @param time seconds after midnight, in local time before the transition
      */
     private record YearlyChange(int month, int week, DayOfWeek day, int time, int offsetBefore, int offsetAfter) {
         long epochSecondIn(int year) {
@@ -56,7 +56,7 @@ public final class PosixTimeZone {
         }
     }
 
-    /** An offset, and the second from which it holds. */
+    /** An offset and the epoch second at which it takes effect. */
     private record Period(long from, int offset) {}
 
     private PosixTimeZone(int standardOffset, List<YearlyChange> changes) {
@@ -65,9 +65,9 @@ public final class PosixTimeZone {
     }
 
     /**
-     * Reads a rule.
+     * Parses a rule.
      *
-     * @throws IllegalArgumentException when the text is none, with an example
+     * @throws IllegalArgumentException if the rule is invalid; the message gives an example
      */
     public static PosixTimeZone parse(String rule) {
         Matcher parts = RULE.matcher(rule);
@@ -113,7 +113,7 @@ public final class PosixTimeZone {
         return text.startsWith("-") ? -seconds : seconds;
     }
 
-    /** The offsets as people write them, whose signs are opposite to those of a rule: {@code UTC+01:00 and UTC+02:00}. */
+    /** Formats the offsets in conventional notation, with signs opposite to the rule's: {@code UTC+01:00 and UTC+02:00}. */
     public String offsets() {
         return name(standardOffset)
                 + (changes.isEmpty() ? "" : " and " + name(changes.get(0).offsetAfter()));
@@ -123,25 +123,25 @@ public final class PosixTimeZone {
         return offset == 0 ? "UTC" : "UTC" + (offset < 0 ? "-" : "+") + LocalTime.ofSecondOfDay(Math.abs(offset));
     }
 
-    /** The date that calendars in the zone show at an instant. */
+    /** Returns the local date at an instant. */
     public LocalDate dateOf(Instant instant) {
         return dateOfLocalSecond(instant.getEpochSecond() + offsetAt(instant));
     }
 
-    /** The first instant of a date. If the clocks skip its midnight, that is the instant at which they do. */
+    /** Returns the start of a day. If a transition skips midnight, this is the instant of the transition. */
     public Instant startOf(LocalDate date) {
         long midnight = date.toEpochDay() * DAY;
         int otherOffset = changes.isEmpty() ? standardOffset : changes.get(0).offsetAfter();
         int ahead = Math.max(standardOffset, otherOffset);
         int behind = Math.min(standardOffset, otherOffset);
-        if (periodAt(midnight - ahead).offset() == ahead) { // the earlier one, where midnight comes twice
+        if (periodAt(midnight - ahead).offset() == ahead) { // if midnight occurs twice, use the first
             return Instant.ofEpochSecond(midnight - ahead);
         }
         Period later = periodAt(midnight - behind);
         return Instant.ofEpochSecond(later.offset() == behind ? midnight - behind : later.from());
     }
 
-    /** How many seconds the clocks are ahead of UTC at an instant. */
+    /** Returns the UTC offset at an instant, in seconds. */
     int offsetAt(Instant instant) {
         return periodAt(instant.getEpochSecond()).offset();
     }
@@ -150,7 +150,7 @@ public final class PosixTimeZone {
         Period latest = new Period(Long.MIN_VALUE, standardOffset);
         int year = dateOfLocalSecond(epochSecond).getYear();
         for (YearlyChange change : changes) {
-            // The time of a change can move it up to a week into the year before or after its own.
+            // A transition's time of day can shift it up to a week into an adjacent year.
             for (int near = year - 2; near <= year + 1; near++) {
                 long at = change.epochSecondIn(near);
                 if (at <= epochSecond && at > latest.from()) {

@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Derives a {@link PosixTimeZone} rule from the host's tables. Used once by the person who sets a zone, never by a node. */
+/** Derives a {@link PosixTimeZone} rule from the host's time zone database. Used once when a zone is configured, never by a node. */
 public final class PosixTimeZonePrinter {
     private static final int WEEK = 7;
 
@@ -28,9 +28,9 @@ public final class PosixTimeZonePrinter {
     private PosixTimeZonePrinter() {}
 
     /**
-     * The rule that the host's tables give a zone for the future.
+     * Returns a zone's future rule according to the host's time zone database.
      *
-     * @throws IllegalArgumentException when its clocks follow no yearly rule, as those of Morocco
+     * @throws IllegalArgumentException if the zone follows no annual rule, as in Morocco
      */
     public static String print(ZoneId zone) {
         ZoneRules tables = zone.getRules();
@@ -78,8 +78,8 @@ public final class PosixTimeZonePrinter {
     }
 
     /**
-     * The tables say "the first Friday from the 23rd on", while a POSIX week begins on the 1st, 8th, 15th or 22nd. So that
-     * becomes the fourth Thursday, 24 hours later.
+     * The database has rules like "the first Friday on or after the 23rd", but POSIX weeks start on the 1st, 8th, 15th or 22nd.
+     * That example becomes the fourth Thursday plus 24 hours.
      */
     private static String change(ZoneOffsetTransitionRule change) {
         int lastWeekStart = change.getMonth().maxLength() - WEEK + 1;
@@ -93,7 +93,7 @@ public final class PosixTimeZonePrinter {
                 + (time == DEFAULT_TIME ? "" : "/" + time(time));
     }
 
-    /** Seconds after midnight on the clock before the change; the tables may give them in UTC or in standard time. */
+    /** Returns seconds after midnight in pre-transition wall time; the database may use UTC or standard time. */
     private static int wallTime(ZoneOffsetTransitionRule change) {
         int stated = change.isMidnightEndOfDay() ? DAY : change.getLocalTime().toSecondOfDay();
         LocalDateTime onTheWall = change.getTimeDefinition()
@@ -104,7 +104,7 @@ public final class PosixTimeZonePrinter {
         return Math.toIntExact(onTheWall.toEpochSecond(ZoneOffset.UTC));
     }
 
-    /** Such as {@code <+01>} or {@code <+0530>}. */
+    /** Returns a zone name such as {@code <+01>} or {@code <+0530>}. */
     private static String name(ZoneOffset offset) {
         return offset.equals(ZoneOffset.UTC)
                 ? "UTC"

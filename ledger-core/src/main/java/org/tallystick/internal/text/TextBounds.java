@@ -9,7 +9,7 @@ import org.tallystick.model.SafeText;
 public final class TextBounds {
     private TextBounds() {}
 
-    /** Rejects a text that is no UTF-8 (half of a surrogate pair alone), or whose UTF-8 is too short or too long. */
+    /** Rejects a string that has an unpaired surrogate, or whose UTF-8 length is out of range. */
     public static void requireUtf8(String text, int min, int max, String what) {
         int size;
         try {
@@ -26,7 +26,7 @@ public final class TextBounds {
         }
     }
 
-    /** Rejects a text that is not 1 to {@code max} printable characters of ASCII. */
+    /** Rejects a string that is not 1 to {@code max} printable ASCII characters. */
     public static void requireAscii(String text, int max, String what) {
         boolean printable = true;
         for (int i = 0; printable && i < text.length(); i++) {

@@ -1,2 +1,2 @@
-/** The rules for names and texts in the model. */
+/** Validation rules for names and strings in the model. */
 package org.tallystick.internal.text;

@@ -9,7 +9,7 @@ import org.tallystick.model.Hash;
  * diverges from its predecessor. An array is immutable once its hashes are cached.
  */
 final class BucketEntries {
-    /** Bytes of an entry's key and the hash of its value. */
+    /** Combined size of an entry's key and value hash. */
     static final int KEY_VALUE_BYTES = 2 * Hash.SIZE;
 
     static final int SIZE = KEY_VALUE_BYTES + 2 * Hash.SIZE;
@@ -65,7 +65,7 @@ final class BucketEntries {
         return entries[index * SIZE + (depth >>> 3)] >>> (7 - (depth & 7)) & 1;
     }
 
-    /** The first entry from {@code from} to {@code to} whose key has a one at a depth; they share the bits above. */
+    /** Finds the first entry in the range whose key has a 1 bit at the given depth. The keys share all preceding bits. */
     static int split(byte[] entries, int from, int to, int depth) {
         int at = from;
         while (at < to && bit(entries, at, depth) == 0) {
@@ -74,7 +74,7 @@ final class BucketEntries {
         return at;
     }
 
-    /** The entry of a key, or a negative number. */
+    /** Returns the index of a key's entry, or a negative number if absent. */
     static int find(byte[] entries, Hash key) {
         int low = 0;
         int high = count(entries) - 1;
@@ -130,7 +130,7 @@ final class BucketEntries {
         return result;
     }
 
-    /** By how many bytes the changes make the entries longer. */
+    /** Returns the number of bytes that the changes add to the entries. */
     private static int growth(byte[] entries, TrieChanges changes, int from, int to) {
         int more = 0;
         for (int i = from; i < to; i++) {

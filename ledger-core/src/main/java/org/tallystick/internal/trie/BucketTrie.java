@@ -67,7 +67,7 @@ public final class BucketTrie implements StateTree {
         this.parent = parent;
     }
 
-    /** A tree of no keys that is never stored. */
+    /** Creates an empty tree that is never persisted. */
     public static BucketTrie inMemory() {
         return new BucketTrie(NO_STORE, new BucketCache(0), new TrieWork(), NO_HELPER, Subtree.NONE, null);
     }
@@ -133,7 +133,7 @@ public final class BucketTrie implements StateTree {
     @Override
     public Stored store(StateTree stored, WriteBatch batch) {
         Deque<BucketTrie> path = since(tree -> tree == stored);
-        if (path == null) { // a block that was executed twice has two trees that are alike, and its child was made from
+        if (path == null) { // executing a block twice yields two equal trees, and its child derives from only
             // one
             path = since(tree -> tree.root().equals(stored.root()));
         }
@@ -149,7 +149,7 @@ public final class BucketTrie implements StateTree {
         };
     }
 
-    /** The trees from after a certain one up to this, oldest first; null when that one is not among the ancestors. */
+    /** Returns the trees after the matching ancestor up to this one, oldest first, or null if no ancestor matches. */
     private Deque<BucketTrie> since(Predicate<BucketTrie> base) {
         Deque<BucketTrie> path = new ArrayDeque<>();
         BucketTrie tree = this;

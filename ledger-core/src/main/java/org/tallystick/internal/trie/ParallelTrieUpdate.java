@@ -42,7 +42,7 @@ final class ParallelTrieUpdate {
         return run(top, 0, changes.size());
     }
 
-    /** The buckets that were changed, with what was read of them. */
+    /** Returns the modified buckets with their loaded entries. */
     List<TrieStore.BucketRead> touched() {
         List<TrieStore.BucketRead> touched = new ArrayList<>();
         parts.forEach(part -> touched.addAll(part.touched()));
@@ -66,7 +66,7 @@ final class ParallelTrieUpdate {
         FutureTask<Subtree> zeros = new FutureTask<>(() -> left.run(branch.half(0), from, split));
         helper.execute(zeros);
         Subtree ones = part(path.half(1)).run(branch.half(1), split, to);
-        zeros.run(); // unless it has been begun
+        zeros.run(); // no-op if already started
         return part(path).join(outcome(zeros), ones);
     }
 

@@ -23,12 +23,12 @@ public sealed interface PartialSubtree {
         }
     }
 
-    /** A subtree of which only the hash is known; {@link Hash#ZERO} for one without keys. */
+    /** A subtree represented only by its hash, which is {@link Hash#ZERO} if it is empty. */
     record End(Hash hash) implements PartialSubtree {}
 
     Hash hash();
 
-    /** Encodes an outline: a byte 1 before a branch, which its halves follow, a byte 0 before a hash. */
+    /** Encodes the subtree in pre-order: the byte 1 and both children for a branch, or the byte 0 and a hash. */
     default Bytes encode() {
         return new CanonicalWriter(1024).part(out -> write(this, out)).toBytes();
     }
@@ -43,7 +43,7 @@ public sealed interface PartialSubtree {
         }
     }
 
-    /** Reads an outline of at most {@link #MAX_LEVELS} levels. */
+    /** Decodes a partial subtree of at most {@link #MAX_LEVELS} levels. */
     static PartialSubtree decode(Bytes encoded) throws MalformedException {
         return CanonicalReader.whole(encoded, "outline", in -> read(in, MAX_LEVELS));
     }

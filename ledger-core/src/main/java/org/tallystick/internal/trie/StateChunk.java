@@ -46,7 +46,7 @@ public final class StateChunk {
         return entries;
     }
 
-    /** The changes that bring these records into a tree that has none of them. */
+    /** Returns the changes that insert these records into a tree that contains none of them. */
     public List<StateTree.Change> changes() {
         return entries.stream()
                 .map(entry -> new StateTree.Change(entry.key(), entry.valueHash()))
@@ -60,7 +60,7 @@ public final class StateChunk {
         return root.root(depth);
     }
 
-    /** The records in one string of bytes. */
+    /** Encodes the records as a single byte array. */
     public byte[] encode() {
         CanonicalWriter out = new CanonicalWriter(
                 entries.stream().mapToInt(entry -> 4 + entry.record().length).sum() + 4);

@@ -19,13 +19,13 @@ public final class StateRoot {
     private final Deque<Left> waiting = new ArrayDeque<>();
     private Part last;
 
-    /** A subtree without the single-sided branches above it; its first branch, if it is more than a leaf, is at a depth. */
+    /** A subtree without the single-child branches above it. For a non-leaf, {@code depth} is the depth of its first branch. */
     private record Part(Hash hash, Hash key, int depth) {}
 
-    /** The left half of a branch at a depth. */
+    /** The left child of a branch at the given depth. */
     private record Left(Part part, int depth) {}
 
-    /** Adds the leaf of a hashed key and of SHA-256 of its value; throws when the key is not above the last one. */
+    /** Adds a leaf for a hashed key and its value's SHA-256. Throws unless keys are strictly ascending. */
     public void add(Hash key, Hash valueHash) {
         if (last != null) {
             if (last.key().compareTo(key) >= 0) {
@@ -38,7 +38,7 @@ public final class StateRoot {
         last = new Part(hash(LEAF, key, valueHash), key, BITS);
     }
 
-    /** The root over what was added; that of no leaves is zero. */
+    /** Returns the root of the leaves added so far, or zero if there are none. */
     public Hash root() {
         return root(0);
     }
@@ -52,7 +52,7 @@ public final class StateRoot {
         return lifted(last, depth);
     }
 
-    /** Joins what waits below a depth with what came to its right. */
+    /** Merges the pending left subtrees below the given depth with their right siblings. */
     private void close(int depth) {
         while (!waiting.isEmpty() && waiting.peek().depth() > depth) {
             Left left = waiting.pop();
@@ -62,7 +62,7 @@ public final class StateRoot {
         }
     }
 
-    /** The hash of a subtree as a half of a branch right above a depth; a leaf is the same at whatever depth. */
+    /** Returns a subtree's hash when lifted to the given depth. A leaf's hash is independent of depth. */
     private Hash lifted(Part part, int to) {
         Hash hash = part.hash();
         if (part.depth() < BITS) {

@@ -22,10 +22,10 @@ public interface StateTree {
     boolean lacks(Hash key);
 
     /**
-     * The tree after some changes. May block on the store, also while an ancestor of it is being stored there, but no
-     * other tree.
+     * Returns the tree with the changes applied. May block on the store. May run while an ancestor is being persisted, but not
+     * while any other tree is.
      *
-     * @param changes in strictly ascending order of their keys
+     * @param changes the changes in strictly ascending key order
      */
     StateTree with(List<Change> changes);
 
@@ -57,11 +57,11 @@ public interface StateTree {
     Optional<PartialSubtree> outline(TriePrefix prefix, int levels);
 
     /**
-     * The proof that a key has the value it has in this tree, or that it has none. May block on the store.
+     * Builds an inclusion or exclusion proof for a key. May block on the store.
      *
      * @param key the hashed key
-     * @param reader the store as it was when the block of this tree was the last final one, for a snapshot of then; the
-     *     store itself only on the thread that extends it
+     * @param reader a store snapshot from when this tree's block was the latest final block; the live store may be passed only
+     *     on its writer thread
      */
     KeyProof prove(Hash key, StoreReader reader);
 }

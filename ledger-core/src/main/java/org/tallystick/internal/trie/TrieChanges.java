@@ -10,7 +10,7 @@ final class TrieChanges {
     private final List<StateTree.Change> changes;
     private final long[] first;
 
-    /** Takes changes over, which must ascend. */
+    /** Takes ownership of the changes, which must be in ascending order. */
     TrieChanges(List<StateTree.Change> changes) {
         this.changes = changes;
         this.first = new long[changes.size()];
@@ -34,7 +34,7 @@ final class TrieChanges {
         return changes;
     }
 
-    /** The first change from {@code from} to {@code to} whose key has a one at a depth; they share the bits above. */
+    /** Finds the first change in the range whose key has a 1 bit at the given depth. The keys share all preceding bits. */
     int split(int depth, int from, int to) {
         int low = from;
         int high = to;

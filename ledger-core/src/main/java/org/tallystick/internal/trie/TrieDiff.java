@@ -15,7 +15,7 @@ final class TrieDiff {
     private final List<TrieNode.Bucket> added = new ArrayList<>();
     private final WriteBatch batch;
 
-    /** Finds the differences, and adds to a batch what makes the stored buckets of one version those of the other. */
+    /** Diffs two versions and adds the writes that update the stored buckets to the batch. */
     TrieDiff(Subtree before, Subtree after, WriteBatch batch) {
         this.batch = batch;
         if (before.node() != after.node()) {
@@ -66,7 +66,7 @@ final class TrieDiff {
         path.up();
     }
 
-    /** After what is removed below, as the first of those has the same row. */
+    /** Must follow the removal of the buckets below, since the first of them has the same row key. */
     private void addBucket(TrieNode.Bucket bucket, Hash hash) {
         added.add(bucket);
         TrieStore.putBucket(batch, path, bucket, hash);

@@ -60,14 +60,14 @@ public final class TrieHasher {
         }
         int at = BucketEntries.commonBits(entries, from, to - 1);
         Hash hash = BucketEntries.fork(entries, BucketEntries.split(entries, from, to, at));
-        while (at > depth) { // up through branches that have one side only
+        while (at > depth) { // climb through single-child branches
             at--;
             hash = BucketEntries.bit(entries, from, at) == 0 ? branch(hash, Hash.ZERO) : branch(Hash.ZERO, hash);
         }
         return hash;
     }
 
-    /** Puts the hash of a row's value into an array; false when it is no row. */
+    /** Writes the hash of a row's value into an array. Returns false if the row is malformed. */
     boolean value(byte[] row, byte[] target, int at) {
         if (StateRows.isReference(row)) {
             System.arraycopy(row, 2, target, at, Hash.SIZE);

@@ -41,7 +41,7 @@ abstract sealed class TrieNode {
             return bit == 0 ? zeros : ones;
         }
 
-        /** The hash of a half. */
+        /** Returns a child's hash. */
         Hash hash(int bit) {
             return bit == 0 ? Hash.ofWords(zeros0, zeros1, zeros2, zeros3) : Hash.ofWords(ones0, ones1, ones2, ones3);
         }
@@ -59,10 +59,10 @@ abstract sealed class TrieNode {
     static final class Bucket extends TrieNode {
         final short count;
 
-        /** See {@link BucketEntries}; null while they are only in the store. */
+        /** See {@link BucketEntries}. Null if not loaded from the store. */
         volatile byte[] entries;
 
-        /** Where {@link BucketCache} has it, or -1; guarded by the cache. */
+        /** The slot in {@link BucketCache}, or -1. Guarded by the cache. */
         int slot = -1;
 
         Bucket(int count, byte[] entries) {

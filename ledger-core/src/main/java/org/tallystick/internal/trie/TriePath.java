@@ -33,7 +33,7 @@ final class TriePath {
         bits[depth >>> 3] &= (byte) ~(0x80 >>> (depth & 7));
     }
 
-    /** Under which a bucket here is stored: the bits, filled up to whole bytes with zeros; at least one byte. */
+    /** Returns the storage key for a bucket at this path: the bits, zero-padded to whole bytes (at least one). */
     byte[] rowKey() {
         return Arrays.copyOf(bits, Math.max(1, (depth + 7) >>> 3));
     }
@@ -48,7 +48,7 @@ final class TriePath {
         return beyond(bits.clone(), depth);
     }
 
-    /** The same for bits that zeros follow from a depth on; writes into them. */
+    /** Computes the exclusive upper bound of a prefix that is zero-padded from the given depth. Modifies the array. */
     static byte[] beyond(byte[] next, int depth) {
         for (int bit = depth - 1; bit >= 0; bit--) {
             int mask = 0x80 >>> (bit & 7);

@@ -14,7 +14,7 @@ public record TriePrefix(Hash prefix, int depth) {
 
     private static final int BITS = 8 * Hash.SIZE;
 
-    /** Checks the depth, and that zeros follow it. */
+    /** Validates the depth and checks that all later bits are zero. */
     public TriePrefix {
         if (depth < 0 || depth > BITS) {
             throw new IllegalArgumentException("a trie prefix is 0 to 256 bits deep, not " + depth);
@@ -26,7 +26,7 @@ public record TriePrefix(Hash prefix, int depth) {
         }
     }
 
-    /** The half of the keys here whose next bit is this one. */
+    /** Returns this prefix extended by one bit. */
     public TriePrefix half(int bit) {
         byte[] next = prefix.toArray();
         if (bit == 1) {
@@ -35,7 +35,7 @@ public record TriePrefix(Hash prefix, int depth) {
         return new TriePrefix(Hash.of(next), depth + 1);
     }
 
-    /** Whether a hashed key is here. */
+    /** Whether a hashed key starts with this prefix. */
     public boolean contains(Hash key) {
         for (int bit = 0; bit < depth; bit++) {
             if (key.bit(bit) != prefix.bit(bit)) {
@@ -49,7 +49,7 @@ public record TriePrefix(Hash prefix, int depth) {
         return prefix.toArray();
     }
 
-    /** The first key beyond; null when there is none. */
+    /** Returns the first key after this prefix's range, or null if there is none. */
     public byte[] beyond() {
         return TriePath.beyond(prefix.toArray(), depth);
     }

@@ -19,7 +19,7 @@ final class TrieStore {
 
     private TrieStore() {}
 
-    /** A bucket to be read, and what was read. */
+    /** A bucket read request and its result. */
     static final class BucketRead {
         final TrieNode.Bucket bucket;
         final Hash hash;
@@ -28,7 +28,7 @@ final class TrieStore {
         byte[] entries;
         private int filled;
 
-        /** With what is in memory of it; null to read it from the store. */
+        /** Takes the bucket's cached entries, or null to load them from the store. */
         BucketRead(TrieNode.Bucket bucket, Hash hash, TriePath path, byte[] entries) {
             this.bucket = bucket;
             this.hash = hash;

@@ -22,7 +22,7 @@ final class TrieUpdate {
     private final List<TrieStore.BucketRead> touched = new ArrayList<>();
     private int next;
     private boolean collected; // whether the touched buckets have been collected
-    private boolean hasCacheMiss; // whether one was met that is not in memory
+    private boolean hasCacheMiss; // whether an uncached bucket was encountered
 
     TrieUpdate(StoreReader store, TrieChanges changes, TriePath path, TrieWork work) {
         this.store = store;
@@ -31,12 +31,12 @@ final class TrieUpdate {
         this.work = work;
     }
 
-    /** The subtree after the changes from {@code from} to {@code to}, all of which lead into it. */
+    /** Applies the changes from {@code from} to {@code to}, which must all fall within the subtree. */
     Subtree run(Subtree subtree, int from, int to) {
         if (from == to) {
             return subtree;
         }
-        boolean reading = work.hadToRead(); // once, as the other half may change it
+        boolean reading = work.hadToRead(); // read once, since the other half may change it
         Subtree changed = reading ? subtree : apply(subtree.node(), from, to);
         if (reading || hasCacheMiss) {
             collect(subtree.node(), subtree.hash(), from, to);
@@ -48,14 +48,14 @@ final class TrieUpdate {
         return changed;
     }
 
-    /** The subtree whose two halves other updates have made. */
+    /** Joins two children produced by other updates. */
     Subtree join(Subtree zeros, Subtree ones) {
         Subtree joined = join(zeros, ones, 0);
         work.add(hasher, 0, 0);
         return joined;
     }
 
-    /** The buckets that were changed, with what was read of them. */
+    /** Returns the modified buckets with their loaded entries. */
     List<TrieStore.BucketRead> touched() {
         return touched;
     }
@@ -107,12 +107,12 @@ final class TrieUpdate {
         return changed;
     }
 
-    /** Null when they are only in the store, and have not been read from there yet. */
+    /** Returns null if the entries have not been loaded from the store yet. */
     private byte[] entries(TrieNode.Bucket bucket) {
         return collected ? touched.get(next++).entries : bucket.entries;
     }
 
-    /** The subtree of some entries, into which the changes from {@code first} to {@code last} lead. */
+    /** Builds the subtree for a range of entries, which covers the changes from {@code first} to {@code last}. */
     private Subtree build(byte[] entries, int from, int to, int depth, int first, int last) {
         int count = to - from;
         if (count == 0) {
@@ -131,7 +131,7 @@ final class TrieUpdate {
                 build(entries, split, to, depth + 1, middle, last));
     }
 
-    /** The branch above two halves, or one bucket. The changed half is looked at first: the other is in no cache. */
+    /** Joins two children into a branch or a single bucket. Checks the changed child first, since the other is not cached. */
     private Subtree join(Subtree zeros, Subtree ones, int changed) {
         TrieNode changedHalf = (changed == 0 ? zeros : ones).node();
         TrieNode otherHalf = (changed == 0 ? ones : zeros).node();
@@ -159,7 +159,7 @@ final class TrieUpdate {
         return node instanceof TrieNode.Bucket bucket ? bucket.count : 0;
     }
 
-    /** The entries of a child, which is read now if nothing in it was changed. */
+    /** Returns a child's entries, loading them now if the child is unchanged. */
     private byte[] entries(Subtree child, int bit) {
         if (!(child.node() instanceof TrieNode.Bucket bucket)) {
             return BucketEntries.NONE;

@@ -31,12 +31,12 @@ public final class TrieWork {
         return hashes.sum();
     }
 
-    /** Buckets that were read from the store, as they were not in memory. */
+    /** The number of buckets read from the store on cache misses. */
     public long bucketsRead() {
         return bucketsRead.sum();
     }
 
-    /** Rows read for them. */
+    /** The number of rows read to load those buckets. */
     public long leavesRead() {
         return leavesRead.sum();
     }

@@ -1,2 +1,2 @@
-/** The authenticated trie over the state: its root, its storage in buckets, and updates. */
+/** The authenticated state trie: root computation, bucket storage and updates. */
 package org.tallystick.internal.trie;

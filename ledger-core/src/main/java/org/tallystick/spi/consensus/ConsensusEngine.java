@@ -22,16 +22,17 @@ public interface ConsensusEngine {
     default void require(ValidatorSet validators, Parameters parameters) {}
 
     /**
-     * The number of voting validators that suffice for progress, whichever they are; used for health. Where validators
-     * {@linkplain ValidatorSet#hasPowers have powers}, fewer suffice if they hold a {@linkplain ValidatorSet#quorum quorum}.
+     * Returns how many voting validators are needed for progress in the worst case; used for health checks. With
+     * {@linkplain ValidatorSet#hasPowers weighted voting}, fewer suffice if they hold a
+     * {@linkplain ValidatorSet#quorum quorum}.
      */
     default int requiredOnline(ValidatorSet validators) {
         return validators.sufficientCount();
     }
 
     /**
-     * The average interval between blocks under load, in milliseconds; by default 0, for an engine without a fixed
-     * interval. Transactions for a few such blocks may wait before a node rejects more as {@code BUSY}. Stateless.
+     * Returns the average block interval under load, in milliseconds. The default, 0, means no fixed interval. A node queues a
+     * few blocks' worth of transactions before rejecting more as {@code BUSY}. Stateless.
      */
     default int blockIntervalMillis(Parameters parameters) {
         return 0;
@@ -46,9 +47,8 @@ public interface ConsensusEngine {
     }
 
     /**
-     * Whether the engine supports changes of validators and parameters. It then follows {@link EpochInfo}: it fills an
-     * ending epoch with empty blocks, and continues with the configuration that a final block announces. One that does not
-     * cannot run a ledger that has governors.
+     * Whether the engine supports validator and parameter changes. If so, it must follow {@link EpochInfo}: pad an ending epoch
+     * with empty blocks, then switch to the configuration announced by a final block. Required for ledgers with governors.
      */
     default boolean supportsReconfiguration() {
         return false;

@@ -8,7 +8,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 
-/** An action that a consensus protocol requests. See {@link ConsensusProtocol} for the order in which it is done. */
+/** An action requested by a consensus protocol. See {@link ConsensusProtocol} for the execution order. */
 public sealed interface Effect {
     /**
      * Append a record to the vote journal.
@@ -38,11 +38,11 @@ public sealed interface Effect {
     }
 
     /**
-     * The position of a block's body in a message.
+     * The location of a block body within a message.
      *
-     * @param block its hash
-     * @param from the index of the body's first byte
-     * @param length of the body in bytes
+     * @param block the block hash
+     * @param from the offset of the body's first byte
+     * @param length the body length in bytes
      */
     record BlockBodyRange(Hash block, int from, int length) {}
 
@@ -67,8 +67,8 @@ public sealed interface Effect {
     record Check(ProposedBlock block, boolean certified) implements Effect {}
 
     /**
-     * Discard a block that was built or checked, with the state after it. Its descendants must be discarded first. Other
-     * blocks are kept until they or another of their height are final, so an engine must bound their number.
+     * Discard a built or checked block and its post-state. Descendants must be discarded first. Blocks are otherwise retained
+     * until their height is finalized, so the engine must bound their number.
      */
     record DiscardBlock(Hash block) implements Effect {}
 

@@ -25,7 +25,7 @@ public record EngineContext(
         signers = List.copyOf(signers);
     }
 
-    /** For a node with at most one voting key. */
+    /** Creates a context for a node with at most one voting key. */
     public EngineContext(
             Hash chainId, ValidatorSet validators, Parameters parameters, NodeId self, Optional<Signer> signer) {
         this(chainId, validators, parameters, self, signer.stream().toList());

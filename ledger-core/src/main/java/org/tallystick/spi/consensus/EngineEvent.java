@@ -8,7 +8,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.storage.VoteJournal;
 
-/** An input of a consensus protocol. */
+/** An input to a consensus protocol. */
 public sealed interface EngineEvent {
     /**
      * The first event, once.
@@ -30,11 +30,11 @@ public sealed interface EngineEvent {
             implements EngineEvent {}
 
     /**
-     * A consensus message arrived. Nothing about it has been checked.
+     * A consensus message was received. It has not been validated.
      *
-     * @param from the node that delivered it, which need not be the one that made it
-     * @param relayed whether that node relayed it for one that is not connected. The author is then unknown, so what
-     *     depends on the author must be ignored
+     * @param from the delivering node, which is not necessarily the author
+     * @param relayed whether the message was relayed for a node that is not directly connected. If so, the author is unknown,
+     *     and anything that depends on the author's identity must be ignored
      */
     record Received(NodeId from, Bytes message, boolean relayed) implements EngineEvent {
         /** Creates an event for a message that was not relayed. */
@@ -68,12 +68,12 @@ public sealed interface EngineEvent {
     /** The result of {@link Effect.Compute}. */
     record Computed(long request, Bytes result) implements EngineEvent {}
 
-    /** A timer has expired that was not cancelled or replaced. */
+    /** A timer fired. Not sent for cancelled or replaced timers. */
     record TimerFired(int timer) implements EngineEvent {}
 
     /**
-     * The number of pending transactions that could be ordered now, counted against the final state. Sent when new ones
-     * have come and when the count falls to zero.
+     * The number of pending transactions that are ready for ordering, based on the final state. Sent when new ones arrive and
+     * when the count drops to zero.
      */
     record PendingTransactions(int readyTransactions) implements EngineEvent {}
 
@@ -86,6 +86,6 @@ public sealed interface EngineEvent {
      */
     record Finalized(BlockHeader head, Hash hash, Bytes certificate, EpochInfo epochInfo) implements EngineEvent {}
 
-    /** A node connected; it may lack anything that was sent before. */
+    /** A peer connected; it may have missed any earlier message. */
     record PeerConnected(NodeId peer) implements EngineEvent {}
 }

@@ -36,7 +36,7 @@ public record EngineStatus(
         LOST_JOURNAL
     }
 
-    /** For a protocol that holds no proofs of blocks that the node does not have, and whose validators vote at once. */
+    /** Creates a status for a protocol that holds no proofs for missing blocks, and whose validators vote immediately. */
     public EngineStatus(long epoch, long view, Role role, boolean waiting, List<String> silent, String detail) {
         this(epoch, view, role, waiting, silent, detail, 0, true);
     }

@@ -16,7 +16,7 @@ public record EpochInfo(LedgerConfig config, long boundary) {
         Objects.requireNonNull(config, "config");
     }
 
-    /** Whether the blocks above are empty ones that lead to the end of the epoch. */
+    /** Whether the remaining blocks up to the epoch boundary are empty padding. */
     public boolean isEnding() {
         return boundary != 0;
     }

@@ -37,11 +37,11 @@ public interface FinalityVerifier {
     }
 
     /**
-     * The validators that signed a certificate, for display. Does not verify their signatures, so call it only after
-     * {@link #isFinal}. Never throws on bad input.
+     * Returns a certificate's signers, for display. Does not verify signatures, so call it only after {@link #isFinal}. Never
+     * throws on bad input.
      *
-     * @return indices of validators, ascending; empty when the bytes are no certificate, or the engine's certificates name
-     *     none
+     * @return validator indices in ascending order; empty if the certificate is malformed or the engine's certificates do not
+     *     identify signers
      */
     default List<Integer> signers(Hash chainId, ValidatorSet validators, Bytes certificate) {
         return List.of();

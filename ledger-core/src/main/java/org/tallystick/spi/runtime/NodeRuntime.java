@@ -5,8 +5,8 @@ import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
 /**
- * Time, threads and randomness for a node. Production code gets the operating system's; the simulator gives a seeded one in
- * which a whole cluster runs on one thread.
+ * Provides a node's clock, threads and randomness. In production these come from the operating system; the simulator supplies a
+ * seeded runtime that runs a whole cluster on one thread.
  *
  * <p>A runtime belongs to one node. {@link #close()} stops its threads.
  */
@@ -68,7 +68,7 @@ public interface NodeRuntime extends AutoCloseable {
     /** Records ledger activity. Cheap, thread-safe and non-blocking. */
     default void markActive() {}
 
-    /** Whether the ledger shares a host, and nothing has {@linkplain #markActive happened} on it for two seconds. */
+    /** Whether the ledger is on a shared host and has had no {@linkplain #markActive activity} for two seconds. */
     default boolean isIdle() {
         return false;
     }
@@ -88,7 +88,7 @@ public interface NodeRuntime extends AutoCloseable {
         return 0;
     }
 
-    /** A task that was scheduled. */
+    /** A handle to a scheduled task. */
     interface Scheduled {
         /** Cancels the task if it has not started. Idempotent. */
         void cancel();

@@ -1,4 +1,2 @@
-/**
- * Time, randomness, executors and meters as injected services. Only the node's own implementation touches the real ones.
- */
+/** Injectable time, randomness, executors and meters. Only the node's own implementation accesses the real system resources. */
 package org.tallystick.spi.runtime;

@@ -21,7 +21,7 @@ public interface AttachmentStore {
     /** Writes the bytes of a file. */
     @FunctionalInterface
     interface FileContent {
-        /** Returns the file's name, which may follow from its bytes. Does not close the stream. */
+        /** Writes the content and returns the file name, which may be derived from it. Does not close the stream. */
         String writeTo(OutputStream out) throws IOException;
     }
 

@@ -24,12 +24,12 @@ public enum ColumnFamily {
     HISTORY,
     /** Hashed state key → large value with its name. */
     LARGE_VALUES,
-    /** Where a bucket of the state trie begins → its depth, number of keys, and hash. */
+    /** Start of a state trie bucket → its depth, key count and hash. */
     BUCKETS,
     /** State trie position → downloaded snapshot chunk, until the snapshot is complete. */
     SNAPSHOT,
     /** Hashed state key and the height of a block that changed it → its previous value or absence. */
     OLD_STATE,
-    /** Height → the entries that the block wrote; only of the last blocks, and only on a node with services. */
+    /** Height → entries written by the block. Stored only for recent blocks, and only on nodes with services. */
     CHANGES
 }

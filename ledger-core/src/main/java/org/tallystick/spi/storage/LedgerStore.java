@@ -28,7 +28,7 @@ public interface LedgerStore extends StoreReader, AutoCloseable {
     /** Returns this node's vote journal, always the same instance. */
     VoteJournal journal();
 
-    /** Bytes that the store and the journal take on their medium, roughly. May block. */
+    /** Returns the approximate storage size of the store and journal, in bytes. May block. */
     long sizeInBytes();
 
     /**
@@ -41,7 +41,7 @@ public interface LedgerStore extends StoreReader, AutoCloseable {
 
     /** A consistent, thread-safe view. Throws with kind CLOSED once closed. */
     interface Snapshot extends StoreReader, AutoCloseable {
-        /** Releases what the view holds; idempotent, also after the store was closed. */
+        /** Releases the view's resources. Idempotent, and safe to call after the store is closed. */
         @Override
         void close();
     }

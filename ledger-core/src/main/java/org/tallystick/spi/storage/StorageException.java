@@ -22,11 +22,11 @@ public final class StorageException extends LedgerException {
         WRONG_SCHEMA,
         /** The stored data is inconsistent, or not a ledger. */
         CORRUPT,
-        /** The medium is full, read-only or failing, or failed before. */
+        /** The storage device is full, read-only or failing, or has failed earlier. */
         IO,
         /**
-         * A store that this node has used is absent, or has been replaced by an older or foreign copy. Nothing was changed. The
-         * message has the code with which the operator can declare the loss.
+         * A store previously used by this node is missing, or was replaced by an older copy or a different store. Nothing was
+         * changed. The message includes the code the operator needs to declare the loss.
          */
         LOST,
         /** The store, or the snapshot, has been closed. */

@@ -33,10 +33,10 @@ public interface StoreReader {
     record Range(byte[] from, byte[] to) {}
 
     /**
-     * Visits several ranges of a column, one after another, each in ascending order. Shows one view as of the call for
-     * each range at least. What the visitor throws ends the scan and reaches the caller.
+     * Scans several ranges of a column sequentially, each in ascending order. At a minimum, each range is read from a
+     * consistent view as of the call. An exception from the visitor aborts the scan and propagates to the caller.
      *
-     * @param ranges in any order, though ascending ones may be found faster
+     * @param ranges the ranges in any order; ascending order may be faster
      * @throws StorageException of kind IO, CORRUPT or CLOSED
      */
     default void scanAll(ColumnFamily column, List<Range> ranges, RangeVisitor visitor) {

@@ -26,16 +26,16 @@ public final class WriteBatch {
      * @param key the key
      * @param value the new value, or null to delete the key
      */
-    @SuppressWarnings("ArrayRecordComponent") // compared nowhere; kept free of copies on the commit path
+    @SuppressWarnings("ArrayRecordComponent") // never compared; avoids copies on the commit path
     public record Change(ColumnFamily column, byte[] key, byte[] value) {}
 
     private final List<Change> changes = new ArrayList<>();
     private long bytes;
 
     /**
-     * Sets a key. A later change of the same key in the same batch wins.
+     * Sets a key. Within a batch, the last write to a key wins.
      *
-     * @throws IllegalArgumentException when the key, the value or the batch would exceed its bound
+     * @throws IllegalArgumentException if the key, value or batch would exceed its size limit
      */
     public WriteBatch put(ColumnFamily column, byte[] key, byte[] value) {
         Objects.requireNonNull(value, "value");
@@ -46,9 +46,9 @@ public final class WriteBatch {
     }
 
     /**
-     * Removes a key, whether or not it is there.
+     * Deletes a key if present.
      *
-     * @throws IllegalArgumentException when the key or the batch would exceed its bound
+     * @throws IllegalArgumentException if the key or batch would exceed its size limit
      */
     public WriteBatch delete(ColumnFamily column, byte[] key) {
         return add(new Change(column, key, null), 0);
@@ -73,7 +73,7 @@ public final class WriteBatch {
         return Collections.unmodifiableList(changes);
     }
 
-    /** The number of bytes in all keys and values together. */
+    /** Returns the total size of all keys and values, in bytes. */
     public long sizeInBytes() {
         return bytes;
     }

@@ -16,11 +16,12 @@ import org.tallystick.model.NodeId;
  */
 public interface Network extends AutoCloseable {
     /**
-     * Sends a message to one node. To a node that is not connected, a consensus message is sent through a peer that may
-     * be connected to it (see {@link NetworkListener#onRelayed}), and any other is dropped; so is one to this node itself.
+     * Sends a message to one node. If that node is not connected, consensus messages are relayed through a peer that may be
+     * connected to it (see {@link NetworkListener#onRelayed}), and other messages are dropped. Messages to the local node are
+     * also dropped.
      *
-     * @return whether it was queued; true says nothing about its arrival
-     * @throws IllegalArgumentException when the payload is larger than its kind may be
+     * @return whether the message was queued, which does not guarantee delivery
+     * @throws IllegalArgumentException if the payload exceeds the size limit for its kind
      */
     boolean send(NodeId to, MessageKind kind, byte[] payload);
 
@@ -52,14 +53,15 @@ public interface Network extends AutoCloseable {
     Collection<PeerInfo> peers();
 
     /**
-     * The result of the last connection attempt to each configured address, as short texts such as
-     * {@code 192.0.2.7:30303: Connection refused}. A copy, of at most 32; empty when there is no such address.
+     * Returns the result of the last connection attempt for each configured address, such as
+     * {@code 192.0.2.7:30303: Connection refused}. The list is a copy with at most 32 entries, and is empty if no addresses are
+     * configured.
      */
     default List<String> attempts() {
         return List.of();
     }
 
-    /** The address on which this node listens, such as {@code 127.0.0.1:30303}; empty when it does not. */
+    /** Returns the listen address, such as {@code 127.0.0.1:30303}; empty if this node is not listening. */
     String listenAddress();
 
     /**

@@ -32,7 +32,7 @@ public record NetworkContext(
         this(chainId, protocolVersion, nodeKey, admission, node -> false, node -> false, runtime);
     }
 
-    /** The id that this node has on the network. */
+    /** Returns the local node id. */
     public NodeId self() {
         return new NodeId(nodeKey.publicKey());
     }

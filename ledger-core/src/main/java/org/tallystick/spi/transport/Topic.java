@@ -2,9 +2,9 @@ package org.tallystick.spi.transport;
 
 /** The gossip topics, each with a maximum item size. */
 public enum Topic {
-    /** Signed transactions, named by their transaction id. */
+    /** Signed transactions, identified by transaction id. */
     TRANSACTIONS(1 << 20),
-    /** Final blocks with their certificates, named by the block hash. */
+    /** Final blocks with their certificates, identified by block hash. */
     BLOCKS(34 << 20),
     /** Evidence of equivocation, identified by its id. */
     EVIDENCE(34 << 10);

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The clock of nanoseconds may begin anywhere, also just before it overflows. */
+/** The nanosecond clock can start at any value, even just before overflow. */
 class RestoreGracePeriodTest {
     private static final long HOUR = Duration.ofHours(1).toNanos();
 

@@ -33,7 +33,7 @@ class HashIndexTest {
         }
     }
 
-    /** Most of them begin with one of four values, so that many want the same slot. */
+    /** Most hashes start with one of four values, to force slot collisions. */
     private static Hash hash(int number) {
         byte[] bytes = new byte[Hash.SIZE];
         bytes[7] = (byte) (number % 5 == 0 ? number : number & 3);

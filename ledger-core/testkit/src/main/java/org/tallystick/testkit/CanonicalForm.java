@@ -27,7 +27,7 @@ public record CanonicalForm<T>(Function<T, Bytes> encoder, Decoder<T> decoder) {
         T decode(Bytes bytes) throws MalformedException;
     }
 
-    /** Checks everything below for one value. */
+    /** Runs all the checks below on one value. */
     public void check(T value, Random random) throws MalformedException {
         Bytes encoding = checkRoundTrip(value);
         checkTruncations(encoding);
@@ -77,7 +77,7 @@ public record CanonicalForm<T>(Function<T, Bytes> encoder, Decoder<T> decoder) {
         }
     }
 
-    /** One to three random changes. */
+    /** Applies one to three random mutations. */
     public static Bytes mutate(Bytes encoding, Random random) {
         byte[] bytes = encoding.toArray();
         for (int changes = 1 + random.nextInt(3); changes > 0 && bytes.length > 0; changes--) {

@@ -64,7 +64,7 @@ public final class ContractTestHarness {
     /** The chain id used when no genesis is given. */
     public static final Hash CHAIN = Sha256.hash(Bytes.utf8("chain"));
 
-    /** Without a genesis, the organisation that is responsible for the attachments of accounts that have none. */
+    /** The organisation responsible for the attachments of accounts without an organisation, if no genesis is given. */
     public static final String ORGANISATION = "bench";
 
     private static final List<ContractId> DEFAULT_CONTRACTS = List.of(
@@ -175,12 +175,12 @@ public final class ContractTestHarness {
 
     // Time
 
-    /** The next call's block time: 2023-11-14T22:13:21Z at first, then a second more for each call, plus any {@link #advance}. */
+    /** Returns the next call's block time: initially 2023-11-14T22:13:21Z, plus one second per call and any {@link #advance}. */
     public Instant now() {
         return chain.now();
     }
 
-    /** Moves the time of the next block ahead, without adding a block. */
+    /** Advances the next block's time without adding a block. */
     public void advance(Duration by) {
         chain.advance(by);
     }
@@ -292,7 +292,7 @@ public final class ContractTestHarness {
         return decoded(() -> new BatchContract.Results(all, contracts::codecOf, responses));
     }
 
-    /** As {@link #runDue(AccountId)}, signed by an account without rights; on a ledger with members, by the first governor. */
+    /** Like {@link #runDue(AccountId)}, signed by an unprivileged account or, on a ledger with members, by the first governor. */
     public int runDue() throws ContractRevert {
         return runDue(members.keeper());
     }
@@ -320,7 +320,7 @@ public final class ContractTestHarness {
         return made;
     }
 
-    /** Executes a call of the first contract in its own encoding; see {@link #call(AccountId, Call)}. */
+    /** Executes an encoded call to the first contract; see {@link #call(AccountId, Call)}. */
     public Bytes call(AccountId sender, Bytes call) throws ContractRevert {
         return call(sender, contracts.first(), call);
     }
@@ -416,7 +416,7 @@ public final class ContractTestHarness {
         }
     }
 
-    /** The exception for a revert, with its reason in the test's own classes if they have it. */
+    /** Builds the exception for a revert, decoding the reason into the test's classes if they define it. */
     private ContractRevert typed(Outcome.Reverted reverted, String message) {
         Optional<ContractCodec> codec =
                 contracts.codecOf(reverted.contract()).filter(own -> own.defines(reverted.code()));

@@ -17,7 +17,7 @@ import org.tallystick.schema.SchemaDecoder;
 final class DueCalls {
     private DueCalls() {}
 
-    /** In the order of the contracts' ids. Throws {@link IllegalStateException} when none has a query for it. */
+    /** Returns due calls in contract id order. Throws {@link IllegalStateException} if no contract has a query for them. */
     static List<RunDue> of(ContractSet contracts, HarnessChain chain) throws ContractRevert {
         List<RunDue> due = new ArrayList<>();
         boolean anyHasQuery = false;

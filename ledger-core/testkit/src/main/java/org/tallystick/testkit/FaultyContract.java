@@ -31,7 +31,7 @@ public record FaultyContract(Contract<?> contract, Predicate<Fault> isFaulty) im
         THROWABLE,
         /** An Error that cannot be described. */
         MUTE,
-        /** A checked exception, which is as much an outcome as an unchecked one. */
+        /** A checked exception, which counts as an outcome just like an unchecked one. */
         CHECKED;
 
         /** Returns the call or query that triggers this fault. */
@@ -65,7 +65,7 @@ public record FaultyContract(Contract<?> contract, Predicate<Fault> isFaulty) im
         }
 
         private static int recurse(StateReader state, int depth) {
-            state.get(Bytes.utf8("k")); // so that it may end within the ledger's own code
+            state.get(Bytes.utf8("k")); // so that the failure can occur inside the ledger's code
             return depth == Integer.MAX_VALUE ? 0 : recurse(state, depth + 1) + 1; // never so deep
         }
 

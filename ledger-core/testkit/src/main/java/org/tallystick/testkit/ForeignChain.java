@@ -76,7 +76,7 @@ final class ForeignChain {
         return headers.size();
     }
 
-    /** A value that no other block has, on any branch. */
+    /** Returns a value that is unique across all blocks and branches. */
     Hash nextTransactionId() {
         return Sha256.hash(Bytes.utf8(branch + " transaction " + nextHeight()));
     }
@@ -94,7 +94,7 @@ final class ForeignChain {
         add(time, receiptRoot, stateRoot, config, Bytes.EMPTY);
     }
 
-    /** Adds the last block of an epoch; all validators of the next are new. */
+    /** Adds the last block of an epoch; the next epoch has an entirely new validator set. */
     void endEpoch(Instant time) {
         LedgerConfig next = config.next(validators(config.epoch() + 1));
         add(time, Hash.ZERO, Hash.ZERO, next, Bytes.EMPTY);
@@ -103,7 +103,7 @@ final class ForeignChain {
         config = next;
     }
 
-    /** As {@link #endEpoch}, but the governor signs the block. The new validators add one of their own. */
+    /** Like {@link #endEpoch}, but the governor signs the block. The new validators then add another block. */
     void recover(Instant time) {
         LedgerConfig next = config.next(validators(config.epoch() + 1));
         add(time, Hash.ZERO, Hash.ZERO, next, RecoveryCertificate.mark());
@@ -141,7 +141,7 @@ final class ForeignChain {
                 .toList();
     }
 
-    /** Claims about a block, attested by the last one, for a client in an epoch. */
+    /** Proves claims about a block, attested by the latest block, for a client in the given epoch. */
     Proof prove(long height, List<Claim> claims, long sinceEpoch) {
         BlockHeader attested = head();
         List<EpochTransition> since = steps.stream()

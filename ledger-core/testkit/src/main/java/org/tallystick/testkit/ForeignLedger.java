@@ -96,7 +96,7 @@ public final class ForeignLedger {
         return chain.chainId();
     }
 
-    /** Its last block, with the validators of the next. */
+    /** Returns the latest block, with the validators of the next block. */
     public Checkpoint checkpoint() {
         return chain.checkpoint();
     }
@@ -140,7 +140,7 @@ public final class ForeignLedger {
                 .encode(event);
     }
 
-    /** Another proof of the same event, which the validators of the last block attest. */
+    /** Returns a new proof of the same event, attested by the validators of the latest block. */
     public <E extends Event> Proven<E> proveAgain(Proven<E> proven) throws ContractRevert, MalformedException {
         Proof old = Proof.read(proven.proof());
         return new Proven<>(
@@ -162,7 +162,7 @@ public final class ForeignLedger {
         chain.recover(harness.now());
     }
 
-    /** The proof file of its last block, for a client in an epoch. */
+    /** Returns the proof file of the latest block, for a client in the given epoch. */
     public Bytes proveLastBlock(long sinceEpoch) {
         return chain.prove(chain.nextHeight() - 1, List.of(), sinceEpoch).toBytes();
     }

@@ -59,7 +59,7 @@ public final class Generators {
         return random;
     }
 
-    /** A number from {@code min} to {@code max}, either of which comes up in one case of eight. */
+    /** A number from {@code min} to {@code max}; each bound is chosen one time in eight. */
     public long between(long min, long max) {
         return switch (random.nextInt(8)) {
             case 0 -> min;
@@ -70,7 +70,7 @@ public final class Generators {
         };
     }
 
-    /** The same, as an int. */
+    /** An int from {@code min} to {@code max}, with the same bias towards the bounds. */
     public int between(int min, int max) {
         return (int) between((long) min, max);
     }
@@ -107,7 +107,7 @@ public final class Generators {
         return new AccountId(hash());
     }
 
-    /** A text of {@code minBytes} to {@code maxBytes} bytes of UTF-8, with characters of every length in it. */
+    /** A string of {@code minBytes} to {@code maxBytes} UTF-8 bytes, with characters of every encoded length. */
     public String text(int minBytes, int maxBytes) {
         int wanted = between(minBytes, maxBytes);
         StringBuilder out = new StringBuilder();
@@ -123,7 +123,7 @@ public final class Generators {
         return out.toString();
     }
 
-    /** A text of 1 to {@code max} lower-case letters. */
+    /** A string of 1 to {@code max} lower-case letters. */
     public String word(int max) {
         StringBuilder out = new StringBuilder();
         for (int i = between(1, max); i > 0; i--) {
@@ -161,7 +161,7 @@ public final class Generators {
                 list(random.nextInt(8) == 0 ? Transaction.MAX_ATTACHMENTS : 3, this::hash));
     }
 
-    /** A transaction with signatures that do not verify. */
+    /** A transaction with invalid signatures. */
     public SignedTransaction signedTransaction() {
         TreeSet<PublicKey> keys = new TreeSet<>();
         for (int i = between(1, SignedTransaction.MAX_SIGNATURES); i > 0; i--) {
@@ -175,7 +175,7 @@ public final class Generators {
                         .toList());
     }
 
-    /** A transaction with signatures that verify. */
+    /** A transaction with valid signatures. */
     public SignedTransaction validlySignedTransaction() {
         List<PrivateKey> keys = new ArrayList<>(List.of(privateKey()));
         keys.addAll(list(2, this::privateKey));
@@ -279,7 +279,7 @@ public final class Generators {
                 viewTimeout % 2 == 0 ? Parameters.DEFAULT.timeZone() : "CET-1CEST,M3.5.0,M10.5.0/3");
     }
 
-    /** A validator set of 1 to {@code max}. */
+    /** A set of 1 to {@code max} validators. */
     public ValidatorSet validators(long epoch, int max) {
         List<Validator> validators = list(max - 1, this::validator);
         validators.add(validator());
@@ -291,7 +291,7 @@ public final class Generators {
         return new Validator(name(), publicKey(), new NodeId(publicKey()));
     }
 
-    /** A name of 17 to 64 bytes, too long to be drawn twice. */
+    /** A name of 17 to 64 bytes, long enough to avoid collisions. */
     private String name() {
         return "é"
                 + publicKey()

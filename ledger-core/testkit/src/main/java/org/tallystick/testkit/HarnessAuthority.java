@@ -66,13 +66,13 @@ final class HarnessAuthority {
             harness.call(governor.account(), new GovernanceContract.Approve(proposer, id));
         }
         if (!harness.events().contains(new GovernanceContract.Executed(id))) {
-            // A proposal whose call reverts is only postponed; Execute passes the reason on.
+            // A proposal whose call reverts is only postponed; Execute propagates the reason.
             harness.advance(delay);
             harness.call(proposer, new GovernanceContract.Execute(proposer, id));
         }
     }
 
-    /** Prepares and approves an order of one step. */
+    /** Prepares and approves a single-step order. */
     ApprovalsContract.Run approve(Office office, List<Call<?>> calls) throws ContractRevert {
         List<Step> steps = List.of(Step.of(calls, contracts::codecOf));
         Hash hash = ApprovalsContract.hashOf(steps);
@@ -94,7 +94,7 @@ final class HarnessAuthority {
         return ApprovalsContract.runsOf(id, steps).get(0);
     }
 
-    /** The governors are the registrar, so no account of the test gains a role. */
+    /** The governors act as the registrar, so none of the test's accounts gains a role. */
     private void appoint(Office office, AccountId preparer, AccountId approver) throws ContractRevert {
         decide(List.of(
                 nonMemberGrant(ApprovalsContract.REGISTRAR, GovernanceContract.ACCOUNT, office),

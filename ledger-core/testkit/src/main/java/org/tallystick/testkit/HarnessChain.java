@@ -133,7 +133,7 @@ final class HarnessChain {
         }
     }
 
-    /** The next transaction of an account, with a fee where one is needed. */
+    /** Signs an account's next transaction, adding a fee if required. */
     SignedTransaction sign(AccountId sender, ContractId contract, Bytes call) {
         Transaction.Builder body = Transaction.builder(chainId, sender)
                 .laneAndSequence(0, AccountValidator.nextSequence(state::get, sender, 0))
@@ -147,9 +147,9 @@ final class HarnessChain {
     }
 
     /**
-     * Executes a transaction as a block of its own.
+     * Executes a transaction in its own block.
      *
-     * @throws IllegalStateException when the ledger rejects it, or leaves it out
+     * @throws IllegalStateException if the ledger rejects or omits it
      */
     HarnessRun execute(SignedTransaction transaction) {
         EncodedTransaction encoded = EncodedTransaction.of(transaction);
@@ -207,7 +207,7 @@ final class HarnessChain {
                 ContractTestHarness::hashOf);
     }
 
-    /** Reverts as the contract does if it cannot read a call, which a node would reject on submission. */
+    /** Reverts like the contract if the call cannot be decoded; a node would reject such a call on submission. */
     void requireReadable(ContractId contract, Bytes call) throws ContractRevert {
         withExecutionLimit(
                 () -> contracts.running().find(contract).orElseThrow().decode(call));

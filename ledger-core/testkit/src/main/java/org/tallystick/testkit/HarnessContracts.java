@@ -40,7 +40,7 @@ final class HarnessContracts {
     private static final RecordContract BATCH = new BatchContract();
     private static final int MAX_CACHED_VERSIONS = 16;
 
-    /** A breakpoint stops in every class of its name, so a second execution would stop at it again. */
+    /** A breakpoint applies to all classes with the same name, so a second execution would hit it again. */
     private static final boolean IS_DEBUGGED = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .anyMatch(argument -> argument.contains("jdwp"));
 
@@ -139,7 +139,7 @@ final class HarnessContracts {
         return active.containsKey(id);
     }
 
-    /** The code that a jar has of the classes that the test has given, with settings as JSON by the name of a class. */
+    /** Reads the code of the test's contract classes from a jar. The settings are JSON, keyed by class name. */
     List<ContractCode> codeIn(Path file, Map<String, String> settings) throws IOException {
         ContractJar jar = ContractJar.read(Bytes.wrap(Files.readAllBytes(file)));
         List<String> known = jar.contracts().stream().filter(this::hasClass).toList();
@@ -150,7 +150,7 @@ final class HarnessContracts {
         return CodePackager.ofJar(jar, known, settings);
     }
 
-    /** Whether the test has given a contract whose class has a binary name. */
+    /** Whether the test supplied a contract whose class has the given binary name. */
     private boolean hasClass(String name) {
         return clients.values().stream()
                 .anyMatch(own -> own.getClass().getName().equals(name));
@@ -165,7 +165,7 @@ final class HarnessContracts {
     }
 
     /**
-     * Runs some code as the first version of its contract.
+     * Runs the given code as the first version of its contract.
      *
      * @throws IllegalArgumentException when the test's classes would misread its records
      */
@@ -237,7 +237,7 @@ final class HarnessContracts {
         }
     }
 
-    /** The contract that was given first. */
+    /** The first contract that the test supplied. */
     ContractId first() {
         return active.keySet().iterator().next();
     }
@@ -251,7 +251,7 @@ final class HarnessContracts {
         return running;
     }
 
-    /** The same code in the test's own classes, which coverage tools know; empty if there is no reason to run them. */
+    /** The same code as the test's own classes, which coverage tools can see; empty if there is no need to run them. */
     Optional<ContractSet> twins() {
         if (IS_DEBUGGED
                 || active.values().stream().allMatch(version -> version.twin().equals(version.running()))) {
@@ -272,7 +272,7 @@ final class HarnessContracts {
         return codec;
     }
 
-    /** Empty unless the test has given an instance of the contract, and that is made of records. */
+    /** Empty unless the test supplied an instance of the contract and it is a record contract. */
     Optional<ContractCodec> codecOf(ContractId id) {
         return Optional.ofNullable(clients.get(id)).flatMap(Contract::asRecords).map(RecordContract::codec);
     }

@@ -67,7 +67,7 @@ final class HarnessCustody {
         this.members = members;
     }
 
-    /** Deposits an attachment, unless that has been done. */
+    /** Deposits an attachment unless it is already deposited. */
     void deposit(AccountId sender, Attachment<?> attachment) throws ContractRevert {
         if (attachment.draft().isEmpty()) {
             return;
@@ -97,7 +97,7 @@ final class HarnessCustody {
         attachment.deposited(new Deposit(terms, root, custody));
     }
 
-    /** The salts follow from the number of deposits, so a test gets the same commitments at each run. */
+    /** Salts are derived from the deposit count, so a test gets the same commitments on every run. */
     private AttachmentContent store(DepositTerms terms, Record value) {
         try {
             List<Part> parts = new ArrayList<>();

@@ -43,7 +43,7 @@ final class HarnessMembers {
 
     private static MockSigner keyOf(String purpose) {
         return MockSigner.numbered(
-                Integer.MAX_VALUE + 1L + Integer.toUnsignedLong(purpose.hashCode())); // no name has it
+                Integer.MAX_VALUE + 1L + Integer.toUnsignedLong(purpose.hashCode())); // cannot collide with any name
     }
 
     private static Validator validator(String name) {
@@ -110,7 +110,7 @@ final class HarnessMembers {
                 : harness.account("keeper");
     }
 
-    /** The organisation through whose node an account would send: its own, or else that of the first validator. */
+    /** The organisation whose node an account would submit through: its own, or else the first validator's. */
     String organisationOf(AccountId account) throws ContractRevert {
         Optional<String> own =
                 isClosed() ? harness.query(new MembersContract.OrganisationOf(account)) : Optional.empty();
@@ -118,7 +118,7 @@ final class HarnessMembers {
                 .orElse(genesis.validators().get(0).name());
     }
 
-    /** A node of an organisation, which gets one if it has none, and another node if the ledger has one. */
+    /** Returns one of the organisation's nodes, created if necessary, and a second node if the ledger has one. */
     List<PublicKey> custodians(String organisation) throws ContractRevert {
         NodeId own = isClosed() ? memberNode(organisation) : validatorNode(organisation);
         Stream<NodeId> others =

@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a test that takes too long for every build. A unit test with this mark takes its length from {@link RunLength}: the
- * fast tier runs its short form, and {@code .ci/long} the full one. An integration test with it is left to {@code .ci/long}.
+ * Marks a test that is too slow for every build. An annotated unit test gets its length from {@link RunLength}: the fast tier
+ * runs the short version, and {@code .ci/long} the full one. An annotated integration test runs only in {@code .ci/long}.
  */
 @Tag("long-run")
 @Target({ElementType.TYPE, ElementType.METHOD})

@@ -9,7 +9,7 @@ import org.tallystick.model.SignatureScheme;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
-/** The certificates of a {@link ForeignLedger}: every validator's mock signature over the block's hash, in their order. */
+/** The certificates of a {@link ForeignLedger}: every validator's mock signature over the block hash, in validator order. */
 final class MockFinality implements FinalityVerifier {
     static final MockFinality VERIFIER = new MockFinality();
 

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Test vectors that others have published, in the directory that the system property of {@link Required} names. */
+/** Third-party test vectors, read from the directory set by the system property that {@link Required} checks. */
 public final class PublishedVectors {
     private PublishedVectors() {}
 
-    /** Skips a test class, with the reason, when no directory of vectors is given. */
+    /** Skips a test class, stating the reason, if no vector directory is configured. */
     @Target(ElementType.TYPE)
     @Retention(RetentionPolicy.RUNTIME)
     @EnabledIfSystemProperty(
@@ -26,7 +26,7 @@ public final class PublishedVectors {
             disabledReason = "no published test vectors: give their directory with -Dtallystick.vectors=DIR")
     public @interface Required {}
 
-    /** Reads a JSON file, named relative to the directory of vectors. */
+    /** Reads a JSON file by its path relative to the vector directory. */
     public static JsonNode read(String name) throws IOException {
         return read(directory().resolve(name));
     }
@@ -36,7 +36,7 @@ public final class PublishedVectors {
         return new ObjectMapper().readTree(Files.readString(file));
     }
 
-    /** All files below a folder of the directory of vectors, in order of their names. */
+    /** Lists all files under a folder of the vector directory, sorted by name. */
     public static List<Path> files(String folder) throws IOException {
         try (Stream<Path> walk = Files.walk(directory().resolve(folder))) {
             return walk.filter(Files::isRegularFile).sorted().toList();

@@ -23,10 +23,11 @@ public final class ReleasedSchemas {
     private ReleasedSchemas() {}
 
     /**
-     * Compares a contract with the file of its version and with those of all earlier ones, by the rule that the ledger applies to a release. Writes the file of its version if that is missing and the rule holds.
+     * Checks a contract against the schema files of its current and all earlier versions, using the ledger's compatibility rule
+     * for releases. Writes the current version's file if it is missing and the check passes.
      *
      * @param directory such as {@code src/test/resources/schemas}
-     * @throws AssertionError with the lines that differ, or when a file was written, which is to be committed
+     * @throws AssertionError with the lines that differ, or if a new file was written and needs to be committed
      */
     public static void check(RecordContract contract, Path directory) throws IOException, MalformedException {
         ContractSchema schema = contract.codec().schema().withoutLabels();
@@ -50,7 +51,7 @@ public final class ReleasedSchemas {
         }
     }
 
-    /** The kept schemas of the contract's earlier versions, oldest first. */
+    /** The stored schemas of the contract's earlier versions, oldest first. */
     private static List<ContractSchema> earlier(Path directory, ContractSchema schema)
             throws IOException, MalformedException {
         if (!Files.isDirectory(directory)) {

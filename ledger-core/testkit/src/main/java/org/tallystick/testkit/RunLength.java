@@ -1,6 +1,6 @@
 package org.tallystick.testkit;
 
-/** How long a {@link LongRun} is: short, unless the system property {@code tallystick.runs} is {@code full}. */
+/** The length of a {@link LongRun}: short, unless the system property {@code tallystick.runs} is {@code full}. */
 public final class RunLength {
     private RunLength() {}
 

@@ -42,12 +42,12 @@ final class SchemaParts {
         }
     }
 
-    /** The name under which a record has its labels: {@code Page} for {@code Page<Entry>}. */
+    /** The name used to look up a record's labels: {@code Page} for {@code Page<Entry>}. */
     static String labelled(RecordType record) {
         return record.name().replaceFirst("<.*", "");
     }
 
-    /** The type within all optionals and lists. */
+    /** The element type after unwrapping all optionals and lists. */
     static FieldType content(FieldType type) {
         if (type instanceof FieldType.Maybe maybe) {
             return content(maybe.of());

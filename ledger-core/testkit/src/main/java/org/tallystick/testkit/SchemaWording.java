@@ -32,7 +32,7 @@ public final class SchemaWording {
     }
 
     /**
-     * Checks a contract with amounts that count what its users define, such as a token's.
+     * Checks a contract that has amounts in user-defined units, such as token amounts.
      *
      * @param withoutUnit those amounts, each as {@code Record.field}, or as the name of a table, call or query
      */

@@ -10,7 +10,7 @@ import org.tallystick.internal.schema.Units;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
-/** Finds the amounts that a reader would see without a unit. */
+/** Finds the amounts that would be displayed without a unit. */
 record UnitChecker(SchemaParts parts, Set<String> exempt) {
     List<String> find() {
         List<String> problems = new ArrayList<>();

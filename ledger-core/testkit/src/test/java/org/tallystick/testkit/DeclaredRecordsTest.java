@@ -20,7 +20,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordType;
 
-/** The schema describes all that a contract can write, or the contract is refused before a release. */
+/** The schema must describe everything a contract can write; otherwise the contract is rejected before release. */
 class DeclaredRecordsTest {
     record Outside(long cents) implements Event {}
 

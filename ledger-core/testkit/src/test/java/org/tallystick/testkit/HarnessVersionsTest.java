@@ -27,7 +27,7 @@ import org.tallystick.model.Hash;
 class HarnessVersionsTest {
     private static final AccountId SENDER = new AccountId(Hash.ZERO);
 
-    /** Its settings stand for an edit of the class: each version counts in steps of its number. */
+    /** The settings simulate a code change: each version increments by its version number. */
     public static final class Counter extends RecordContract {
         public record Settings(int version) {}
 

@@ -17,7 +17,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 
-/** A contract that only an office may pay from, and that tells who has ordered it. */
+/** A contract that accepts payment calls only from an office, and reports who ordered them. */
 public final class Till extends RecordContract {
     /** Returns the total. Reverts for a negative amount, after writing state and emitting an event. */
     public record Pay(long cents) implements Call<Long> {}

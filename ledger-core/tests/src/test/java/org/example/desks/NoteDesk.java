@@ -6,7 +6,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Personal;
 import org.tallystick.contract.RecordContract;
 
-/** Takes two kinds of attachments of the class {@code notes}, or refuses one. */
+/** Accepts two kinds of attachment in the retention class {@code notes}, or rejects one. */
 public final class NoteDesk extends RecordContract {
     @Personal("notes")
     public record Bill(String text) {}

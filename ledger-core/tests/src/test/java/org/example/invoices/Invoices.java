@@ -35,7 +35,7 @@ public abstract class Invoices extends RecordContract {
 
     public record Remove(InvoiceId id) implements Call<Void> {}
 
-    /** Where a list goes on. */
+    /** A pagination cursor. */
     public record Cursor(InvoiceId id, LocalDate due) {}
 
     public record DueIn(Region region, Optional<Cursor> after, int max) implements Query<List<InvoiceId>> {}

@@ -14,7 +14,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateValue;
 import org.tallystick.model.Hash;
 
-/** Counts the letters of the outbox of the ledger {@code delft}. It refuses negative numbers until it is told otherwise. */
+/** Counts letters from the outbox of the {@code delft} ledger. Rejects negative numbers until configured to accept them. */
 public final class Letterbox extends RecordContract {
     /** Takes a letter. */
     public record Receive(Proven<Outbox.Sent> letter) implements Call<Void> {}

@@ -29,7 +29,7 @@ import org.tallystick.testkit.CanonicalForm;
 import org.tallystick.testkit.Generators;
 
 class TransactionCodecTest {
-    /** Where the contract's name begins: version, chain id, sender, lane, sequence, valid-until, length of the name. */
+    /** Offset of the contract name, after version, chain id, sender, lane, sequence, valid-until and name length. */
     private static final int CONTRACT_AT = 1 + 32 + 32 + 2 + 8 + 8 + 2;
 
     private final Generators make = new Generators(3);

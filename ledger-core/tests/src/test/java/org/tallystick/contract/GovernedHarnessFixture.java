@@ -36,7 +36,7 @@ public abstract class GovernedHarnessFixture {
         harness.account(GOVERNOR); // so that the harness signs for it
     }
 
-    /** Begins a genesis. A validator's node key has its name, and its voting key that name followed by " votes". */
+    /** Creates a genesis builder. Each node key is named after its validator; the voting key adds the suffix " votes". */
     protected static Genesis.Builder genesisBuilder(String... validators) {
         Genesis.Builder genesis = Genesis.builder("towns", "solo", Instant.EPOCH);
         for (String name : validators) {

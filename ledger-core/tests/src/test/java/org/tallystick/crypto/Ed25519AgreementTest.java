@@ -87,7 +87,7 @@ class Ed25519AgreementTest {
                 + check.signature().toHex();
     }
 
-    /** A signature of one of several kinds; most numbers stand for a good one. */
+    /** Builds a signature of the given kind; most values produce a valid one. */
     private SignatureCheck check(int kind) {
         byte[] message = new byte[1 + random.nextInt(200)];
         random.nextBytes(message);

@@ -99,7 +99,7 @@ class Ed25519VectorsTest {
                         "A malformed, R mixed");
     }
 
-    /** All paths, and the slow verifier written from the RFC, must say what is expected. */
+    /** Asserts that all code paths and the slow RFC reference verifier return the expected result. */
     private void check(String key, byte[] message, byte[] signature, boolean expected) {
         PublicKey publicKey = new PublicKey(SignatureScheme.ED25519, Bytes.fromHex(key));
         verifiers.forEach((name, verifier) -> assertThat(verifier.verify(publicKey, message, Bytes.copyOf(signature)))

@@ -28,7 +28,7 @@ final class ReferenceEd25519 {
 
     private ReferenceEd25519() {}
 
-    /** The point (x/z, y/z) of the curve; many triples stand for one point. */
+    /** The curve point (x/z, y/z) in projective coordinates; the representation is not unique. */
     record Point(BigInteger x, BigInteger y, BigInteger z) {
         /** The formula for a sum that fits any two points, without division (the "projective" one of the EFD). */
         Point plus(Point other) {

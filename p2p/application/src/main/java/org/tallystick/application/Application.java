@@ -25,7 +25,7 @@ import org.tallystick.node.NodeApplication;
  * <p>Its node needs a gateway and a projection. The kit opens the gateway's scope {@code client} to every key.
  */
 public abstract class Application implements NodeApplication {
-    /** The option that names the organisation which runs the node. */
+    /** The option that specifies the organisation operating the node. */
     public static final String ORGANISATION = "organisation";
 
     /** The option that names another organisation, whose dossiers, orders and journal the node shows. */
@@ -34,7 +34,7 @@ public abstract class Application implements NodeApplication {
     /** The option that names the second custodian: the organisation whose node stores a replica of all dossiers. */
     public static final String SECOND_CUSTODIAN = "second-holder";
 
-    /** The signer of the service's account. */
+    /** The signer of the service account. */
     public static final String SERVICE = "service";
 
     /** The option that names the original service key after a key rotation, so that {@link Kit#secret} stays stable. */
@@ -81,7 +81,7 @@ public abstract class Application implements NodeApplication {
         /** Reserves worker slots for callers that the rule accepts. The rule is evaluated only under load. */
         void reserveCapacityFor(Access callers);
 
-        /** Adds public files to those of the kit, such as {@link Pages#beside}. */
+        /** Adds public files, such as those from {@link Pages#beside}, to the application kit's files. */
         void files(Map<String, URL> files);
 
         /**
@@ -174,7 +174,7 @@ public abstract class Application implements NodeApplication {
         });
     }
 
-    /** {@link Mandate#of}, with the sign-in of the {@link #staffRoles()} and with {@link #amendMandate}. */
+    /** Extends {@link Mandate#of} with sign-in for the {@link #staffRoles()}, and applies {@link #amendMandate}. */
     @Override
     public List<Call<?>> mandate(Values values, Ledger ledger) {
         Mandate mandate = Mandate.of(values, ledger);

@@ -77,7 +77,7 @@ public final class ApplicationClient {
         this.transactions = new TransactionSender(sender, chainId, key);
     }
 
-    /** The account of the key. */
+    /** Returns the signing key's account. */
     public AccountId account() {
         return account;
     }
@@ -101,7 +101,7 @@ public final class ApplicationClient {
         return transactions.send(contract, call);
     }
 
-    /** Signs a write without sending it, for a program that stores it first. It is valid for five minutes. */
+    /** Signs a write without sending it, for clients that persist it first. It is valid for five minutes. */
     public SignedWrite sign(Operation.Write<?> write) {
         if (organisation == null) {
             organisation = call(new AboutKit()).organisation();

@@ -46,11 +46,11 @@ public final class DossierContract extends RecordContract {
     public enum Shelf {
         /** Readable by the organisation; a new version is current immediately. */
         PRIVATE("private-dossiers"),
-        /** Read by the organisation; a version is a draft. */
+        /** Readable by the organisation; new versions are drafts. */
         PRIVATE_GUARDED("private-guarded"),
         /** Also readable by inspectors; a new version is current immediately. */
         LISTED("listed-dossiers"),
-        /** Read by inspectors too; a version is a draft. */
+        /** Also readable by inspectors; new versions are drafts. */
         LISTED_GUARDED("listed-guarded"),
         /** Each version is readable by the organisation and its receiver, and is current immediately. */
         SHARED("shared-dossiers");
@@ -61,7 +61,7 @@ public final class DossierContract extends RecordContract {
             this.className = className;
         }
 
-        /** The shelf with these properties that is not {@link #SHARED}. */
+        /** Returns the shelf with these properties, never {@link #SHARED}. */
         public static Shelf of(boolean isListed, boolean isGuarded) {
             if (isListed) {
                 return isGuarded ? LISTED_GUARDED : LISTED;
@@ -69,17 +69,17 @@ public final class DossierContract extends RecordContract {
             return isGuarded ? PRIVATE_GUARDED : PRIVATE;
         }
 
-        /** Whether inspectors read it. */
+        /** Whether inspectors can read this shelf. */
         public boolean isListed() {
             return this == LISTED || this == LISTED_GUARDED;
         }
 
-        /** Whether only an order makes a version current. */
+        /** Whether a version needs an order to become current. */
         public boolean isGuarded() {
             return this == PRIVATE_GUARDED || this == LISTED_GUARDED;
         }
 
-        /** Its retention class at an organisation. */
+        /** Returns this shelf's retention class for an organisation. */
         public Deposit.DataClass dataClass(String organisation) {
             return new Deposit.DataClass(organisation, className);
         }
@@ -89,19 +89,19 @@ public final class DossierContract extends RecordContract {
     @Personal("private-dossiers")
     public record PrivateSheet(String kind, String content, boolean hasFile, Blob file) {}
 
-    /** The same on {@link Shelf#PRIVATE_GUARDED}. */
+    /** A version on {@link Shelf#PRIVATE_GUARDED}. */
     @Personal("private-guarded")
     public record PrivateDraft(String kind, String content, boolean hasFile, Blob file) {}
 
-    /** The same on {@link Shelf#LISTED}. */
+    /** A version on {@link Shelf#LISTED}. */
     @Personal("listed-dossiers")
     public record ListedSheet(String kind, String content, boolean hasFile, Blob file) {}
 
-    /** The same on {@link Shelf#LISTED_GUARDED}. */
+    /** A version on {@link Shelf#LISTED_GUARDED}. */
     @Personal("listed-guarded")
     public record ListedDraft(String kind, String content, boolean hasFile, Blob file) {}
 
-    /** The same on {@link Shelf#SHARED}. */
+    /** A version on {@link Shelf#SHARED}. */
     @Personal("shared-dossiers")
     public record SharedSheet(String kind, String content, boolean hasFile, Blob file) {}
 
@@ -129,13 +129,13 @@ public final class DossierContract extends RecordContract {
     /** An organisation-scoped id of a dossier, an order or a request token. */
     public record DossierId(@MaxBytes(64) String organisation, Hash id) {}
 
-    /** A version of a dossier, from 1. */
+    /** Identifies a dossier version, numbered from 1. */
     public record VersionId(DossierId dossier, int number) {}
 
     /** The key of an organisation's counters. */
     public record Keeping(@MaxBytes(64) String organisation) {}
 
-    /** An entry of the journal, or a change of a dossier, from 1. */
+    /** Identifies a journal entry or a dossier change, numbered from 1. */
     public record Numbered(@MaxBytes(64) String organisation, long number) {}
 
     /** A dossier's number of filed versions, and its current version (0 for none). */
@@ -145,23 +145,23 @@ public final class DossierContract extends RecordContract {
     public enum Verdict {
         /** Undecided. */
         OPEN,
-        /** It has been made current. */
+        /** The version was made current. */
         ACCEPTED,
-        /** It has been discarded. */
+        /** The version was discarded. */
         DROPPED
     }
 
     /**
-     * A version as it is stored.
+     * A stored version.
      *
      * @param position the number of the change that filed it
-     * @param base the version that was current then
-     * @param adoptedBy the order that has made it current
+     * @param base the version that was current at that time
+     * @param adoptedBy the order that made it current
      */
     public record StoredVersion(
             Hash commitment, long position, int base, Instant at, Verdict verdict, Optional<Hash> adoptedBy) {}
 
-    /** A version with its dossier. {@code keptUntil} is empty once it is erased, and the latest time under a legal hold. */
+    /** A version with its dossier. {@code keptUntil} is empty after erasure, and is the maximum timestamp during a legal hold. */
     public record VersionStatus(VersionId id, DossierHead head, StoredVersion stored, Optional<Instant> keptUntil) {}
 
     /**
@@ -203,10 +203,10 @@ public final class DossierContract extends RecordContract {
             Hash transaction,
             Optional<Hash> order) {}
 
-    /** The key under which an entry names a dossier. */
+    /** The key that links a journal entry to a dossier. */
     public record Touch(Hash dossier, Numbered entry) {}
 
-    /** The version that was filed; 0 if the dossier was only seen. */
+    /** The version that was filed; 0 if the dossier was only read. */
     public record Touched(int version) {}
 
     /**
@@ -220,16 +220,16 @@ public final class DossierContract extends RecordContract {
     public record FileVersion(Shelved shelved, int base, Hash session, Optional<Long> seen, Optional<IntentId> entered)
             implements Call<Integer> {}
 
-    /** Makes a draft current. Only for an office that is the organisation's controller, and for the governors. */
+    /** Makes a draft current. Restricted to the governors and to an office that is the organisation's controller. */
     public record Adopt(VersionId version, Hash commitment) implements Call<Void> {}
 
     /** Discards a draft. */
     public record Discard(VersionId version) implements Call<Void> {}
 
-    /** Reverts unless a version is current. For any account. */
+    /** Reverts unless the version is current. Any account may call it. */
     public record WhileCurrent(VersionId version) implements Call<Void> {}
 
-    /** Reverts unless a version is the last that was filed. For any account. */
+    /** Reverts unless the version is the most recently filed. Any account may call it. */
     public record WhileLast(VersionId version) implements Call<Void> {}
 
     /** Records a signed write in the journal, at most once, with the dossiers that it read. */
@@ -259,13 +259,13 @@ public final class DossierContract extends RecordContract {
     /** The id of the dossier that an attachment belongs to, if it belongs to any. Empty for an unknown commitment. */
     public record DossierOf(Hash commitment) implements Query<Optional<Hash>> {}
 
-    /** A version; the current one for the number 0. */
+    /** Returns a version's status; number 0 selects the current version. */
     public record StatusOf(VersionId version) implements Query<Optional<VersionStatus>> {}
 
     /** Returns the current status of the versions affected by the changes after the given one. */
     public record ChangesAfter(Numbered change) implements Query<List<VersionStatus>> {}
 
-    /** The version that one change is about. */
+    /** Returns the version that a change affects. */
     public record ChangeOf(Numbered change) implements Query<Optional<VersionStatus>> {}
 
     /** The counters of an organisation. */
@@ -301,7 +301,7 @@ public final class DossierContract extends RecordContract {
     /** There is no such draft, or it is adopted, discarded or erased. */
     public record NoDraft() implements Reason {}
 
-    /** Another process has filed since the service checked its unique values. */
+    /** Another process has filed a version since the service checked its uniqueness constraints. */
     public record IndexBehind() implements Reason {}
 
     /** The token has been used. */

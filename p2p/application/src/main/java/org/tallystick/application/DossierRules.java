@@ -87,7 +87,7 @@ record DossierRules(
         return id.number();
     }
 
-    /** A version that is filed while an erasure waits, or that revises an erased one, would outlive a complete receipt. */
+    /** A version filed while an erasure is pending, or revising an erased version, would survive a complete erasure receipt. */
     private void requireNext(CallContext context, DossierId dossier, DossierHead head, int base) throws ContractRevert {
         Optional<Registration> current = liveEntry(context, new VersionId(dossier, head.current()));
         Optional<Registration> last =
@@ -114,7 +114,7 @@ record DossierRules(
                 .filter(entry -> entry.erasure().isEmpty());
     }
 
-    /** The subject of a shared attachment does not name its dossier, so a table does. One attachment has one dossier. */
+    /** A shared attachment's subject does not identify its dossier, so a table maps each attachment to its single dossier. */
     private Hash idOf(Shelved shelved, CallContext context) throws ContractRevert {
         Deposit deposit = shelved.sheet().deposit();
         if (shelved instanceof AsShared shared) {

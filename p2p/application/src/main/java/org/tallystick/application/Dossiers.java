@@ -43,14 +43,14 @@ public interface Dossiers {
     /**
      * A version of a dossier.
      *
-     * @param id of the dossier
-     * @param number counts its versions from 1, drafts included
-     * @param commitment of the attachment
+     * @param id the dossier id
+     * @param number the version number, starting at 1 and including drafts
+     * @param commitment the attachment's commitment
      * @param at when it was filed
-     * @param hasFile whether {@link Dossiers#file} has bytes
+     * @param hasFile whether {@link Dossiers#file} has content
      */
     record Version<T>(Hash id, int number, Hash commitment, Instant at, Stage stage, boolean hasFile, T value) {
-        /** The next version after this one, which must still be current when that is filed. It has no file and no receiver. */
+        /** Creates the next version, with no file and no receiver. This version must still be current when the new one is filed. */
         public <N extends Record> Edit<N> revise(N next) {
             return new Edit<>(id, number, next, Bytes.EMPTY, Optional.empty());
         }
@@ -65,10 +65,10 @@ public interface Dossiers {
     /**
      * A version to file.
      *
-     * @param base the number of the current version; 0 if there must be none
-     * @param value of a kind that the application keeps; at most 32 KiB as JSON
-     * @param file such as a photo; or empty
-     * @param receiver the other organisation that reads this version
+     * @param base the current version number; 0 if there must be no current version
+     * @param value a record of a kind registered by the application; at most 32 KiB as JSON
+     * @param file a file such as a photo, or empty
+     * @param receiver the other organisation that can read this version
      */
     record Edit<T extends Record>(Hash id, int base, T value, Bytes file, Optional<String> receiver) {
         /** The first version of a dossier with a random id. */
@@ -109,7 +109,7 @@ public interface Dossiers {
      * @param values extracts the indexed values; must be a pure function
      */
     record Index<T>(Class<T> type, String name, boolean isUnique, Function<T, Collection<?>> values) {
-        /** An index in which dossiers may share a value. */
+        /** Creates a non-unique index. */
         public static <T> Index<T> of(Class<T> type, String name, Function<T, Collection<?>> values) {
             return new Index<>(type, name, false, values);
         }
@@ -202,7 +202,7 @@ public interface Dossiers {
         return find(id, kind).orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
-    /** A version by its number, from 1, in any stage. */
+    /** Returns a version in any stage by its number, starting at 1. */
     <T> Optional<Version<T>> version(Hash id, int number, Class<T> kind);
 
     /** The last version that was filed, if it is a draft. */
@@ -215,9 +215,9 @@ public interface Dossiers {
     Bytes file(Version<?> version);
 
     /**
-     * All current versions that have a value, in the order in which they were filed.
+     * Returns all current versions with the given index value, in filing order.
      *
-     * @throws IllegalStateException if they are more than {@link #MAX_PAGE}; page through such a value
+     * @throws IllegalStateException if there are more than {@link #MAX_PAGE}; use pagination for such values
      */
     <T> List<Version<T>> lookup(Index<T> index, Object value);
 
@@ -229,16 +229,16 @@ public interface Dossiers {
      */
     <T> List<Version<T>> lookupAll(Index<T> index, Collection<?> values);
 
-    /** A page of the current versions that have a value, after a position; the first is 0. */
+    /** Returns a page of the current versions with the given index value, after a position; pass 0 for the first page. */
     <T> Page<T> lookup(Index<T> index, Object value, long after, int max);
 
-    /** A page of all current versions of one kind, after a position; the first is 0. */
+    /** Returns a page of the current versions of one kind, after a position; pass 0 for the first page. */
     <T extends Record> Page<T> all(Class<T> kind, long after, int max);
 
     /** Returns a page of current versions before a position, newest first; 0 starts with the newest. */
     <T extends Record> Page<T> newest(Class<T> kind, long before, int max);
 
-    /** A page of the drafts of one kind, after a position; the first is 0. */
+    /** Returns a page of the drafts of one kind, after a position; pass 0 for the first page. */
     <T extends Record> Page<T> drafts(Class<T> kind, long after, int max);
 
     /**

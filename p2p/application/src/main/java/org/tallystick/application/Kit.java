@@ -18,7 +18,7 @@ import org.tallystick.model.Hash;
  * started.
  */
 public interface Kit {
-    /** The organisation that runs this node: the scope of its staff's roles, and the owner of all that its service files. */
+    /** The organisation that runs this node: the scope of its staff's roles, and the owner of everything its service files. */
     String organisation();
 
     /** The organisation whose dossiers, orders and journal this node shows. Its own, unless it audits another. */
@@ -51,7 +51,10 @@ public interface Kit {
      */
     boolean isSigned(Signed<?> signed, Class<? extends Call<?>> call);
 
-    /** A secret for one use, derived from the service's key, or from {@link Application#FIRST_SERVICE_KEY} if set; see {@link Secrets}. */
+    /**
+     * A purpose-specific secret, derived from the service's key, or from {@link Application#FIRST_SERVICE_KEY} if set; see
+     * {@link Secrets}.
+     */
     Hash secret(String use);
 
     /** The dossiers of the {@link #responsible()} organisation. */

@@ -52,7 +52,7 @@ public final class KitOperations {
      * The body of a write.
      *
      * @param body the operation's JSON
-     * @param salt random; it keeps the ledger's hash of the body from being guessed
+     * @param salt random; prevents guessing the body from its on-chain hash
      * @param number random; with the key it identifies the request
      * @param validUntil at most ten minutes ahead
      * @param signatures over the {@link Intent}
@@ -97,7 +97,7 @@ public final class KitOperations {
             Optional<Instant> until,
             Optional<Hash> before)
             implements Read<OrderPage> {
-        /** The first page of all orders, or of those that have not ended. */
+        /** Requests the first page of all orders, or of open orders only. */
         public static ListOrders first(boolean onlyOpen) {
             Optional<Boolean> open = onlyOpen ? Optional.of(true) : Optional.empty();
             return new ListOrders(
@@ -139,18 +139,18 @@ public final class KitOperations {
             Map<String, Integer> changedFields,
             List<Note> notes) {}
 
-    /** How often an order makes one call, and the sums of its amounts. */
+    /** The number of times an order makes a given call, and the totals of its amounts. */
     public record CallTotal(String contract, String name, int count, List<AmountSum> sums) {}
 
-    /** The sum of a field in one unit, as a whole number in decimal; the unit is empty if the contract gives none. */
+    /** The total of a field in one unit, as a decimal integer; the unit is empty if the contract declares none. */
     public record AmountSum(String field, String unit, String sum) {}
 
     /**
-     * Steps of an order in their sequence, from an index.
+     * Lists an order's steps in sequence, starting at an index.
      *
-     * @param call only those that make a call with this name
-     * @param field only those that change this one of {@link OrderView#changedFields}
-     * @param failed only those that have reverted, if true
+     * @param call selects steps that make a call with this name
+     * @param field selects steps that change this entry of {@link OrderView#changedFields}
+     * @param failed if true, selects steps that reverted
      */
     public record ShowSteps(
             Hash order, int from, Optional<String> call, Optional<String> field, Optional<Boolean> failed)
@@ -168,11 +168,11 @@ public final class KitOperations {
     public record StepView(int index, List<CallView> calls, boolean hasRun, Optional<FailureView> failure) {}
 
     /**
-     * A call of a step.
+     * A call within a step.
      *
      * @param name empty if no schema describes the bytes
-     * @param value as the gateway writes it
-     * @param change if it adopts a draft
+     * @param value the call as serialized by the gateway
+     * @param change present if the call adopts a draft
      */
     public record CallView(
             String contract, Bytes call, String name, Optional<Object> value, Optional<VersionChange> change) {}
@@ -180,7 +180,7 @@ public final class KitOperations {
     /** Why a step reverted: the index of the call, and the contract's reason with its message by language. */
     public record FailureView(int call, String reason, Map<String, String> text) {}
 
-    /** The bytes of an order's steps from an index, for a client that computes their hash. A page has about 1 MiB of them. */
+    /** Returns an order's encoded steps from an index, so that a client can compute their hash. A page holds about 1 MiB. */
     public record OrderCalls(Hash order, int from) implements Read<CallPage> {}
 
     /** A page of encoded steps, with the start index of the next page. */
@@ -240,7 +240,7 @@ public final class KitOperations {
             int dossierCount,
             List<TouchView> dossiers) {}
 
-    /** A dossier that was given a version, or only seen if that is 0. */
+    /** A dossier and the version filed for it; version 0 means that it was only read. */
     public record TouchView(Hash id, int version) {}
 
     /** Requests the diff between a version and its predecessor. */
@@ -257,10 +257,10 @@ public final class KitOperations {
     }
 
     /**
-     * How a version differs from the one that it replaces. If that is erased, all fields count as new.
+     * The differences between a version and the one it replaces. If the replaced version is erased, all fields count as new.
      *
-     * @param title the first searchable text of the kind, such as a name
-     * @param order that has adopted it
+     * @param title the kind's first searchable text, such as a name
+     * @param order the order that adopted the version
      */
     public record VersionChange(
             Hash dossier,

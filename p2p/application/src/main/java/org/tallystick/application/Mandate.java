@@ -93,7 +93,8 @@ public final class Mandate {
     }
 
     /**
-     * The node of the organisation whose name an option has: its validator, or else the first node that it has admitted. May block.
+     * Returns the node of the organisation specified by an option: its validator, or else the first node that it admitted. May
+     * block.
      *
      * @throws org.tallystick.node.SettingException if there is none
      */
@@ -132,7 +133,10 @@ public final class Mandate {
         return this;
     }
 
-    /** Admits the office of a staff role, and gives it some roles. It always gets {@code controller}, to adopt and to erase. */
+    /**
+     * Admits the office of a staff role and grants it the given roles. It always gets {@code controller}, for adopting and
+     * erasing.
+     */
     public Mandate office(String staffRole, String... roles) {
         return office(new ApprovalsContract.Office(staffRole, organisation), roles);
     }
@@ -190,14 +194,14 @@ public final class Mandate {
         return this;
     }
 
-    /** Gives the {@linkplain #office(String, String...) office} of a staff role a further role, up to an amount. */
+    /** Grants the {@linkplain #office(String, String...) office} of a staff role an additional role with an amount limit. */
     public Mandate officeRole(String staffRole, String role, Amount upTo) {
         AccountId office = new ApprovalsContract.Office(staffRole, organisation).account();
         grants.add(new Grant(new Holder(role, office, organisation), new Terms(Optional.empty(), upTo)));
         return this;
     }
 
-    /** Admits a further account of the organisation, and gives it some roles in the organisation's scope. */
+    /** Admits an additional account of the organisation and grants it the given roles in the organisation's scope. */
     public Mandate account(AccountId account, String... roles) {
         if (hasMembers) {
             grants.add(new AdmitAccount(organisation, account));

@@ -26,8 +26,8 @@ public interface Operations {
     <R, O extends Operation.Read<R>> void read(Class<O> type, Access access, Handler<O, Request, R> handler);
 
     /**
-     * Registers a read that waits for something, and holds no thread meanwhile: a long poll. The handler must complete its future
-     * within the gateway's timeout, and bound how many it keeps. The {@link Request} ends when the handler returns.
+     * Registers a long-poll read, which waits without holding a thread. The handler must complete its future within the
+     * gateway's timeout, and limit its number of pending futures. The {@link Request} ends when the handler returns.
      */
     <R, O extends Operation.Read<R>> void readLater(
             Class<O> type, Access access, Handler<O, Request, CompletableFuture<R>> handler);

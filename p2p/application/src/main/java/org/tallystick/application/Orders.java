@@ -50,9 +50,9 @@ public interface Orders {
 
     /** The status of an order. */
     enum Standing {
-        /** Its preparer has not signed. */
+        /** Not yet signed by its preparer. */
         DRAFT,
-        /** It waits for a second person. */
+        /** Awaiting approval by a second person. */
         PREPARED,
         /** The service is executing it. */
         APPROVED,
@@ -63,7 +63,7 @@ public interface Orders {
         /** Expired, possibly after partial execution. */
         EXPIRED;
 
-        /** Whether no step will run any more. */
+        /** Whether this state is terminal, so no further steps will run. */
         public boolean hasEnded() {
             return this == DONE || this == REJECTED || this == EXPIRED;
         }
@@ -120,10 +120,10 @@ public interface Orders {
         /** Returns the calls of one type that have taken effect. */
         <C extends Call<?>> List<C> executedCalls(Class<C> type);
 
-        /** The drafts of one kind that it adopts; without those that are erased, or that this node may not read. */
+        /** The drafts of one kind that the order adopts, excluding those that are erased or that this node may not read. */
         <T> List<Adoption<T>> adoptions(Class<T> kind);
 
-        /** The ids of the dossiers of which it erases a version. */
+        /** The ids of the dossiers in which the order erases a version. */
         List<Hash> erasures();
     }
 
@@ -175,6 +175,6 @@ public interface Orders {
     /** Returns the on-chain state of an order or draft, even if its calls are unknown. Needs no database. */
     Optional<Summary> summary(Hash order);
 
-    /** The orders of a kind that are signed and have not ended. Needs no database. */
+    /** Returns the signed, unfinished orders of a kind. Needs no database. */
     List<Content> open(OrderKind kind);
 }

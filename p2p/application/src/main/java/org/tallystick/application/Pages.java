@@ -42,7 +42,8 @@ public final class Pages {
     }
 
     /**
-     * The files that {@link #beside} finds, without the kit's, under a folder of their own: for the modules of a library.
+     * Returns the files that {@link #beside} finds, excluding the kit's, in a separate folder. Intended for a library's
+     * modules.
      *
      * @param folder such as {@code ballot}
      */
@@ -74,7 +75,7 @@ public final class Pages {
         }
     }
 
-    /** Only this constructor keeps the handler of a URL, which a jar within a jar needs. */
+    /** Only this constructor preserves the URL's handler, which nested jars need. */
     @SuppressWarnings("deprecation")
     private static URL resolve(URL file, String name) throws IOException {
         return new URL(file, name);

@@ -21,7 +21,7 @@ public final class PrintedCode {
     private static final int LENGTH = 20;
     private static final int RANDOM_CHARACTERS = 18;
 
-    /** x^5 + x^2 + 1, which makes the characters a field in which the powers of x differ for 31 places. */
+    /** x^5 + x^2 + 1, which makes the characters a finite field in which the powers of x are distinct for 31 positions. */
     private static final int FIELD_POLYNOMIAL = 0b100101;
 
     private final String text;
@@ -30,7 +30,7 @@ public final class PrintedCode {
         this.text = text;
     }
 
-    /** A new code that cannot be guessed; the kind is as for {@link #of}. */
+    /** Generates an unguessable code; see {@link #of} for the kind. */
     public static PrintedCode random(char kind) {
         byte[] secret = new byte[Hash.SIZE];
         JdkProvider.random().nextBytes(secret);
@@ -82,7 +82,7 @@ public final class PrintedCode {
         return text.charAt(0);
     }
 
-    /** The 20 characters. They are the secret. */
+    /** Returns the code's 20 characters, which are secret. */
     public String text() {
         return text;
     }

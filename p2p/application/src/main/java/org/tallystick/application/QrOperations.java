@@ -12,22 +12,22 @@ import org.tallystick.model.MaxItems;
  * does not store it. Both cost milliseconds of CPU time, so the application controls who may call them.
  */
 public final class QrOperations {
-    /** All texts of one request have at most this many characters together. */
+    /** The maximum total number of characters per request. */
     private static final int MAX_CHARACTERS = 10_000;
 
-    /** Draws texts of 1 to 1,000 printable characters of ASCII; at most 10,000 together. */
+    /** Renders QR codes for strings of 1 to 1,000 printable ASCII characters; at most 10,000 characters in total. */
     public record DrawQrCodes(@MaxItems(100) List<String> texts) implements Operation.Read<List<QrDrawing>> {
-        /** Without the texts, which may be secrets. */
+        /** Omits the texts, which may be secret. */
         @Override
         public String toString() {
             return texts.size() + " QR codes";
         }
     }
 
-    /** The modules on each side, with the quiet zone, and the dark ones as SVG path data. */
+    /** The number of modules per side, including the quiet zone, and the dark modules as SVG path data. */
     public record QrDrawing(int size, String path) {}
 
-    /** Reads a code in 640 by 640 grey values, packed with gzip. */
+    /** Decodes a QR code from a gzip-compressed 640 by 640 greyscale frame. */
     public record ReadQrCode(Blob frame) implements Operation.Read<Optional<String>> {}
 
     private QrOperations() {}
@@ -35,8 +35,9 @@ public final class QrOperations {
     /**
      * Registers both operations.
      *
-     * @param drawers who show or print codes
-     * @param scanners who read them; a browser that cannot do that itself sends about five frames a second while it scans
+     * @param drawers the callers that may display or print codes
+     * @param scanners the callers that may scan codes; a browser without native support sends about five frames per second
+     *     while scanning
      */
     public static void install(Operations operations, Access drawers, Access scanners) {
         operations.read(DrawQrCodes.class, drawers, (draw, request) -> draw(draw.texts()));

@@ -24,7 +24,8 @@ public final class Secrets {
     }
 
     /**
-     * Has a key sign a message that no other part of Tallystick accepts or shows. Blocks as the signer does.
+     * Derives the secrets by signing a message that no other part of Tallystick accepts or exposes. Blocks if the signer
+     * blocks.
      *
      * @throws IllegalArgumentException if two signatures of the message differ
      */

@@ -16,9 +16,9 @@ public final class UnreadableFileException extends Exception {
         BAD_XML,
         /** The file contains no bank statement, notification or report of the expected type. */
         OTHER_MESSAGE,
-        /** An element that the message must have is absent. */
+        /** A required element of the message is missing. */
         MISSING_ELEMENT,
-        /** An amount, date or code has an impossible value. */
+        /** An amount, date or code has an invalid value. */
         BAD_VALUE,
         /** A quotation mark in a CSV file is never closed. */
         OPEN_QUOTE,
@@ -28,7 +28,7 @@ public final class UnreadableFileException extends Exception {
         OPEN_DOCUMENT,
         /** A PDF file: ask for an export of the data. */
         PDF,
-        /** The file is neither text in columns nor a workbook. */
+        /** The file is neither delimited text nor a workbook. */
         NOT_A_LIST
     }
 

@@ -44,7 +44,7 @@ final class Club extends Application {
     record Locker(int number, String room, String holder) {
         static final ThreadLocal<Runnable> AT_NEXT_READ = ThreadLocal.withInitial(() -> () -> {});
 
-        /** While it is set, the record refuses that room, as a faulty release may. */
+        /** While set, the record rejects this room, simulating a faulty release. */
         static final AtomicReference<String> REJECTED_ROOM = new AtomicReference<>("");
 
         Locker {

@@ -65,7 +65,7 @@ class DossierIndexTest {
             Files.move(node, directory.resolve("lost"));
             Files.move(backup, node);
 
-            // The index does not see the new history begin, as when a node fetches that from its peers.
+            // The index misses the start of the new history, as when a node syncs it from its peers.
             fixture.database(place -> SqlProjection.embedded(directory.resolve("other database")))
                     .start(0);
             bram.approve(order);

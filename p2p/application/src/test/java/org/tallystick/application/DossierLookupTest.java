@@ -59,7 +59,7 @@ class DossierLookupTest {
         assertFinds(1, "attic", dossiers -> dossiers.lookup(Club.BY_ROOM, "hall"));
     }
 
-    /** Has all lockers move from the hall to a room, just when a query has read its first. */
+    /** Moves all lockers from the hall to a room right after a query has read its first result. */
     private static void assertFinds(int count, String room, Function<Dossiers, List<Version<Locker>>> query) {
         CLUB.asTask((kit, clerk) -> {
             revise(clerk, "hall");

@@ -101,7 +101,7 @@ public final class KitFixture implements AutoCloseable {
         return this;
     }
 
-    /** Has an empty node begin with a snapshot, however short the ledger is, from the next start on. */
+    /** Makes an empty node bootstrap from a snapshot, however short the chain; takes effect on the next start. */
     public KitFixture withSnapshots() {
         snapshotAbove = 1;
         return this;

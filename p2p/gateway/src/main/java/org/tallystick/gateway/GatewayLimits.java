@@ -20,9 +20,9 @@ public record GatewayLimits(int connections, int workMillis, Duration timeout) {
     private static final long MIN_TIMEOUT_MILLIS = 100;
 
     /**
-     * Checks the bounds.
+     * Validates the limits.
      *
-     * @throws IllegalArgumentException for fewer than 2 connections, no work, or a timeout below 100 ms
+     * @throws IllegalArgumentException for fewer than 2 connections, a non-positive work budget, or a timeout below 100 ms
      */
     public GatewayLimits {
         if (connections < MIN_CONNECTIONS || workMillis < 1 || timeout.toMillis() < MIN_TIMEOUT_MILLIS) {

@@ -42,7 +42,7 @@ import org.tallystick.model.LedgerException;
  * thread-safe.
  */
 public final class HttpGateway implements LedgerService {
-    /** The role of readers in the contract {@code access}. Its scope is as in {@link #publicScope}. */
+    /** The reader role in the {@code access} contract. For its scope, see {@link #publicScope}. */
     public static final String ROLE = "reader";
 
     // Exactly one of these two is present.
@@ -91,7 +91,7 @@ public final class HttpGateway implements LedgerService {
         return new HttpGateway(Optional.empty(), Optional.of(port), LedgerAddresses.checkedName(name));
     }
 
-    /** Serves HTTPS with the certificate of a context. Renewing it, and watching its expiry, is then up to the host. */
+    /** Serves HTTPS with the given context's certificate. The host is responsible for renewing it and monitoring its expiry. */
     public HttpGateway tls(SSLContext context) {
         return configurePort(port -> port.tls(context));
     }
@@ -118,13 +118,14 @@ public final class HttpGateway implements LedgerService {
     }
 
     /**
-     * Adds an address under which clients reach the gateway, such as {@code https://ledger.example.org}, or with a path prefix
-     * {@code https://example.org/ledger}. Requests for other hosts are rejected. A proxy may remove the prefix or leave it.
+     * Adds a URL at which clients reach the gateway, such as {@code https://ledger.example.org} or, with a path prefix,
+     * {@code https://example.org/ledger}. Requests for other hosts are rejected. A proxy may strip or preserve the prefix.
      *
-     * <p>On a shared port it needs a host that neither the port nor another ledger has, or the start fails. Every client can tell
-     * that the port has this host, and other processes do not forward requests for it.
+     * <p>On a shared port, startup fails if the port or another ledger already uses the host. Any client can detect that the
+     * port serves this host, and other processes do not forward requests for it.
      *
-     * @throws IllegalArgumentException when it has a query or a user, or a prefix that is a path of the gateway, such as {@code /v1}
+     * @throws IllegalArgumentException if the URL has a query, user info, or a prefix that is a gateway path, such as
+     *     {@code /v1}
      */
     public HttpGateway address(URI value) {
         return configure(() -> {
@@ -243,7 +244,7 @@ public final class HttpGateway implements LedgerService {
                 () -> new IllegalStateException("the gateway has not been started; pass it to LedgerBuilder.service"));
     }
 
-    /** Whether it is set up for this machine alone: it listens on loopback, has no other address, and trusts no proxy. */
+    /** Whether the gateway is local-only: it listens on loopback, has no other address, and trusts no proxy. */
     public boolean isLocal() {
         boolean isPortLocal = ownPort.isPresent()
                 ? ownPort.get().isLocal()

@@ -60,7 +60,7 @@ public final class HttpPort implements AutoCloseable {
         return shared.uri();
     }
 
-    /** The address of the socket, with its real port. */
+    /** Returns the socket's bound address, with the actual port. */
     public InetSocketAddress listenAddress() {
         return shared.listenAddress();
     }
@@ -114,7 +114,10 @@ public final class HttpPort implements AutoCloseable {
             this.port = port;
         }
 
-        /** As {@link HttpGateway#tls(SSLContext)}. With a {@link #placement} its trust managers check the other processes. */
+        /**
+         * Like {@link HttpGateway#tls(SSLContext)}. With a {@link #placement}, the context's trust managers verify the other
+         * processes.
+         */
         public Builder tls(SSLContext context) {
             Objects.requireNonNull(context, "context");
             tls = Optional.of(() -> context);
@@ -122,13 +125,13 @@ public final class HttpPort implements AutoCloseable {
             return this;
         }
 
-        /** As {@link HttpGateway#tls(Path, char[])}. */
+        /** See {@link HttpGateway#tls(Path, char[])}. */
         public Builder tls(Path keyStore, char[] password) {
             char[] copy = password.clone();
             return tls(keyStore, () -> copy);
         }
 
-        /** As {@link HttpGateway#tls(Path, Supplier)}. */
+        /** See {@link HttpGateway#tls(Path, Supplier)}. */
         public Builder tls(Path keyStore, Supplier<char[]> password) {
             GatewayCertificate opened = GatewayCertificate.open(keyStore, password, SystemRuntime.CLOCK);
             tls = Optional.of(opened);
@@ -137,9 +140,9 @@ public final class HttpPort implements AutoCloseable {
         }
 
         /**
-         * Adds an address below which clients reach each ledger as {@code /ledgers/NAME/}. It may have a path prefix.
+         * Adds a base URL under which clients reach each ledger at {@code /ledgers/NAME/}. It may have a path prefix.
          *
-         * @throws IllegalArgumentException as {@link HttpGateway#address}
+         * @throws IllegalArgumentException see {@link HttpGateway#address}
          */
         public Builder address(URI value) {
             addresses.add(WebOrigins.normalize(value));
@@ -158,7 +161,7 @@ public final class HttpPort implements AutoCloseable {
             return this;
         }
 
-        /** As {@link HttpGateway#trustedProxy}. With a {@link #placement} the other processes are such proxies. */
+        /** Like {@link HttpGateway#trustedProxy}. With a {@link #placement}, the other processes act as such proxies. */
         public Builder trustedProxy(String range) {
             proxies.add(TrustedProxies.AddressRange.parse(range));
             return this;

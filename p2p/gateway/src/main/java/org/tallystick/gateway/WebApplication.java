@@ -44,7 +44,7 @@ public interface WebApplication {
      *     and an address, or an organisation and an account. An address is personal data: do not store or log it
      */
     record SignedInCaller(AccountId account, List<String> origin) {
-        /** Copies the names, and rejects a list without any. */
+        /** Copies the names, and rejects an empty list. */
         public SignedInCaller {
             origin = List.copyOf(origin);
             if (origin.isEmpty()) {

@@ -22,7 +22,7 @@ import { language } from './words.js';
 
 const TICK_MILLIS = 1_000;
 
-/** Health changes without blocks, so the page also refreshes when none come. */
+/** Health can change without new blocks, so the explorer also refreshes when idle. */
 const TICKS_BETWEEN_IDLE_REFRESHES = 5;
 
 /** The SQL projection lags slightly behind each block, so a single refresh would be too early. */
@@ -35,11 +35,11 @@ const RETRY_MILLIS = 3_000;
 /** @type {LedgerError | null} why the page cannot show the ledger */
 let obstacle = null;
 
-/** Aborts when the page connects again. */
+/** Aborted when the explorer reconnects. */
 let connection = new AbortController();
 
 /**
- * Calls a listener for each block, and for each change of the connection. Connects again if the stream ends.
+ * Calls a listener on each block and connection state change. Reconnects if the stream ends.
  * @param {Client} client
  * @param {AbortSignal} signal
  * @param {() => void} onChange
@@ -66,7 +66,7 @@ async function watchBlocks(client, signal, onChange) {
 }
 
 /**
- * Refreshes the screen each second while blocks come, and less often otherwise.
+ * Refreshes the screen every second while blocks are arriving, and less often otherwise.
  * @param {Client} client
  * @param {AbortSignal} signal
  */
@@ -103,7 +103,7 @@ function connectWith(key) {
   });
 }
 
-/** Connects with the key of a sign-in, or else this browser's, to the ledger that this browser first saw at this address. */
+/** Connects to the ledger first seen at this address, using the sign-in key or else this browser's key. */
 async function openSession() {
   if (!hasStorage()) {
     throw new LedgerError('NO_STORAGE', 'the page keeps its key and what it trusts in the browser');
@@ -119,7 +119,7 @@ async function openSession() {
 }
 
 /**
- * Connects and draws the page. After a failure it tries again until the page connects for another reason.
+ * Connects and renders the explorer. Retries on failure until something else triggers a reconnect.
  * @param {{isRetry?: boolean}} [options] a retry that fails in the same way leaves the page as it is
  */
 async function start({ isRetry = false } = {}) {
@@ -132,7 +132,7 @@ async function start({ isRetry = false } = {}) {
     obstacle = null;
   } catch (error) {
     obstacle = /** @type {LedgerError} */ (error);
-    showConnection(true); // the screen explains the obstacle, so the banner need not
+    showConnection(true); // the screen explains the error, so no banner is needed
     setTimeout(() => signal.aborted || start({ isRetry: true }), RETRY_MILLIS);
   }
   if (isRetry && obstacle?.reason === reasonBefore) {

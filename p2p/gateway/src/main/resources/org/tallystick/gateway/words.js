@@ -2,7 +2,7 @@
 
 const browserLanguage = navigator.language.startsWith('nl') ? 'nl' : 'en';
 
-/** A browser that blocks storage throws here, and the page must still be able to say so. */
+/** Storage access throws if the browser blocks it, and the UI must still be able to report that. */
 function chosenLanguage() {
   try {
     return ['en', 'nl'].includes(localStorage.language) ? localStorage.language : undefined;
@@ -12,7 +12,7 @@ function chosenLanguage() {
 }
 
 /**
- * The language that the reader has chosen, or else that of the browser. A change needs a reload.
+ * The user's chosen language, or else the browser's. Changing it requires a reload.
  * @type {'en' | 'nl'}
  */
 export const language = chosenLanguage() ?? browserLanguage;

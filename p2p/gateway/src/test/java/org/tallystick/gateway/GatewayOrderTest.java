@@ -32,7 +32,7 @@ import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult;
 import tools.jackson.databind.JsonNode;
 
-/** Orders on a real node: how they are sent, and what documents and proofs say of their steps. */
+/** Tests orders on a real node: submission, and how documents and proofs report their steps. */
 @Tag("slow")
 class GatewayOrderTest extends GatewayFixture {
     private static final Call<?> ISSUE = new TokenContract.Issue("EUR", Town.id(Town.FAMILY), Amount.of(1));

@@ -39,7 +39,7 @@ abstract class DataSourceView implements DataSource {
         return database.getParentLogger();
     }
 
-    /** Never hands out the other data source. */
+    /** Never exposes the underlying data source. */
     @Override
     public <T> T unwrap(Class<T> type) throws SQLException {
         if (!isWrapperFor(type)) {

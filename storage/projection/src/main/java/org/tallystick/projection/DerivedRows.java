@@ -16,13 +16,13 @@ import org.tallystick.projection.SqlPosition.Mark;
  * passed the guard, and then deletes the rows. Not thread-safe; bound to one connection.
  */
 final class DerivedRows {
-    /** The id of the table that says which attachments are erased. */
+    /** The id of the table that records which attachments are erased. */
     static final String ATTACHMENTS = "attachments/entries";
 
     /** Sentinel height below all blocks. */
     private static final long NO_HEIGHT = -1;
 
-    /** A sweep repeats all erasures, and so repairs what was done to the host's tables or their guards meanwhile. */
+    /** A sweep reapplies all erasures, repairing any intervening changes to the application's tables or their guards. */
     private static final int RUNS_BETWEEN_SWEEPS = 60;
 
     private static final long POLL_MS = 20;
@@ -35,12 +35,12 @@ final class DerivedRows {
     private final LongConsumer pauseMillis;
     private final Set<String> awaitedWriters = new HashSet<>();
     private long awaitedFor =
-            NO_HEIGHT; // the height of the last erasure that the guard had when those writers were found
-    private Mark done = Mark.NONE; // the erasures up to here have been carried out
+            NO_HEIGHT; // height of the guard's latest erasure when those writers were found
+    private Mark done = Mark.NONE; // erasures up to this mark have been applied
     private Set<String> locations = Set.of();
     private int runsUntilSweep;
 
-    /** A column of the host's that has commitments in hexadecimal. */
+    /** An application column containing hex-encoded commitments. */
     record Reference(String table, String column) {
         String describe() {
             return "the table " + table + " (column " + column + ")";
@@ -55,7 +55,7 @@ final class DerivedRows {
         this.pauseMillis = pauseMillis;
     }
 
-    /** Guards those of the tables that exist, and commits. */
+    /** Installs guards on the tables that exist, and commits. */
     static void prepare(SqlSession sql, List<Reference> references) throws SQLException {
         for (Reference reference : references) {
             sql.beginBrief();
@@ -66,7 +66,7 @@ final class DerivedRows {
         }
     }
 
-    /** Guards the tables. Returns for each a description that fits no other table, in this database or another. */
+    /** Installs the guards. Returns a description of each table that is unique, even across databases. */
     private static Set<String> install(SqlSession sql, List<Reference> references) throws SQLException {
         sql.lockCatalog();
         if (!sql.exists(sql.prefixed(ErasureGuard.TABLE))) {
@@ -84,7 +84,7 @@ final class DerivedRows {
         return described;
     }
 
-    /** The tables in which the last successful {@link #eraseUpTo} has deleted. */
+    /** Returns the tables that the last successful {@link #eraseUpTo} deleted from. */
     Set<String> locations() {
         return locations;
     }
@@ -110,7 +110,7 @@ final class DerivedRows {
             done = Mark.NONE; // the node has lost blocks
         }
         runsUntilSweep--;
-        // The first run sweeps too, so a wrong name of a table shows before the first erasure.
+        // The first run also sweeps, so that a wrong table name is detected before the first erasure.
         boolean sweep = runsUntilSweep < 0 || !done.hasState();
         if (!sweep && mark.height() == done.height()) {
             return;
@@ -128,7 +128,7 @@ final class DerivedRows {
         }
     }
 
-    /** The node confirms a new erasure next, so no crash of the database may undo its steps. */
+    /** The node is about to confirm any new erasure, so its steps must survive a database crash. */
     private void commit(long newest) throws SQLException {
         if (newest == NO_HEIGHT) {
             sql.commit();
@@ -144,9 +144,9 @@ final class DerivedRows {
     }
 
     /**
-     * Takes the three steps for the erasures after a height.
+     * Runs the three steps for erasures after the given height.
      *
-     * @param newest the height of the last erasure that has not been carried out, or {@link #NO_HEIGHT}
+     * @param newest the height of the latest unapplied erasure, or {@link #NO_HEIGHT}
      */
     private void erase(SqlTable entries, long after, long newest) throws SQLException {
         Set<String> guarded = install(sql, references);
@@ -177,10 +177,11 @@ final class DerivedRows {
         }
     }
 
-    /** A query for the commitments that were erased after a height, each in lower and in upper case. */
+    /** Builds a query for the commitments erased after a height, in both lower and upper case. */
     private String commitmentsInBothCases(SqlTable entries, long after) {
         String commitment = commitmentIn(entries);
-        String collation = sql.isPostgres() ? " collate \"default\"" : ""; // so that the host's own applies
+        // so that the application's collation applies
+        String collation = sql.isPostgres() ? " collate \"default\"" : "";
         String ofErased = collation + erasedAfter(entries, after);
         return "select " + commitment + ofErased + " union all select upper(" + commitment + ")" + ofErased;
     }
@@ -229,7 +230,7 @@ final class DerivedRows {
         return writers;
     }
 
-    /** The end of a query, in which {@code e} ranges over the entries that were erased after a height. */
+    /** Builds the FROM and WHERE clauses that select, as {@code e}, the entries erased after a height. */
     private static String erasedAfter(SqlTable entries, long height) {
         return " from " + entries.name() + " e where e." + column(entries, "value.erasure")
                 + " is not null and e.block_height > " + height;

@@ -45,10 +45,10 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
     private static final String SCRIPT = "copy.sql";
     private static final String CHECKPOINT = "checkpoint";
 
-    /** Has one byte for each crash after which the file was copied. */
+    /** A file with one byte per crash that caused the database to be copied. */
     private static final String CRASHES = "crashes";
 
-    /** H2's file begins with a line of text, which has this from a close until the next write. */
+    /** Present in the text header of an H2 file from a clean close until the next write. */
     private static final String CLEAN_CLOSE_MARKER = ",clean:1,";
 
     private static final int HEADER_BYTES = 512;
@@ -58,7 +58,7 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
 
     private static final int MAX_FAILED_COPIES = 5;
 
-    /** H2 ignores this setting when it joins an open database, and otherwise rejects it before it touches the file. */
+    /** H2 ignores this setting when connecting to an open database, and otherwise rejects it before touching the file. */
     private static final String ONLY_IF_OPEN = ";FILE_LOCK=NEVER_OPEN";
 
     private final Path directory;
@@ -78,7 +78,7 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
             throw new IllegalArgumentException("H2 cannot use a path with ';': " + parent);
         }
         try {
-            OwnerOnlyFile.directory(own); // H2 makes its files by the umask
+            OwnerOnlyFile.directory(own); // H2's file permissions follow the umask
         } catch (IOException e) {
             throw new LedgerException("the directory " + own + " cannot be created: " + e, e);
         }
@@ -106,7 +106,7 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
         return checkpoint.follow(database.getConnection(user, password));
     }
 
-    /** Connects only if this process has the database open. The file must not be read then: POSIX would drop H2's lock on it. */
+    /** Connects only if this process has the database open. Reading the file in that state would release H2's POSIX lock. */
     private Optional<Connection> join(String user, String password) throws SQLException {
         try {
             return Optional.of(sourceOf(directory.resolve(NAME), ONLY_IF_OPEN).getConnection(user, password));
@@ -152,7 +152,7 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
     private static DataSource sourceOf(Path name, String settings) {
         JdbcDataSource h2 = new JdbcDataSource();
         boolean isCopy = name.endsWith(COPY); // synced once, before it replaces the file
-        // It survives interrupts, and has no shutdown hook.
+        // This configuration survives interrupts and has no shutdown hook.
         String path = "retry:" + name;
         h2.setURL("jdbc:h2:" + (isCopy ? path : H2WriteOrder.nameOf(path)) + ";DB_CLOSE_ON_EXIT=FALSE" + settings);
         return h2;
@@ -165,7 +165,7 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
     private synchronized Void repairIfCrashed(boolean isStart) throws IOException {
         if (Files.notExists(file()) || wasClosed()) {
             checkpoint.clear();
-            removeTemporaryFiles(); // a copying may have been killed after its last step
+            removeTemporaryFiles(); // a copy may have been killed after its last step
         } else if (mayBeTorn()) {
             if (!isStart) {
                 requireAnotherAttempt();
@@ -177,7 +177,7 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
                     checkpoint.clear();
                     crashes.write(ByteBuffer.wrap(new byte[] {'\n'}));
                     crashes.force(/* metaData= */ true);
-                    failedCopies++; // until it has succeeded
+                    failedCopies++; // counts as failed until it succeeds
                     replaceByCopy();
                     failedCopies = 0;
                 }
@@ -186,7 +186,7 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
         return null;
     }
 
-    /** While the node runs, a copy must not fill the disk of its ledger, nor be repeated with each connection. */
+    /** While the node is running, a copy must not fill the ledger's disk or be retried on every connection. */
     private void requireAnotherAttempt() throws IOException {
         if (failedCopies >= MAX_FAILED_COPIES) {
             throw new IOException(failedCopies + " copies have failed; the next start tries again");
@@ -205,7 +205,10 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
         return wasLeftOpen() && !checkpoint.isLastVersionOf(file());
     }
 
-    /** Whether the file is neither closed nor in use. Only a file without the mark is locked, so no opening is disturbed. */
+    /**
+     * Whether the file is neither cleanly closed nor in use. Locks it only if the marker is missing, so as not to disturb an
+     * open.
+     */
     private boolean wasLeftOpen() throws IOException {
         try (FileChannel channel = FileChannel.open(file(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             boolean isBeingMade = channel.size() == 0;
@@ -247,7 +250,7 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
             try {
                 executeWithScript(old, "script to ?");
             } finally {
-                statement.execute("shutdown immediately"); // a close would set the mark
+                statement.execute("shutdown immediately"); // a normal close would write the clean-close marker
             }
         }
     }
@@ -257,7 +260,7 @@ final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
                 Statement statement = copy.createStatement()) {
             H2Heap.limitRows(copy); // until this connection closes the database
             executeWithScript(copy, "runscript from ?");
-            statement.execute("checkpoint sync"); // a close would only log that the disk is full
+            statement.execute("checkpoint sync"); // closing would only log a disk-full error
         }
     }
 

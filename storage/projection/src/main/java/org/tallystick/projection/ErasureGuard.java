@@ -15,16 +15,16 @@ interface ErasureGuard {
     /** The table of erased commitments, without the prefix. */
     String TABLE = "erased";
 
-    /** The message of a rejection. Its SQL state is that of a check constraint. */
+    /** The rejection message. The SQL state is that of a check constraint violation. */
     String REJECTION = "the attachment has been erased, so no row may be derived from it";
 
-    /** In {@link #openWriters}: a transaction that awaits its commit in two phases, and no longer has its earlier id. */
+    /** Used in {@link #openWriters} for a transaction prepared for two-phase commit, which no longer has its original id. */
     String PREPARED = "prepared";
 
     /** The size of {@link #newId}. */
     int ID_BYTES = 8;
 
-    /** The guard for the database of a session. */
+    /** Returns the guard for a session's database. */
     static ErasureGuard of(SqlSession sql) {
         return sql.isPostgres() ? new PostgresErasureGuard(sql) : new H2ErasureGuard(sql);
     }
@@ -35,12 +35,12 @@ interface ErasureGuard {
     }
 
     /**
-     * Creates the trigger unless the table has it.
+     * Creates the trigger if it does not exist.
      *
-     * @return a text that differs for any other table, also one that has replaced this one
+     * @return an identifier that distinguishes this table from all others, including one that replaces it
      */
     String install(Reference reference) throws SQLException;
 
-    /** Identifies the open transactions that may have written into the table. Takes no lock, so the host never waits. */
+    /** Identifies open transactions that may have written to the table. Takes no lock, so it never blocks the application. */
     List<String> openWriters(Reference reference) throws SQLException;
 }

@@ -36,14 +36,14 @@ final class H2Checkpoint {
     private static final int WRITE_DELAY_MS = 2_000;
 
     private final Path markerFile;
-    private volatile Store store; // of the last connection; null before the first
+    private volatile Store store; // from the latest connection; null before the first
     private volatile long recordedVersion = NO_VERSION;
 
     H2Checkpoint(Path markerFile) {
         this.markerFile = markerFile;
     }
 
-    /** Makes checkpoints go to the database of a connection. */
+    /** Directs subsequent checkpoints to this connection's database. */
     Connection follow(Connection connection) throws SQLException {
         if (connection.unwrap(JdbcConnection.class).getSession() instanceof SessionLocal session) {
             Store open = session.getDatabase().getStore();
@@ -67,7 +67,7 @@ final class H2Checkpoint {
             return;
         }
         try {
-            if (open.getMvStore().getAutoCommitDelay() != WRITE_DELAY_MS) { // the host has set another
+            if (open.getMvStore().getAutoCommitDelay() != WRITE_DELAY_MS) { // the application has changed it
                 configure(open.getMvStore());
             }
             saveUntilConsistent(open);
@@ -91,7 +91,7 @@ final class H2Checkpoint {
         }
     }
 
-    /** A save would then only spoil the last checkpoint. */
+    /** Saving during a write would only invalidate the last checkpoint. */
     private static boolean isBeingWritten(Store open) {
         return open.getTransactionStore().getOpenTransactions().stream().anyMatch(Transaction::hasChanges);
     }
@@ -102,7 +102,7 @@ final class H2Checkpoint {
                 .anyMatch(maps::hasData);
     }
 
-    /** Whether a file that no process has open ends with the noted version. Does not change it. */
+    /** Whether a file ends with the recorded version. No process may have the file open. Does not modify it. */
     boolean isLastVersionOf(Path file) {
         try {
             byte[] version = Files.readAllBytes(markerFile);
@@ -116,7 +116,7 @@ final class H2Checkpoint {
         }
     }
 
-    /** Call it before the file is replaced, since another one counts its versions from the start. */
+    /** Call before replacing the file, since version numbers restart in a new file. */
     void clear() throws IOException {
         recordedVersion = NO_VERSION;
         Files.deleteIfExists(markerFile);

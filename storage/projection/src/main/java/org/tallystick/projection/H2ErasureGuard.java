@@ -12,8 +12,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.projection.DerivedRows.Reference;
 
 /**
- * The guard in H2. A trigger has no arguments there, so its name carries them: {@code guard|TABLE|COLUMN|ID}, with the table of
- * erased commitments, the guarded column, and a random id.
+ * The erasure guard for H2. H2 triggers take no arguments, so the trigger name encodes them as {@code guard|TABLE|COLUMN|ID}:
+ * the table of erased commitments, the guarded column and a random id.
  */
 final class H2ErasureGuard implements ErasureGuard {
     private static final String SEPARATOR = "|";
@@ -52,7 +52,7 @@ final class H2ErasureGuard implements ErasureGuard {
                 tableOf(reference));
     }
 
-    /** H2 wants a trigger in the schema of its table. */
+    /** H2 requires a trigger to be in the same schema as its table. */
     private void createTrigger(String name, Reference reference) throws SQLException {
         String schemaWithDot = reference.table().substring(0, reference.table().lastIndexOf('.') + 1);
         String quotedName = "\"" + name.replace("\"", "\"\"") + "\"";
@@ -60,7 +60,7 @@ final class H2ErasureGuard implements ErasureGuard {
                 + " for each row call '" + H2ErasureTrigger.class.getName() + "'");
     }
 
-    /** H2 shows other users only their own locks, so {@link #openWriters} would find none. */
+    /** H2 shows non-administrators only their own locks, so {@link #openWriters} would find nothing. */
     private void requireAdministrator() throws SQLException {
         String query =
                 "select 1 from INFORMATION_SCHEMA.USERS where IS_ADMIN and upper(USER_NAME) = upper(current_user)";
@@ -81,7 +81,7 @@ final class H2ErasureGuard implements ErasureGuard {
                 tableOf(reference));
     }
 
-    /** In upper case, like {@link #tableOf}: H2 has modes that keep names in any case. */
+    /** Returns upper case, like {@link #tableOf}, since identifier case depends on the H2 mode. */
     private String schemaOf(Reference reference) throws SQLException {
         String[] parts = reference.table().split("\\.", -1);
         String schema =
@@ -96,9 +96,12 @@ final class H2ErasureGuard implements ErasureGuard {
                 .toUpperCase(Locale.ROOT);
     }
 
-    /** Public only so that H2 can create it. Databases have this class's name, so it must not change. */
+    /** Public only so that H2 can instantiate it. The class name is stored in databases and must not change. */
     public static final class H2ErasureTrigger implements Trigger {
-        /** The host has dropped or renamed the column. The trigger then hinders nothing; the next erasure reports it. */
+        /**
+         * The application dropped or renamed the column. The trigger then rejects nothing, and the next erasure reports the
+         * problem.
+         */
         private static final int NO_COLUMN = -1;
 
         private String erased;
@@ -107,7 +110,7 @@ final class H2ErasureGuard implements ErasureGuard {
         @Override
         public void init(Connection connection, String schema, String trigger, String table, boolean before, int type)
                 throws SQLException {
-            String[] parts = trigger.split("\\" + SEPARATOR, -1); // while a table is altered, H2 adds to the first part
+            String[] parts = trigger.split("\\" + SEPARATOR, -1); // H2 extends the first part during ALTER TABLE
             erased = parts[PART_WITH_TABLE];
             try (PreparedStatement select =
                     connection.prepareStatement("select ORDINAL_POSITION from INFORMATION_SCHEMA.COLUMNS"
@@ -146,7 +149,7 @@ final class H2ErasureGuard implements ErasureGuard {
             }
         }
 
-        /** Tries an insert and undoes it. The primary key also knows the rows that this transaction's snapshot lacks. */
+        /** Attempts an insert and rolls it back. The primary key check also sees rows outside this transaction's snapshot. */
         private boolean collides(Connection connection, String commitment) throws SQLException {
             try {
                 update(connection, "insert into " + erased + " values (?)", commitment);

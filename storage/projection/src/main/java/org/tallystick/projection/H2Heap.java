@@ -7,8 +7,8 @@ import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 
 /**
- * Bounds the rows that a statement keeps in the heap of an H2 in this process. H2 allows 40,000 for each GiB, whatever their size, and
- * any account can make a row as large as its schema allows. A class of its own, so that a host can leave H2 out.
+ * Limits the rows that a statement holds on the heap in an in-process H2 database. H2 allows 40,000 rows per GiB regardless of
+ * size, and any account can create a row as large as its schema allows. This is a separate class so that H2 remains optional.
  */
 final class H2Heap {
     private static final int MAX_ROWS = 200;
@@ -16,8 +16,8 @@ final class H2Heap {
     private H2Heap() {}
 
     /**
-     * Lowers the limit, and returns what restores it. It does not use {@code SET MAX_MEMORY_ROWS}, which needs an administrator, commits,
-     * and stays in the database for good.
+     * Lowers the limit and returns an action that restores it. Avoids {@code SET MAX_MEMORY_ROWS}, which requires admin rights,
+     * commits, and is persisted in the database.
      */
     static Runnable limitRows(Connection connection) throws SQLException {
         if (connection.isWrapperFor(JdbcConnection.class)

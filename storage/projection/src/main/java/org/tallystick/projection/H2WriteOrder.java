@@ -35,26 +35,26 @@ final class H2WriteOrder {
 
     private H2WriteOrder() {}
 
-    /** The name under which H2 opens a database in this way. */
+    /** Returns the database name that makes H2 use ordered writes. */
     static String nameOf(String database) {
         return SCHEME + ":" + database;
     }
 
     /**
-     * Makes the thread that saves also write. H2 otherwise queues several large chunks in the heap, when the disk is slower than
-     * a transaction. It has no setting for that, and begins to queue again when its write delay changes.
+     * Makes the saving thread write synchronously. Otherwise H2 queues several large chunks on the heap when the disk cannot
+     * keep up with a transaction. H2 has no setting for this, and resumes queueing when its write delay changes.
      */
     static void stopQueueing(MVStore maps) {
         try {
             Method shutdown = FileStore.class.getDeclaredMethod("shutdownExecutors");
             shutdown.setAccessible(true);
             shutdown.invoke(maps.getFileStore());
-        } catch (ReflectiveOperationException | RuntimeException e) { // the order of writes holds all the same
+        } catch (ReflectiveOperationException | RuntimeException e) { // write ordering still holds
             LOG.debug("this version of H2 keeps queueing its chunks", SafeText.thrown(e));
         }
     }
 
-    /** A file under the scheme. Public, since H2 makes it by reflection. */
+    /** A file path with this scheme. Public because H2 instantiates it by reflection. */
     public static final class OrderedPath extends FilePathWrapper {
         @Override
         public String getScheme() {
@@ -68,8 +68,8 @@ final class H2WriteOrder {
         }
     }
 
-    /** Writes the last block of a chunk when the others are on the disk, which may store the blocks of one write in any order. */
-    // Its methods use no shared position, and no read should wait for the disk.
+    /** Writes a chunk's last block only after the others are durable, since a disk may reorder the blocks of a single write. */
+    // These methods share no file position, and reads should not block on disk writes.
     @SuppressWarnings("UnsynchronizedOverridesSynchronized")
     private static final class LastBlockLast extends FileBase {
         private final FileChannel file;
@@ -78,7 +78,7 @@ final class H2WriteOrder {
             this.file = file;
         }
 
-        /** H2 calls it again for what remains. The header of a new file must appear in one piece. */
+        /** H2 calls this again for any remaining bytes. A new file's header must be written in one piece. */
         @Override
         public int write(ByteBuffer bytes, long position) throws IOException {
             if (position == 0 || bytes.remaining() <= BLOCK_BYTES) {

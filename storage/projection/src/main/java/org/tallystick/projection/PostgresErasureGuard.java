@@ -8,11 +8,11 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.projection.DerivedRows.Reference;
 
-/** The guard in PostgreSQL. It covers a table with its partitions and children, as a delete does. */
+/** The erasure guard for PostgreSQL. Like DELETE, it covers a table's partitions and child tables. */
 final class PostgresErasureGuard implements ErasureGuard {
     private static final int COLUMN_HASH_DIGITS = 8;
 
-    /** Begins a query with the table {@code family}: the object ids of the first parameter's table and all its descendants. */
+    /** A CTE named {@code family}: the OIDs of the table given as the first parameter and all its descendants. */
     private static final String FAMILY = "with recursive family (id) as (select ?::regclass::oid"
             + " union select inhrelid from pg_inherits join family on inhparent = id) ";
 
@@ -39,7 +39,7 @@ final class PostgresErasureGuard implements ErasureGuard {
                     .orElseThrow();
             sql.execute(function(name, column, erased));
         }
-        // One at a time, since partitions get the trigger with their parent.
+        // One at a time, since partitions inherit the trigger from their parent.
         for (Optional<String> table = unguarded(reference, name);
                 table.isPresent();
                 table = unguarded(reference, name)) {
@@ -47,14 +47,14 @@ final class PostgresErasureGuard implements ErasureGuard {
                     + " for each row execute function " + name + "()");
         }
         requireEnabled(reference, name);
-        // A copy of the database has the same trigger, but another name or other object ids.
-        // A standby has the same of all three, and so counts as the same place.
+        // A copy of the database has the same trigger but a different name or OIDs. A standby matches in all three, so
+        // it counts as the same location.
         String location = first("select current_database() || ', object ' || ?::regclass::oid", reference.table())
                 .orElseThrow();
         return location + ", id " + name.substring(stem.length());
     }
 
-    /** The trigger's function. It runs with its owner's rights, so other users of the table need none on ours. */
+    /** Builds the trigger function. It runs with its owner's privileges, so other users of the table need none on ours. */
     private static String function(String name, String column, String erased) {
         return String.format(Locale.ROOT, """
         create function %1$s() returns trigger language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
@@ -80,7 +80,7 @@ final class PostgresErasureGuard implements ErasureGuard {
         end $$""", name, column, erased, REJECTION);
     }
 
-    /** A table of the family that lacks the trigger. */
+    /** Finds a table in the hierarchy that lacks the trigger. */
     private Optional<String> unguarded(Reference reference, String trigger) throws SQLException {
         return first(
                 FAMILY + "select id::regclass::text from family"
@@ -100,7 +100,7 @@ final class PostgresErasureGuard implements ErasureGuard {
         }
     }
 
-    /** A transaction that is prepared for a commit in two phases changes its id, so its locks count under any id. */
+    /** Preparing a transaction for two-phase commit changes its id, so its locks count as those of any transaction. */
     @Override
     public List<String> openWriters(Reference reference) throws SQLException {
         return sql.query(

@@ -33,7 +33,7 @@ final class ProjectionTracker {
     private final DerivedRows derived;
     private final LongSupplier nanoTime;
     private Mark verified = Mark.NONE;
-    private Optional<Mark> awaited = Optional.empty(); // a position of the database that the node has not reached
+    private Optional<Mark> awaited = Optional.empty(); // a database position that the node has not reached yet
     private long awaitedSince;
     private Optional<String> erasureProblem = Optional.empty();
 
@@ -81,7 +81,7 @@ final class ProjectionTracker {
         writer.checkTables();
     }
 
-    /** Runs one transaction of the writer, and then the erasures that its blocks order. */
+    /** Runs one writer transaction, then applies the erasures ordered in its blocks. */
     Status step() throws SQLException {
         SqlWriter.Step step = writer.step();
         Mark stored = step.mark();
@@ -107,8 +107,8 @@ final class ProjectionTracker {
     }
 
     /**
-     * Returns the problem, if there is one. A node that is always a little behind never meets the database's present position.
-     * So this remembers one position, and verifies that when the node has reached it.
+     * Returns the problem, if any. A node that always lags slightly never reaches the database's current position, so this
+     * records one position and verifies it once the node gets there.
      */
     private Optional<String> whileAhead(SqlWriter.Step step, long head) throws SQLException {
         if (awaited.isPresent() && awaited.get().furthest() <= head) {
@@ -130,7 +130,7 @@ final class ProjectionTracker {
                 + "; if the ledger has lost blocks, the database is rebuilt with the next block");
     }
 
-    /** Makes a mark the verified one, unless derived rows of its erasures cannot be deleted. */
+    /** Records a mark as verified, unless the derived rows for its erasures cannot be deleted. */
     private void verify(Mark mark, SqlWriter.Step step) throws SQLException {
         try {
             derived.eraseUpTo(mark, writer.tables(), step.rejected());

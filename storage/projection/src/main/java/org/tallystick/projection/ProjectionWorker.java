@@ -69,17 +69,17 @@ final class ProjectionWorker {
     private final Runnable writer;
     private final Executor preemptionExecutor;
     private final SchemaSize size;
-    private final CountDownLatch closing = new CountDownLatch(1); // asks the writer to finish
+    private final CountDownLatch closing = new CountDownLatch(1); // signals the writer to stop
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicBoolean parked = new AtomicBoolean(true);
     private boolean created; // accessed only within a time slice
     private volatile boolean inSlice;
     private volatile Subscription wakeup; // wakes a parked worker at the next block
-    private volatile Connection writing; // the writer's, so that close can abort it
+    private volatile Connection writing; // the writer's connection, so that close can abort it
     private volatile boolean cancelled; // the close timeout has expired
     private volatile boolean tablesMissing; // detected by a query, not yet checked by the writer
     private volatile Status status = Status.UNKNOWN;
-    private volatile long caughtUpAt; // nanoseconds; the database has all blocks that were final then
+    private volatile long caughtUpAt; // nanoseconds; the database has all blocks finalised by then
 
     /** Creates a worker that is parked until the first {@link #wake}. */
     ProjectionWorker(Ledger ledger, Target target) {
@@ -107,7 +107,7 @@ final class ProjectionWorker {
         return Duration.ofNanos(runtime.nanoTime() - caughtUpAt);
     }
 
-    /** The bytes of the schema as last measured. Has the writer measure again if that is long ago. */
+    /** Returns the last measured schema size in bytes, and requests a new measurement if it is stale. */
     long schemaBytes() {
         if (size.requestIfOld()) {
             wake();
@@ -131,7 +131,7 @@ final class ProjectionWorker {
         }
     }
 
-    /** Under the lock, so that no request follows the one that {@link #close} withdraws. */
+    /** Synchronized so that no request is made after {@link #close} cancels the pending one. */
     private synchronized void requestSlice(boolean hasFailed) {
         if (!isClosing()) {
             target.scheduler().request(writer, hasFailed);
@@ -230,7 +230,7 @@ final class ProjectionWorker {
                         new ProjectionTracker(
                                 ledger,
                                 sql,
-                                target.crashes().count(), // after connecting, which may count one
+                                target.crashes().count(), // after connecting, which may detect a crash
                                 target.derived(),
                                 mustStop,
                                 runtime::nanoTime,
@@ -259,13 +259,13 @@ final class ProjectionWorker {
                 tracker.checkTables();
             }
             boolean isBehind = head > status.verified().events();
-            if (isBehind || round % POLLS_PER_IDLE_STEP == 0) { // also when idle, to notice a restored database
+            if (isBehind || round % POLLS_PER_IDLE_STEP == 0) { // even when idle, to detect a restored database
                 status = tracker.step();
             }
             if (watchdog.isPreempted()) { // a step continues after a failed erasure
                 return SliceEnd.FAILED;
             }
-            target.crashes().checkpoint(); // also when idle, since the host writes too
+            target.crashes().checkpoint(); // even when idle, since the application also writes
             boolean caughtUp = status.verified().events() >= head;
             boolean isSound = caughtUp && status.problem().isEmpty();
             if (isSound) {
@@ -289,7 +289,7 @@ final class ProjectionWorker {
         return SliceEnd.CLOSED;
     }
 
-    /** Puts a failure into the status, and into the log unless it is the same as the last. */
+    /** Records a failure in the status, and logs it unless it repeats the previous one. */
     private void report(Throwable failure, boolean wasPreempted) {
         if (NodeResumingException.isCauseOf(failure)) {
             return;
@@ -301,7 +301,7 @@ final class ProjectionWorker {
         status = next;
     }
 
-    /** Waits, but not beyond the call of {@link #close}. Returns whether that has come, or an interrupt. */
+    /** Sleeps, waking early on {@link #close}. Returns true if closed or interrupted. */
     boolean pause(long millis) {
         return await(closing, millis);
     }

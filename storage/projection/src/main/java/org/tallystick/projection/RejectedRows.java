@@ -35,10 +35,10 @@ final class RejectedRows {
     record Put(SqlTable.Source source, Row row) {}
 
     /**
-     * A change of one row.
+     * A change to one row.
      *
-     * @param table its name in the database
-     * @param put empty for a removal
+     * @param table the SQL table name
+     * @param put empty for a deletion
      */
     record Change(String table, Bytes key, Optional<Put> put) {}
 
@@ -47,7 +47,7 @@ final class RejectedRows {
         this.name = sql.prefixed(TABLE);
     }
 
-    /** The number of rejected changes, by the name of each table that has any. */
+    /** Returns the number of rejected changes by table name, omitting tables with none. */
     Map<String, Long> counts() throws SQLException {
         Map<String, Long> counts = new TreeMap<>();
         sql.query(
@@ -74,7 +74,7 @@ final class RejectedRows {
                 row.flatMap(Row::sender).map(AccountId::toString).orElse(null));
     }
 
-    /** Drops the rejected changes that later ones replace. */
+    /** Discards rejected changes that are superseded by later ones. */
     void dropReplacedBy(List<Change> later) throws SQLException {
         sql.batch(
                 "delete from " + name + " where table_name = ? and row_key = ?",
@@ -84,7 +84,7 @@ final class RejectedRows {
                         .toList());
     }
 
-    /** Drops the rejected changes of a table from a key on. */
+    /** Discards a table's rejected changes from the given key onwards. */
     void dropFrom(SqlTable table, Bytes key) throws SQLException {
         sql.execute("delete from " + name + " where table_name = ? and row_key >= ?", table.name(), key.toArray());
     }

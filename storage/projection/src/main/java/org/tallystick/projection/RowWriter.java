@@ -24,14 +24,14 @@ import org.tallystick.projection.RejectedRows.Change;
 import org.tallystick.projection.RejectedRows.Put;
 
 /**
- * Writes and removes rows in batches. A change that the database rejects goes to {@link RejectedRows}, and all others are
- * written: any account can choose a value that a constraint or an index of the host does not take. Between two flushes a row
- * changes at most once.
+ * Writes and deletes rows in batches. Any account can choose a value that violates one of the application's constraints or
+ * indexes, so a rejected change goes to {@link RejectedRows} and all others are still written. A row changes at most once
+ * between flushes.
  */
 final class RowWriter {
     private static final Logger LOG = LoggerFactory.getLogger(RowWriter.class);
     private static final int MAX_BUFFERED_BYTES = 4 << 20;
-    private static final int BYTES_PER_VALUE = 100; // an estimate of the heap that a value takes beside its content
+    private static final int BYTES_PER_VALUE = 100; // estimated heap overhead per value
     private static final int KEYS_PER_QUERY = 10_000;
 
     private final SqlSession sql;
@@ -43,10 +43,10 @@ final class RowWriter {
     private final Set<String> withRejections = new HashSet<>();
     private long bufferedBytes;
 
-    /** A change with the values of its statement. */
+    /** A change and its SQL parameter values. */
     private record Pending(Change change, List<Object> values) {}
 
-    /** A row that a table has; it is quarantined if a change of it has been rejected. */
+    /** An existing row; quarantined if a change to it was rejected. */
     private record StoredRow(Bytes key, long height, boolean quarantined) {}
 
     /** Callback for one page of a table's rows. */
@@ -90,12 +90,12 @@ final class RowWriter {
         if (value instanceof String text) {
             return (long) BYTES_PER_VALUE + text.length();
         } else if (value instanceof byte[] bytes) {
-            return BYTES_PER_VALUE + 2L * bytes.length; // the change has them too
+            return BYTES_PER_VALUE + 2L * bytes.length; // the change also holds a copy
         }
         return BYTES_PER_VALUE;
     }
 
-    /** Removes the rows from a key on whose height is obsolete, except those whose replacement has been rejected. */
+    /** Deletes rows with an obsolete height, starting at a key, except those whose replacement was rejected. */
     void removeObsolete(SqlTable table, Bytes firstKey, LongPredicate obsolete) throws SQLException {
         inPages(
                 table,
@@ -119,12 +119,12 @@ final class RowWriter {
                                 .toList()));
     }
 
-    /** Goes through the rows from a key on, and flushes before and after each page. */
+    /** Pages through the rows starting at a key, flushing before and after each page. */
     private void inPages(SqlTable table, Bytes firstKey, PageWork work) throws SQLException {
         flush();
         Optional<Bytes> from = Optional.of(firstKey);
         while (from.isPresent()) {
-            // One row more than a page tells whether another page follows, and where it begins.
+            // Fetch one extra row to find out whether there is a next page and where it starts.
             List<StoredRow> found = storedRows(table, from.get(), KEYS_PER_QUERY + 1);
             work.run(found.stream().limit(KEYS_PER_QUERY).toList());
             flush();
@@ -143,7 +143,7 @@ final class RowWriter {
                 firstKey.toArray());
     }
 
-    /** Tries some rejected changes again. */
+    /** Retries some of the rejected changes. */
     void retryRejected() throws SQLException {
         if (withRejections.isEmpty()) {
             return;
@@ -165,7 +165,7 @@ final class RowWriter {
         flush();
     }
 
-    /** Sends what is buffered; a failure of the database is the cause of a {@link LedgerException}. */
+    /** Writes the buffered changes; database errors are wrapped in {@link LedgerException}. */
     void flush() {
         if (cancelled.getAsBoolean()) {
             throw new LedgerClosedException();
@@ -210,7 +210,7 @@ final class RowWriter {
         rejected.add(batch.get(0).change(), rejection.get().getSQLState());
     }
 
-    /** Writes a batch of only puts or only removals. If a row is rejected, it undoes the batch and returns the failure. */
+    /** Writes a batch of either puts or deletes. If a row is rejected, rolls back the batch and returns the error. */
     private Optional<SQLException> attempt(SqlTable table, List<Pending> batch) throws SQLException {
         List<List<Object>> values = batch.stream().map(Pending::values).toList();
         Savepoint before = sql.connection().setSavepoint();
@@ -237,7 +237,7 @@ final class RowWriter {
         return rejection;
     }
 
-    /** Throws if the table takes no put, or no removal, whatever the row. */
+    /** Throws if the table rejects puts (or deletes) regardless of the row. */
     private void writeNoRow(SqlTable table, boolean asPut) throws SQLException {
         if (asPut) {
             sql.upsertNothing(table.name(), table.columnNames());

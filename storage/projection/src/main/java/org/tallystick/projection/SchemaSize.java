@@ -14,7 +14,7 @@ final class SchemaSize {
 
     private static final Logger LOG = LoggerFactory.getLogger(SchemaSize.class);
 
-    /** With indexes and large values. The catalog of dependencies has an index by schema, which that of tables lacks. */
+    /** Includes indexes and large values. Uses pg_depend because, unlike the table catalog, it is indexed by schema. */
     private static final String QUERY = "select coalesce(sum(pg_total_relation_size(objid)), 0) from pg_depend"
             + " where refclassid = 'pg_namespace'::regclass and classid = 'pg_class'::regclass"
             + " and refobjid = (select oid from pg_namespace where nspname = current_schema())";
@@ -35,7 +35,7 @@ final class SchemaSize {
         this.validUntil = nanoTime.getAsLong();
     }
 
-    /** Measures the schema of a session in a transaction of its own; 0 in H2. */
+    /** Measures a session's schema in a separate transaction; returns 0 on H2. */
     static long measure(SqlSession sql) throws SQLException {
         if (!sql.isPostgres()) {
             return 0;

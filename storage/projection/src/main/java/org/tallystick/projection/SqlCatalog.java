@@ -23,25 +23,26 @@ import org.tallystick.schema.RecordType;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
- * Creates the tables and columns that schemas need. The database remembers the name that each was given, so a later version of
- * a contract never renames one. Every name in a statement comes from here, and has only a-z, 0-9 and _.
+ * Creates the tables and columns for contract schemas. Assigned names are persisted in the database, so a contract upgrade
+ * never renames them. Every SQL identifier comes from this class and contains only a-z, 0-9 and _.
  *
- * <p>It creates only what is missing, so a role without the right to create can use tables that exist. A remembered table or
- * column that is missing has lost its contents: the position is then set back, so that they are written again.
+ * <p>Only missing objects are created, so a role without the CREATE privilege can use existing tables. If a recorded table or
+ * column is missing, its contents are lost, and the position is reset so that they are rewritten.
  */
 final class SqlCatalog {
     private static final Logger LOG = LoggerFactory.getLogger(SqlCatalog.class);
-    private static final int MAX_NAME = 52; // PostgreSQL has 63; the rest is for numbers
-    private static final int MAX_COLUMNS = 200; // a row of PostgreSQL has 8 KiB, and a value can need 24 bytes there
+    private static final int MAX_NAME = 52; // PostgreSQL allows 63; the rest is for numeric suffixes
+    // a PostgreSQL row is limited to 8 KiB, and a value can take 24 bytes of it
+    private static final int MAX_COLUMNS = 200;
     private static final int INDEX_HASH_DIGITS = 6;
     private static final String NAMES = "names";
-    private static final String TABLES = ""; // in place of a table's name, for the names of the tables themselves
+    private static final String TABLES = ""; // pseudo table name under which the table names are recorded
 
-    /** The field is no part of the key: H2 may ignore case, and a table {@code given} differs from an event {@code Given}. */
+    /** The field is not part of the key: H2 may ignore case, yet a table {@code given} differs from an event {@code Given}. */
     private static final String NAMES_COLUMNS =
             "table_name varchar, field varchar not null, sql_name varchar, primary key (table_name, sql_name)";
 
-    /** Words that H2 or PostgreSQL does not take as the name of a column. */
+    /** Reserved words that H2 or PostgreSQL rejects as column names. */
     private static final Pattern RESERVED = Pattern.compile("""
         all|analy[sz]e|and|any|array|asc?|a?symmetric|authorization|between|binary|both|case|cast|check|collat(e|ion)|column
         |concurrently|constraint|create|cross|current_(catalog|date|path|role|schema|time|timestamp|user)|day|default|deferrable
@@ -61,7 +62,7 @@ final class SqlCatalog {
         this.sql = sql;
     }
 
-    /** As {@link #prepare(SqlSession, List, Collection)} without a history; earlier versions of a contract first. */
+    /** Like {@link #prepare(SqlSession, List, Collection)} without a history; earlier contract versions come first. */
     static Map<String, SqlTable> prepare(SqlSession sql, Collection<SchemaDecoder> schemas) throws SQLException {
         return prepare(sql, List.of(), schemas);
     }
@@ -121,7 +122,7 @@ final class SqlCatalog {
     private void createOwn(String table, String columns) throws SQLException {
         if (!sql.exists(sql.prefixed(table))) {
             if (!table.equals(SqlPosition.TABLE)) {
-                SqlPosition.invalidate(sql, true); // in a database that is not new, its contents have been lost
+                SqlPosition.invalidate(sql, true); // in an existing database, this means the contents were lost
             }
             sql.execute("create table " + sql.prefixed(table) + " (" + columns + ")");
         }
@@ -133,7 +134,7 @@ final class SqlCatalog {
                 "select table_name, field, sql_name from " + sql.prefixed(NAMES) + " order by sql_name",
                 row -> new Name(row.getString("table_name"), row.getString("field"), row.getString("sql_name")));
         for (Name name : stored) {
-            // Names become part of statements, so even stored ones are reduced to harmless characters.
+            // Names are embedded in SQL, so even stored names are sanitised.
             namesIn(name.table()).put(name.id(), snakeCase(name.sqlName()));
         }
     }
@@ -146,7 +147,7 @@ final class SqlCatalog {
         }
     }
 
-    /** With {@code onlyIfUnnamed}, a table whose fields all have their names costs no statement. */
+    /** With {@code onlyIfUnnamed}, runs no SQL for a table whose fields are all named already. */
     private void add(SchemaDecoder decoder, boolean onlyIfUnnamed) throws SQLException {
         for (Map.Entry<String, List<SqlColumn>> table :
                 columnsOf(decoder.schema()).entrySet()) {
@@ -186,7 +187,7 @@ final class SqlCatalog {
         return table != null && fields.stream().map(SqlColumn::id).allMatch(namesIn(table)::containsKey);
     }
 
-    /** Creates or completes one table. Names are recorded first, because H2 commits with each change of a table. */
+    /** Creates or extends one table. Names are recorded first because H2 commits on every DDL statement. */
     private void add(String id, Optional<SchemaDecoder> decoder, List<SqlColumn> fields) throws SQLException {
         String stem = id.equals(SqlTable.OTHER_EVENTS) ? "other" : id;
         String preferred = SqlTable.isLog(id) ? stem + "_events" : stem;
@@ -213,14 +214,14 @@ final class SqlCatalog {
         tables.put(id, new SqlTable(table, SqlTable.isLog(id), decoder, fields, usable));
     }
 
-    /** Whether a field has been given a column that the table no longer has. */
+    /** Whether a column assigned to a field is missing from the table. */
     private boolean hasLostAColumn(String table, List<SqlColumn> fields, Set<String> present) {
         return fields.stream()
                 .map(field -> namesIn(table).get(field.id()))
                 .anyMatch(column -> column != null && !present.contains(column));
     }
 
-    /** Names the fields as far as the limit of columns allows. Returns, by their names, those that the table lacks. */
+    /** Assigns column names to fields, up to the column limit. Returns the missing columns, keyed by name. */
     private Map<String, SqlColumn> nameMissingColumns(String table, List<SqlColumn> fields, Set<String> present)
             throws SQLException {
         Map<String, String> named = namesIn(table);
@@ -251,7 +252,7 @@ final class SqlCatalog {
         }
     }
 
-    /** H2 commits a column before its index, so there an old column can lack it too. */
+    /** H2 commits a column before its index, so even an existing column may lack the index. */
     private void index(String table, String column, boolean isNewColumn) throws SQLException {
         String index = table + "_" + Sha256.hash(Bytes.utf8(column)).toHex().substring(0, INDEX_HASH_DIGITS);
         if (isNewColumn || (!sql.isPostgres() && indexesOfH2.add(index))) {
@@ -281,7 +282,8 @@ final class SqlCatalog {
     }
 
     /**
-     * The name of a column, or of a table in {@link #TABLES}. A new one is never that of something the host has made.
+     * Returns the name of a column, or of a table for {@link #TABLES}. New names never collide with the application's own
+     * objects.
      *
      * @param present the table's columns
      */

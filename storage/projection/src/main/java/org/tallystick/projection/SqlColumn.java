@@ -27,12 +27,13 @@ import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.ValueJson;
 
 /**
- * A field of a table or event, as a column. Nested records are flattened; a list is one column of JSON. A field that holds a
- * time has two columns, since a timestamp cannot hold every time: a timestamp for the host, and milliseconds for filters.
+ * Maps a table or event field to a column. Nested records are flattened, and a list becomes one JSON column. A SQL timestamp
+ * cannot represent every instant, so a time field has two columns: a timestamp for the application and milliseconds for
+ * filters.
  *
- * @param path such as {@code key.holder.role}
- * @param type neither a record nor optional; the column of a variant holds the name of its record
- * @param inMillis whether it is the exact column of a time
+ * @param path the field path, such as {@code key.holder.role}
+ * @param type never a record or an optional; a variant's column holds the record name
+ * @param inMillis whether this is the exact (millisecond) column of a time field
  */
 record SqlColumn(String path, FieldType type, boolean inMillis) {
     static final SqlColumn HEIGHT = new SqlColumn("height", FieldType.Basic.LONG);
@@ -42,13 +43,13 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
 
     private static final int MILLI_DIGITS = 3;
     private static final int NANO_DIGITS = 9;
-    private static final int MAX_PATH_IN_ID = 600; // an id is part of a primary key, which PostgreSQL limits
+    private static final int MAX_PATH_IN_ID = 600; // ids are part of a primary key, whose size PostgreSQL limits
 
     SqlColumn(String path, FieldType type) {
         this(path, type, false);
     }
 
-    /** The columns of all values that a type can have; records of a variant may name the same one. */
+    /** Returns the columns for all possible values of a type; a variant's records may share a column. */
     static Stream<SqlColumn> of(String path, FieldType type) {
         if (type instanceof FieldType.Maybe maybe) {
             return of(path, maybe.of());
@@ -68,7 +69,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         return new SqlColumn(path + "." + ValueJson.TYPE, variant);
     }
 
-    /** Puts the parts of one value into a row, under the ids of their columns. */
+    /** Flattens a value into a row, keyed by column id. */
     static void flatten(String path, FieldType type, Object value, Map<String, Object> row) {
         if (type instanceof FieldType.Maybe maybe) {
             ((Optional<?>) value).ifPresent(present -> flatten(path, maybe.of(), present, row));
@@ -118,9 +119,9 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
     }
 
     /**
-     * The value of a filter, for JDBC.
+     * Parses a filter value into a JDBC value.
      *
-     * @throws IllegalArgumentException when the text is no value of this column's type
+     * @throws IllegalArgumentException if the text is not valid for this column's type
      */
     Object parse(String text) {
         requireStorable(text);
@@ -136,7 +137,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
                 throw new IllegalArgumentException("expected a list in JSON: " + e.getMessage(), e);
             }
         }
-        // An amount may be compared with a number that is no amount, such as a negative one.
+        // An amount may be compared with a number that is not a valid amount, such as a negative one.
         Object value = ValueJson.parse(type == FieldType.Basic.AMOUNT ? FieldType.Basic.LONG : type, text);
         requireKnownConstants(type, value);
         return inMillis ? millis((Instant) value) : jdbc(value);
@@ -164,12 +165,12 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         }
     }
 
-    /** A filter may name a time between two milliseconds, or beyond those of a long. */
+    /** A filter's time may have sub-millisecond precision or exceed the range of a long. */
     private static Number millis(Instant time) {
         BigDecimal ofSeconds = BigDecimal.valueOf(time.getEpochSecond()).scaleByPowerOfTen(MILLI_DIGITS);
         BigDecimal exact = ofSeconds.add(BigDecimal.valueOf(time.getNano(), NANO_DIGITS - MILLI_DIGITS));
         if (exact.compareTo(BigDecimal.valueOf(exact.longValue())) == 0) {
-            return exact.longValue(); // an index serves only this type
+            return exact.longValue(); // only this type can use an index
         }
         return exact;
     }
@@ -180,7 +181,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         }
     }
 
-    /** The column of a result as part of a cursor; null when it has no value. */
+    /** Encodes a result column for a cursor; null if the value is NULL. */
     String toCursor(ResultSet row, int index) throws SQLException {
         if (equals(TIME)) {
             return row.getObject(index, OffsetDateTime.class).toInstant().toString();
@@ -195,7 +196,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         return value instanceof byte[] bytes ? Bytes.wrap(bytes).toHex() : Objects.toString(value, null);
     }
 
-    /** Reads {@link #toCursor}. Fields of several types can share a column of text, so any text is taken there. */
+    /** The inverse of {@link #toCursor}. A text column accepts any string, since fields of different types can share it. */
     Object fromCursor(String text) {
         requireStorable(text);
         return isText() ? text : parse(text);
@@ -207,7 +208,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
                 ? path
                 : path.substring(0, MAX_PATH_IN_ID)
                         + Sha256.hash(Bytes.utf8(path)).toHex();
-        if (type == FieldType.Basic.DURATION) { // shares no column with the numbers of another record
+        if (type == FieldType.Basic.DURATION) { // must not share a column with another record's numbers
             return bounded + " duration";
         }
         return bounded + " " + (inMillis ? "milliseconds" : sqlType());
@@ -230,7 +231,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         };
     }
 
-    /** Whether it holds text that a collation could order in its own way. */
+    /** Whether the column holds text, whose sort order depends on the collation. */
     boolean isText() {
         return sqlType().equals("varchar");
     }
@@ -240,14 +241,14 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         return type instanceof FieldType.Variant ? RecordType.MAX_NAME : type.maxSize();
     }
 
-    /** Whether filters and orders use it; they do not use a timestamp that may be rounded. */
+    /** Whether the column is used for filtering and sorting; timestamps that may be rounded are not. */
     boolean isExact() {
         return type != FieldType.Basic.INSTANT || inMillis || equals(TIME);
     }
 
     /**
-     * The parts of keys are looked up, as are accounts and the time of an event. A key has at most 255 bytes, but the JSON of a
-     * list in it can exceed what an index of PostgreSQL holds.
+     * Key components, accounts and event times are indexed. A key is at most 255 bytes, but the JSON for a list within it can
+     * exceed PostgreSQL's index entry limit.
      */
     boolean isIndexed() {
         boolean isPartOfKey = path.startsWith("key") && !(type instanceof FieldType.Sequence);
@@ -255,13 +256,13 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         return isPartOfKey || isAccount || equals(TIME);
     }
 
-    /** The name that the column should have, if it is free. */
+    /** Returns the column name to use unless it is already taken. */
     String preferredName() {
         String name = switch (path) {
             case "height", "time" -> "block_" + path;
             case "transaction" -> "transaction_id";
             case "sender" -> "transaction_sender";
-            case "key", "value" -> // no record, so it has no field to be named after
+            case "key", "value" -> // not a record, so there is no field name to use
                 type == FieldType.Basic.ACCOUNT || type == FieldType.Basic.AMOUNT
                         ? type.toString()
                         : path.replace("key", "id");

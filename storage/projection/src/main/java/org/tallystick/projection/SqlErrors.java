@@ -12,26 +12,26 @@ import java.util.stream.Stream;
  */
 final class SqlErrors {
     /**
-     * The states of connection, transaction, rights, syntax, resources, locks, operator and storage. Those that begin with 9 or
-     * HY are H2's own. A failure without a state counts as one of these.
+     * SQL states for connection, transaction, privilege, syntax, resource, lock, operator and storage errors. Those starting
+     * with 9 or HY are H2-specific. An error without a state also counts as database-level.
      */
     private static final Pattern DATABASE_LEVEL_STATES =
             Pattern.compile("(08|0A|25|26|28|3[BDF]|40|42|53|55|57|58|72|F0|9.|HY).*|XX00[12]|");
 
-    /** H2's states for a value that a function does not take, a trigger's exception, and a subquery with several rows. */
+    /** H2's states for an invalid function argument, a trigger exception and a subquery returning multiple rows. */
     private static final Pattern H2_ROW_LEVEL_STATES = Pattern.compile("900(03|04|08|14|44|53|56)|90105");
 
-    /** Unsupported features, rights, names and syntax. A trigger that parses a value, or guards a row, raises these too. */
+    /** Unsupported feature, privilege, name and syntax errors. A trigger that parses a value or guards a row can also raise these. */
     private static final Pattern STATEMENT_LEVEL_STATES = Pattern.compile("(?!42P05)(0A|28|3[DF]|42).*|55000");
 
-    /** An undefined table and an undefined column in PostgreSQL, and either in H2. */
+    /** Undefined table or column, in PostgreSQL or H2. */
     private static final Pattern MISSING_OBJECT = Pattern.compile("42P01|42703|42S.*");
 
     private static final int MAX_CAUSES = 20;
 
     private SqlErrors() {}
 
-    /** Whether the values of one row can cause a failure. A trigger or function of the host can raise any state. */
+    /** Whether one row's values could have caused the error. An application trigger or function can raise any state. */
     static boolean mayBeRowError(SQLException error) {
         String state = stateOf(error);
         return !DATABASE_LEVEL_STATES.matcher(state).matches()
@@ -39,18 +39,18 @@ final class SqlErrors {
                 || hasOverflowedStack(error);
     }
 
-    /** H2 has only its general state for a regular expression that recurses through a long text. */
+    /** H2 reports only a general error when a regular expression overflows the stack on long input. */
     private static boolean hasOverflowedStack(SQLException error) {
         SQLException ofStatement = Objects.requireNonNullElse(error.getNextException(), error); // of a batch
         return ofStatement.getCause() instanceof StackOverflowError;
     }
 
-    /** Whether a failure is that of one row if the same statement succeeds without rows. */
+    /** Whether the error counts as a row error if the same statement succeeds with no rows. */
     static boolean mayBeStatementOrRowError(SQLException error) {
         return STATEMENT_LEVEL_STATES.matcher(stateOf(error)).matches();
     }
 
-    /** A text that quotes no value and no address. */
+    /** Describes an error without revealing values or addresses. */
     static String describe(Throwable error) {
         if (!(error instanceof SQLException sql)) {
             return error.getCause() instanceof SQLException cause
@@ -72,12 +72,12 @@ final class SqlErrors {
                 .anyMatch(IOException.class::isInstance);
     }
 
-    /** Whether a table or column that a statement names is missing. */
+    /** Whether a statement references a missing table or column. */
     static boolean isMissingObject(SQLException error) {
         return MISSING_OBJECT.matcher(stateOf(error)).matches();
     }
 
-    /** Whether PostgreSQL has ended a wait for a lock, at its time limit or in a deadlock. */
+    /** Whether PostgreSQL reported a lock timeout or a deadlock. */
     static boolean isLockConflict(SQLException error) {
         return stateOf(error).matches("55P03|40P01");
     }

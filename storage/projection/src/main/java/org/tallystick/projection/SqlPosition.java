@@ -26,23 +26,23 @@ final class SqlPosition {
     private final Ledger ledger;
 
     /**
-     * How far the tables of state and the logs of events have been written.
+     * The write progress of the state tables and event logs.
      *
-     * @param height of the last block of the tables, or -1 when they must be filled
-     * @param hash of that block
-     * @param events the height of the last block of the logs, on the same chain
-     * @param skipped the number of blocks that the logs lack
-     * @param soleValidator whether the node that wrote it was the ledger's only validator
+     * @param height the last block applied to the tables, or -1 if they need a full load
+     * @param hash the hash of that block
+     * @param events the height of the last block in the event logs, on the same chain
+     * @param skipped the number of blocks missing from the logs
+     * @param soleValidator whether the writing node was the ledger's only validator
      */
     record Mark(long height, Hash hash, long events, long skipped, boolean soleValidator) {
         static final Mark NONE = new Mark(-1, Hash.ZERO, -1, 0, false);
 
-        /** False while the tables must be filled with the whole state. */
+        /** False while the tables need a full state load. */
         boolean hasState() {
             return height >= 0;
         }
 
-        /** The last block of tables or logs. The logs are further only while the tables must be filled. */
+        /** Returns the highest block in the tables or logs. The logs are ahead only while the tables need a full load. */
         long furthest() {
             return Math.max(height, events);
         }
@@ -56,7 +56,7 @@ final class SqlPosition {
         }
     }
 
-    /** A block whose events the database has. */
+    /** A block whose events are in the database. */
     record LoggedBlock(long height, Hash hash) {}
 
     /** An inclusive range of blocks whose events the database lacks. */
@@ -67,7 +67,7 @@ final class SqlPosition {
         this.ledger = ledger;
     }
 
-    /** Makes the next writer fill the tables again, and the logs too if asked. */
+    /** Forces the next writer to reload the tables and, optionally, the event logs. */
     static void invalidate(SqlSession sql, boolean events) throws SQLException {
         sql.execute("update " + sql.prefixed(TABLE) + " set block_height = -1"
                 + (events ? ", events_height = 0, skipped_blocks = 0, events_before_crash = 0" : ""));
@@ -78,7 +78,7 @@ final class SqlPosition {
         return select("");
     }
 
-    /** Reads the position, and keeps other writers out until the transaction ends. */
+    /** Reads the position and locks out other writers until the transaction ends. */
     Mark lock() throws SQLException {
         Optional<Mark> stored = select(" for update");
         if (stored.isPresent()) {
@@ -123,7 +123,7 @@ final class SqlPosition {
                 isSoleValidator());
     }
 
-    /** Stores {@link SqlProjection#crashes()}, and returns whether the rows were written with another number. */
+    /** Stores {@link SqlProjection#crashes()} and returns whether the rows were written under a different crash count. */
     boolean recordCrashes(long crashes) throws SQLException {
         boolean isNew = sql.finds("select 1 from " + sql.prefixed(TABLE) + " where crashes <> ?", crashes);
         if (isNew) {
@@ -135,7 +135,7 @@ final class SqlPosition {
         return isNew;
     }
 
-    /** How many blocks from one height to another had their events written before a crash made the logs go back. */
+    /** Counts the blocks in a height range whose events were written before a crash rewound the logs. */
     long writtenBeforeCrash(long from, long to) throws SQLException {
         String query = "select count(*) from " + sql.prefixed(BLOCKS) + " where block_height between ? and ?"
                 + " and block_height <= (select events_before_crash from " + sql.prefixed(TABLE) + ")";
@@ -162,7 +162,7 @@ final class SqlPosition {
         sql.execute("delete from " + sql.prefixed(BLOCKS) + " where block_height > ?", height);
     }
 
-    /** The lowest gap among the blocks from one height to another. */
+    /** Finds the first gap in a height range. */
     Optional<Gap> firstGap(long from, long to) throws SQLException {
         String blocks = sql.prefixed(BLOCKS);
         String afterLogged = "select b.block_height + 1 from " + blocks + " b where b.block_height >= ?"
@@ -185,7 +185,7 @@ final class SqlPosition {
                 height);
     }
 
-    /** Whether this node has the block of a mark. */
+    /** Whether the mark's block is on this node's chain. */
     boolean isOnChain(Mark mark) {
         return isOnChain(mark, ledger);
     }
@@ -195,10 +195,11 @@ final class SqlPosition {
     }
 
     /**
-     * If the database has blocks that the ledger has lost, the height up to which its events can stay.
+     * If the database has blocks that the ledger has lost, returns the height up to which its events can be kept.
      *
-     * <p>A database that is merely ahead proves nothing: the node may catch up, or share it with a faster node. The proof is
-     * another block at some height; or that the only validator, which no node can be ahead of, lacks a block that it wrote.
+     * <p>A database that is merely ahead does not prove a loss: the node may catch up, or may share the database with a faster
+     * node. A loss is proven by a different block at the same height, or by the sole validator (which no node can be ahead of)
+     * lacking a block that it wrote.
      */
     OptionalLong lastHeightBeforeLoss(Mark mark, long head) throws SQLException {
         Optional<LoggedBlock> last = loggedUpTo(head);
@@ -206,7 +207,7 @@ final class SqlPosition {
             return OptionalLong.of(lastCommonBelow(last.get().height()));
         }
         if (last.isEmpty() && isInvalidatedAndUnknown(mark)) {
-            // No hash vouches for any event, so all that this node can write again are replaced.
+            // No event can be verified by a block hash, so replace all that this node can rewrite.
             return OptionalLong.of(ledger.chain().firstRetained() - 1);
         }
         if (mark.furthest() > head) {
@@ -225,7 +226,7 @@ final class SqlPosition {
                 && ledger.chain().block(mark.hash()).join().isEmpty();
     }
 
-    /** Finds by bisection the last height at which the database and this node agree. */
+    /** Binary-searches for the last height at which the database and this node agree. */
     private long lastCommonBelow(long lostHeight) throws SQLException {
         long common = 0;
         long lost = lostHeight;
@@ -250,7 +251,7 @@ final class SqlPosition {
                 height);
     }
 
-    /** Whether this node has another block at that height. Having none proves nothing. */
+    /** Whether this node has a different block at that height. A missing block is inconclusive. */
     private boolean isLost(LoggedBlock block) {
         return ledger.chain()
                 .blockHash(block.height())

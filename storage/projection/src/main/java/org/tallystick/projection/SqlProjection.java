@@ -61,8 +61,8 @@ public final class SqlProjection implements Projection {
     private final DataSource source;
     private final CrashTracker crashes;
     private final String prefix;
-    private volatile List<DerivedRows.Reference> derived; // fixed from the start on
-    private final List<Callable<?>> creations = new CopyOnWriteArrayList<>(); // of tables with derived rows
+    private volatile List<DerivedRows.Reference> derived; // immutable once started
+    private final List<Callable<?>> creations = new CopyOnWriteArrayList<>(); // create the tables of derived rows
     private final SharedLimits sharedLimits; // shared by all tenants derived from one projection
     private final ThrottledErrorLog errorLog = ThrottledErrorLog.of(SqlProjection.class);
     private volatile Ledger ledger;
@@ -89,7 +89,10 @@ public final class SqlProjection implements Projection {
         this.prefix = prefix;
     }
 
-    /** A projection into the host's database, whose user must be allowed to create tables. Their names begin with {@code ledger_}. */
+    /**
+     * Creates a projection into the application's database, whose user must be allowed to create tables. Table names start with
+     * {@code ledger_}.
+     */
     public static SqlProjection into(DataSource source) {
         return new SqlProjection(source, CrashTracker.NONE, DEFAULT_PREFIX, List.of(), new SharedLimits());
     }
@@ -110,7 +113,7 @@ public final class SqlProjection implements Projection {
         return new SqlProjection(database, database, DEFAULT_PREFIX, List.of(), new SharedLimits());
     }
 
-    /** Without this check the host would get a {@code NoClassDefFoundError} that names no dependency. */
+    /** Without this check, the application would get a {@code NoClassDefFoundError} that does not name the missing dependency. */
     private static void requireH2() {
         try {
             Class.forName("org.h2.jdbcx.JdbcDataSource", false, SqlProjection.class.getClassLoader());
@@ -123,9 +126,9 @@ public final class SqlProjection implements Projection {
     }
 
     /**
-     * Returns a projection whose table names have another prefix, for several ledgers in one database.
+     * Returns a projection with a different table name prefix, so that several ledgers can share a database.
      *
-     * @param value a-z, then at most 15 of a-z, 0-9 and _
+     * @param value a letter a-z, followed by up to 15 characters from a-z, 0-9 and _
      */
     public SqlProjection prefix(String value) {
         if (!value.matches("[a-z][a-z0-9_]{0,15}")) {
@@ -170,11 +173,12 @@ public final class SqlProjection implements Projection {
     }
 
     /**
-     * Returns a projection that also deletes the rows of one of the host's tables when their attachment is erased. A trigger that it adds
-     * to the table rejects later ones, as a check constraint would. The node confirms an erasure only when the rows are gone, and the
-     * transactions that had written into the table have ended. It remembers the table, and confirms no erasure without it.
+     * Returns a projection that also deletes rows from an application table when their attachment is erased. It adds a trigger
+     * to the table that rejects later rows for that attachment, like a check constraint. The node confirms an erasure only
+     * after the rows are deleted and the transactions that wrote to the table have ended. The node remembers the table and
+     * confirms no erasure without it.
      *
-     * @param column has the commitment as hexadecimal text, all in lower or all in upper case
+     * @param column the column holding the commitment as hexadecimal text, either all lower case or all upper case
      */
     public SqlProjection erasing(String table, String column) {
         if (!(table + " " + column).matches("[\\w.]+ \\w+")) {
@@ -245,7 +249,7 @@ public final class SqlProjection implements Projection {
         }
     }
 
-    /** Each attempt waits only briefly for a lock, so that the host's queries get through in between. */
+    /** Each attempt uses a short lock timeout, so that the application's queries can run between attempts. */
     private void prepareDespiteLocks(SqlSession sql, List<SchemaDecoder> schemas) throws SQLException {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -267,7 +271,7 @@ public final class SqlProjection implements Projection {
         return null;
     }
 
-    /** Returns a projection with the same settings for another data source, such as that of the user who runs migrations. */
+    /** Returns a projection with the same settings but a different data source, such as the migration user's. */
     public SqlProjection dataSource(DataSource other) {
         return new SqlProjection(
                 source instanceof TenantSchema schema ? schema.in(other) : other,
@@ -277,15 +281,16 @@ public final class SqlProjection implements Projection {
                 sharedLimits);
     }
 
-    /** The database, through which the host can read the tables; of a tenant, with its schema selected. */
+    /** Returns the data source from which the application can read the tables. For a tenant, its schema is preselected. */
     public DataSource dataSource() {
         return source;
     }
 
     /**
-     * How many crashes may have torn the {@linkplain #embedded embedded} database; 0 for any other. H2 can keep a part of a transaction
-     * that ran while it saved. So the projection writes its tables again when this number has changed, and so should a service that keeps
-     * derived tables of its own there. It also changes while the node runs, when H2 has closed itself after a failed write.
+     * Returns the number of crashes that may have left the {@linkplain #embedded embedded} database inconsistent; 0 for any
+     * other database. H2 can persist part of a transaction that was running during a save. The projection therefore rebuilds
+     * its tables when this number changes, and services with their own derived tables there should do the same. The number also
+     * changes at run time if H2 closes itself after a failed write.
      */
     public long crashes() {
         return crashes.count();
@@ -337,9 +342,9 @@ public final class SqlProjection implements Projection {
     @Override
     public Erased erased() {
         Status now = status();
-        Mark mark = now.verified(); // it can outlast its history while the database fails
+        Mark mark = now.verified(); // may refer to a replaced history while the database is failing
         Set<String> locations = new HashSet<>(now.locations());
-        derived.forEach(reference -> locations.add(reference.describe())); // also if it is never reached
+        derived.forEach(reference -> locations.add(reference.describe())); // even if it is never reached
         boolean isOfPresentHistory = ledger != null && SqlPosition.isOnChain(mark, ledger);
         return new Erased((isOfPresentHistory ? mark : Mark.NONE).events(), locations);
     }
@@ -424,7 +429,8 @@ public final class SqlProjection implements Projection {
         Mark mark = position.read()
                 .filter(Mark::hasState)
                 .orElseThrow(() -> new LedgerBusyException("its database has not been filled yet"));
-        int maxPolls = status().problem().isEmpty() ? MAX_AHEAD_POLLS : 0; // a known problem will not pass so soon
+        // a known problem will not clear that quickly
+        int maxPolls = status().problem().isEmpty() ? MAX_AHEAD_POLLS : 0;
         for (int poll = 0; poll < maxPolls && ledger.head().height() < mark.height(); poll++) {
             projectionWorker.pause(AHEAD_POLL_MS);
         }

@@ -33,10 +33,10 @@ final class SqlSelect {
     private static final int MAX_QUERY_SECONDS = 5;
     private static final int MAX_ORDERED_BYTES = 1_100; // the value becomes part of a URL
 
-    /** The position of the ordering field in a result. It can be one of the other columns again, so no name finds it. */
+    /** The index of the sort column in a result. It may duplicate another column, so it cannot be looked up by name. */
     private static final int ORDER_COLUMN = 4;
 
-    /** A cursor is a row's key in hexadecimal; then this and the value of the ordering field, unless that is absent. */
+    /** A cursor is the hex-encoded row key, followed by this separator and the sort value if there is one. */
     private static final String CURSOR_SEPARATOR = ":";
 
     private final SqlSession sql;
@@ -48,7 +48,7 @@ final class SqlSelect {
     /** The filters on fields that have no column; they are applied to the rows that the database returns. */
     private final List<List<Condition>> withoutColumn = new ArrayList<>();
 
-    /** A comparison with one field. A filter holds if that with any field of its path does. */
+    /** A comparison on one field. A filter matches if the comparison holds for any field at its path. */
     private record Condition(SqlColumn field, Comparison comparison, Object value) {}
 
     SqlSelect(SqlSession sql, SqlTable table, Selection selection) {
@@ -71,16 +71,16 @@ final class SqlSelect {
         return fields.get(0);
     }
 
-    /** The page, as of a block that the database has. */
+    /** Reads the page as of a block that is in the database. */
     RowPage read(long height, Hash block) throws SQLException {
         try (PreparedStatement select = sql.connection().prepareStatement(statement(height))) {
             select.setQueryTimeout(MAX_QUERY_SECONDS);
-            select.setFetchSize(0); // all at once: the driver of PostgreSQL times only the first fetch
+            select.setFetchSize(0); // fetch all rows: the PostgreSQL driver's timeout covers only the first fetch
             SqlSession.bind(select, parameters);
             try (ResultSet resultSet = select.executeQuery()) {
                 return page(resultSet, height, block);
             } finally {
-                select.setQueryTimeout(0); // H2 keeps it for the connection, which may be the host's next
+                select.setQueryTimeout(0); // H2 keeps it on the connection, which the application may reuse
             }
         }
     }
@@ -98,8 +98,8 @@ final class SqlSelect {
     }
 
     /**
-     * The whole result is in the node's heap, and with H2 also all rows that are sorted. So this sorts without the values, and then
-     * looks up those that fit a page. The later rows get none.
+     * The whole result is held on the node's heap, as are all rows being sorted with H2. So this sorts without the values, then
+     * fetches only those that fit in a page. The remaining rows are returned without values.
      */
     private String withValuesOfOnePage(List<String> columns, String rows) {
         String carried = "row_key, " + String.join(", ", new LinkedHashSet<>(columns));
@@ -134,7 +134,7 @@ final class SqlSelect {
         return table.columnOf(condition.field()).isPresent();
     }
 
-    /** The key decides between equal values. Absent values count as the greatest, as in the indexes of PostgreSQL. */
+    /** Ties are broken by key. Nulls sort highest, as in PostgreSQL indexes. */
     private String orderBy() {
         String byKey = selection.descending() ? "row_key desc" : "row_key";
         String direction = selection.descending() ? " desc nulls first" : " nulls last";
@@ -145,7 +145,7 @@ final class SqlSelect {
         return withoutColumn.isEmpty() ? selection.limit() : Projection.MAX_ROWS;
     }
 
-    /** One condition for each field of the filter's path whose type fits the value; throws if none does. */
+    /** Returns one condition per field at the filter's path whose type accepts the value; throws if there is none. */
     private List<Condition> conditions(Projection.Filter filter) {
         List<Condition> conditions = new ArrayList<>();
         List<IllegalArgumentException> misfits = new ArrayList<>();
@@ -162,7 +162,7 @@ final class SqlSelect {
         return conditions;
     }
 
-    /** The SQL of a condition; adds its parameters. */
+    /** Builds the SQL for a condition and adds its parameters. */
     private String expression(Condition condition) {
         SqlColumn field = condition.field();
         String operator = switch (condition.comparison()) {
@@ -176,9 +176,10 @@ final class SqlSelect {
         boolean isEquality = condition.comparison() == Comparison.EQ;
         if (sql.isPostgres() || !field.isText()) {
             parameters.add(condition.value());
-            return (isEquality ? column(field) : bytewise(field)) + operator; // so that the host's index can serve
+            // so that the application's index can be used
+            return (isEquality ? column(field) : bytewise(field)) + operator;
         }
-        // H2 may ignore case, so only the bytes decide. The plain equality before them lets an index serve.
+        // H2 may ignore case, so compare bytes. The preceding plain equality allows an index to be used.
         String forIndex = "";
         if (isEquality) {
             parameters.add(condition.value());
@@ -199,7 +200,7 @@ final class SqlSelect {
         return sql.isPostgres() ? column(field) + " collate \"C\"" : "stringtoutf8(" + column(field) + ")";
     }
 
-    /** The condition on the rows after a cursor; adds its parameters. */
+    /** Builds the condition for rows after a cursor and adds its parameters. */
     private String after(String cursor) {
         String[] keyAndValue = cursor.split(CURSOR_SEPARATOR, 2);
         parameters.add(Bytes.fromHex(keyAndValue[0]).toArray());
@@ -213,13 +214,13 @@ final class SqlSelect {
                 : afterValue(field, field.fromCursor(keyAndValue[1]), laterKey);
     }
 
-    /** The other rows without a value follow, and in descending order then all rows with one. */
+    /** Matches the remaining null rows and, in descending order, all non-null rows. */
     private String afterAbsent(SqlColumn field, String laterKey) {
         String orPresent = selection.descending() ? " or " + column(field) + " is not null" : "";
         return "(" + laterKey + " and " + column(field) + " is null" + orPresent + ")";
     }
 
-    /** Rows with a later value follow, or with the same value and a later key, and in ascending order those without one. */
+    /** Matches rows with a later value, or the same value and a later key, plus null rows in ascending order. */
     private String afterValue(SqlColumn field, Object last, String laterKey) {
         boolean descending = selection.descending();
         String laterValue = expression(new Condition(field, descending ? Comparison.LT : Comparison.GT, last));
@@ -307,7 +308,7 @@ final class SqlSelect {
         } else if (left instanceof byte[] bytes) {
             return Arrays.compareUnsigned(bytes, (byte[]) right);
         }
-        return Arrays.compareUnsigned(utf8(left), utf8(right)); // also right for false and true
+        return Arrays.compareUnsigned(utf8(left), utf8(right)); // also correct for booleans
     }
 
     private static byte[] utf8(Object value) {

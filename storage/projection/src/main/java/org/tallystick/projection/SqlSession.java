@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * works with transaction pooling. Not thread-safe.
  */
 final class SqlSession implements AutoCloseable {
-    /** The SQL state of a database that does not fit this node. The message is ours, and may be shown in health. */
+    /** The SQL state for a database that does not match this node. The message is our own and safe to show in health reports. */
     static final String MISMATCH = "TS001";
 
     /** A writer's network timeout. */
@@ -69,15 +69,15 @@ final class SqlSession implements AutoCloseable {
     }
 
     /**
-     * A pool without auto-commit may select its schema in a transaction that it leaves open, as HikariCP does. A rollback would undo
-     * that, also for the host. So such a transaction is committed, unless it has written.
+     * A pool without auto-commit, such as HikariCP, may set its schema in a transaction that it leaves open. A rollback would
+     * undo that for the application too, so the transaction is committed unless it has written data.
      */
     private void keepSettingsOfPool() throws SQLException {
         try {
             if (finds("select 1 where txid_current_if_assigned() is null")) {
                 commit();
             }
-        } catch (SQLException e) { // as in a transaction that has failed; a broken connection fails again
+        } catch (SQLException e) { // e.g. in an aborted transaction; a broken connection fails again
             rollback();
         }
     }
@@ -90,18 +90,18 @@ final class SqlSession implements AutoCloseable {
         return postgres;
     }
 
-    /** A name with the projection's prefix. */
+    /** Prepends the projection's prefix to a name. */
     String prefixed(String name) {
         return prefix + name;
     }
 
-    /** Rejects a database that cannot hold every text, before the first such text arrives. */
+    /** Fails fast if the database cannot store arbitrary Unicode text. */
     void requireUnicode() throws SQLException {
         if (!postgres) {
             return; // H2 always can
         }
         String encoding = query("show server_encoding", row -> row.getString(1)).get(0);
-        if (!encoding.equals("UTF8") && !encoding.equals("SQL_ASCII")) { // the latter stores UTF-8 as it comes
+        if (!encoding.equals("UTF8") && !encoding.equals("SQL_ASCII")) { // the latter stores UTF-8 bytes unchanged
             throw new SQLException(
                     "the database's encoding " + encoding
                             + " cannot hold every text; create one with the encoding UTF8",
@@ -110,11 +110,12 @@ final class SqlSession implements AutoCloseable {
     }
 
     /**
-     * Rejects a connection that changes bytes on their way. In its simple mode PostgreSQL's driver puts them into the statement as
-     * {@code '\x4142'}, whatever a backslash means to the server. A reload can change that meaning, so each transaction asks.
+     * Rejects a connection that corrupts binary parameters. In simple query mode, the PostgreSQL driver inlines them as
+     * {@code '\x4142'} regardless of how the server treats backslashes. A configuration reload can change that, so every
+     * transaction checks.
      *
-     * <p>Setting it for the transaction would be unsafe: a failure undoes the setting while the rest of a batch, with texts quoted for
-     * it, is still on its way.
+     * <p>Overriding the setting per transaction would be unsafe: an error reverts it while the rest of a batch, quoted for that
+     * setting, is still in flight.
      */
     void requireIntactBytes() throws SQLException {
         if (postgres && !finds("select 1 where octet_length(?) = 2", (Object) new byte[] {'A', 'B'})) {
@@ -125,7 +126,7 @@ final class SqlSession implements AutoCloseable {
         }
     }
 
-    /** Begins a transaction that writes. */
+    /** Begins a write transaction. */
     void begin() throws SQLException {
         connection.rollback(); // a pool may hand out a connection with an open transaction
         if (postgres) {
@@ -146,7 +147,7 @@ final class SqlSession implements AutoCloseable {
         }
     }
 
-    /** Lets this transaction wait five seconds for a lock. PostgreSQL would wait on, also after the client has given up. */
+    /** Sets a five-second lock timeout for this transaction. Otherwise PostgreSQL keeps waiting even after the client gives up. */
     void limitLockWaits() throws SQLException {
         if (postgres) {
             execute("set local lock_timeout = '5s'");
@@ -154,8 +155,8 @@ final class SqlSession implements AutoCloseable {
     }
 
     /**
-     * Bounds the wait for an exclusive lock, since all readers of the table queue behind it, and a dump can take hours. Autovacuum
-     * makes way after one second.
+     * Limits the wait for an exclusive lock, since all readers of the table queue behind it and a dump can take hours.
+     * Autovacuum yields after one second.
      */
     void limitExclusiveLockWaits() throws SQLException {
         if (postgres) {
@@ -164,8 +165,8 @@ final class SqlSession implements AutoCloseable {
     }
 
     /**
-     * Keeps other instances from creating anything in this schema until the transaction ends; several may start at once. The lock
-     * is not that of another schema, or a blocked tenant would block all.
+     * Prevents other instances, which may start concurrently, from creating objects in this schema until the transaction ends.
+     * The lock is per schema, so that one blocked tenant does not block the others.
      */
     void lockCatalog() throws SQLException {
         if (postgres) {
@@ -178,7 +179,7 @@ final class SqlSession implements AutoCloseable {
         connection.commit();
     }
 
-    /** Returns only when the commit is on the disk. H2, and PostgreSQL with {@code synchronous_commit} off, write it later. */
+    /** Blocks until the commit is durable. H2, and PostgreSQL with {@code synchronous_commit} off, normally flush it later. */
     void commitDurably() throws SQLException {
         if (postgres) {
             execute("select set_config('synchronous_commit', 'local', true)"
@@ -194,7 +195,7 @@ final class SqlSession implements AutoCloseable {
         connection.rollback();
     }
 
-    /** Whether a statement would find something under this name. H2's catalog is named in capitals, which all its modes take. */
+    /** Whether the name resolves to a database object. Uses upper case for H2's catalog, which works in all H2 modes. */
     boolean exists(String name) throws SQLException {
         String sql = postgres
                 ? "select 1 where to_regclass(?) is not null or to_regtype(?) is not null"
@@ -203,7 +204,7 @@ final class SqlSession implements AutoCloseable {
         return finds(sql, name, name);
     }
 
-    /** Whether a table of the host exists; its name may have a schema, and any case. */
+    /** Whether an application table exists; the name may be schema-qualified and in any case. */
     boolean hasTable(String name) throws SQLException {
         if (postgres) {
             return exists(name);
@@ -214,7 +215,7 @@ final class SqlSession implements AutoCloseable {
                 wanted.toLowerCase(Locale.ROOT));
     }
 
-    /** Whether a column has a type for text. H2 would compare others with a text too, and find nothing. */
+    /** Whether a column has a text type. H2 would silently compare other types with text and match nothing. */
     boolean holdsText(String table, String column) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet none = statement.executeQuery("select " + column + " from " + table + " where false")) {
@@ -256,7 +257,7 @@ final class SqlSession implements AutoCloseable {
         try {
             return H2Heap.limitRows(connection);
         } catch (LinkageError e) {
-            return () -> {}; // a server keeps H2's classes to itself
+            return () -> {}; // a server does not expose H2's classes
         }
     }
 
@@ -277,16 +278,16 @@ final class SqlSession implements AutoCloseable {
         return query(sql, reader, values).stream().findFirst();
     }
 
-    /** Whether a query has any result. */
+    /** Whether a query returns any rows. */
     boolean finds(String sql, Object... values) throws SQLException {
         return !query(sql, row -> true, values).isEmpty();
     }
 
     /**
-     * Inserts rows, or replaces those that have their keys.
+     * Inserts rows, replacing existing rows with the same keys.
      *
-     * @param columns the primary key first
-     * @param rows with different keys
+     * @param columns the column names, primary key first
+     * @param rows the rows, which must have distinct keys
      */
     void upsert(String table, List<String> columns, List<List<Object>> rows) throws SQLException {
         // Only two statement sizes are used, to limit query planning. Leftover rows are written individually.
@@ -301,7 +302,7 @@ final class SqlSession implements AutoCloseable {
         batch(upsertStatement(table, columns, 1), rows.subList(grouped, rows.size()));
     }
 
-    /** Needs the same table, columns and rights as {@link #upsert}, and changes no row. */
+    /** A no-op that requires the same table, columns and privileges as {@link #upsert}. */
     void upsertNothing(String table, List<String> columns) throws SQLException {
         String noRows = " select " + String.join(", ", columns) + " from " + table + " where false";
         execute(upsertStatement(table, columns, noRows));
@@ -344,7 +345,10 @@ final class SqlSession implements AutoCloseable {
         }
     }
 
-    /** Rolls back what is open, which a pool might commit, and undoes its settings, which not every pool does. */
+    /**
+     * Rolls back any open transaction, which a pool might commit, and restores the connection settings, which not every pool
+     * does.
+     */
     @Override
     public void close() throws SQLException {
         connection.rollback();

@@ -28,7 +28,7 @@ record SqlTable(
         Optional<SchemaDecoder> decoder,
         List<SqlColumn> fields,
         Map<String, String> columns) {
-    /** The id of the log of events that no schema on this node describes. */
+    /** The id of the log for events that have no schema on this node. */
     static final String OTHER_EVENTS = "";
 
     static final SqlColumn OTHER_CONTRACT = new SqlColumn("value.contract", new FieldType.Text(64));
@@ -42,12 +42,12 @@ record SqlTable(
         }
     }
 
-    /** Whether the table with an id has events: their names begin with a capital, those of tables do not. */
+    /** Whether the id denotes an event table. Event names start with a capital letter; state table names do not. */
     static boolean isLog(String id) {
         return id.equals(OTHER_EVENTS) || Character.isUpperCase(id.charAt(id.lastIndexOf('/') + 1));
     }
 
-    /** The values of a row's fields for JDBC, by {@link SqlColumn#id()}; absent ones are left out. */
+    /** Decodes a row's fields into JDBC values, keyed by {@link SqlColumn#id()}; absent values are omitted. */
     Map<String, Object> decode(Source source, Row row) throws MalformedException {
         Map<String, Object> values = new HashMap<>();
         SqlColumn.HEIGHT.put(row.height(), values);
@@ -87,9 +87,9 @@ record SqlTable(
     }
 
     /**
-     * The fields that filters and orders mean by a path: several if the records of a variant give it different types.
+     * Resolves a filter or sort path. Returns several fields if a variant's records declare it with different types.
      *
-     * @throws IllegalArgumentException when there is none
+     * @throws IllegalArgumentException if no field matches
      */
     List<SqlColumn> fieldsAt(String path) {
         List<SqlColumn> found = fields.stream()
@@ -102,7 +102,7 @@ record SqlTable(
         return found;
     }
 
-    /** The name of a field's column; empty beyond the limit of columns. */
+    /** Returns a field's column name; empty for fields beyond the column limit. */
     Optional<String> columnOf(SqlColumn field) {
         return Optional.ofNullable(columns.get(field.id()));
     }

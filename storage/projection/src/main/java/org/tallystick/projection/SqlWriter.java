@@ -55,12 +55,12 @@ final class SqlWriter {
     private final RejectedRows rejected;
     private final BooleanSupplier cancelled;
     private SortedMap<String, SchemaDecoder>
-            schemas; // for which the tables were prepared; null if they must be checked
+            schemas; // the schemas the tables were prepared for; null forces a check
     private Map<String, SqlTable> tables = Map.of();
     private RowWriter rows; // for the current transaction
     private long rejectedBefore;
     private int stepsUntilRetry;
-    private long noGapFrom; // the logs had every block from here on, while they lacked skippedThen blocks
+    private long noGapFrom; // the logs had no gaps from this height when the skipped count was skippedThen
     private long skippedThen;
     private boolean hasRewritten;
     private boolean warnedOfUnknownEntries;
@@ -115,7 +115,7 @@ final class SqlWriter {
         return new Step(after, moved, counts);
     }
 
-    /** When the number of rejected rows falls, the cause seems to be gone, and the next step tries further ones. */
+    /** A falling count of rejected rows suggests that the cause is fixed, so the next step retries more of them. */
     private void noteRejections(Map<String, Long> counts) {
         long rejectedNow = counts.values().stream().mapToLong(Long::longValue).sum();
         if (rejectedNow < rejectedBefore) {
@@ -151,13 +151,13 @@ final class SqlWriter {
         return history;
     }
 
-    /** Writes what follows a mark, and returns the new one. */
+    /** Writes the blocks after a mark and returns the new mark. */
     private Mark advance(Mark from) throws SQLException {
-        // Read once: blocks that arrive meanwhile have not been compared with those of the database.
+        // Read once: blocks that arrive later have not been compared with the database's.
         long head = ledger.head().height();
         OptionalLong lastGood = position.lastHeightBeforeLoss(from, head);
         if (lastGood.isPresent()) {
-            // A node that is cut off from the validators may be the one with the lost blocks.
+            // A node partitioned from the validators may itself be the one holding the lost blocks.
             return ledger.health().isRunning() ? writeEvents(rebuild(from, lastGood.getAsLong()), head) : from;
         }
         if (from.furthest() > head) {
@@ -175,7 +175,7 @@ final class SqlWriter {
         return writeEvents(writeState(writeSkipped(from)), head);
     }
 
-    /** A node can get old blocks back, from a backup or from the damaged store that it has replaced. */
+    /** A node can recover old blocks from a backup or from the corrupt store that it replaced. */
     private Mark writeSkipped(Mark mark) throws SQLException {
         long firstKept = Math.max(1, ledger.chain().firstRetained());
         if (mark.skipped() == 0 || (firstKept >= noGapFrom && mark.skipped() == skippedThen)) {
@@ -183,7 +183,7 @@ final class SqlWriter {
         }
         Optional<Gap> gap = position.firstGap(firstKept, mark.events());
         if (gap.isEmpty() && firstKept == 1 && !hasRewritten) {
-            hasRewritten = true; // once, or a pruning node that shares the database could make it go on for ever
+            hasRewritten = true; // only once, or a pruning node sharing the database could cause an endless loop
             return mark.withEvents(0, 0); // after a dropped table or a rebuild, no hash shows what is missing
         } else if (gap.isEmpty()) {
             noGapFrom = firstKept;
@@ -193,20 +193,20 @@ final class SqlWriter {
         long before = gap.get().first() - 1;
         Mark filled =
                 writeEvents(mark.withEvents(before, mark.skipped()), gap.get().last());
-        long passed = filled.events() - before; // those that were pruned meanwhile have been counted once more
+        long passed = filled.events() - before; // blocks pruned in the meantime were counted twice
         return mark.withEvents(mark.events(), Math.max(0, filled.skipped() - passed));
     }
 
-    /** Any row may be missing after a crash of H2. Reads the state again, and goes back to the first block that the node keeps. */
+    /** Any row may be missing after an H2 crash. Reloads the state and rewinds to the node's first retained block. */
     private Mark rewind(Mark from) throws SQLException {
         long lastPruned = Math.max(0, ledger.chain().firstRetained() - 1);
-        // No hash vouches for the events of half a transaction, and a restore may have lost their blocks.
+        // Events from a partial transaction have no recorded block hash, and a restore may have lost their blocks.
         removeEventsAbove(Math.max(Math.max(from.events(), position.lastLogged()), lastPruned));
         long events = Math.min(from.events(), lastPruned);
         return reload(from.withEvents(events, Math.min(from.skipped(), events)));
     }
 
-    /** Removes the events of lost blocks, and reads the state again. */
+    /** Deletes the events of lost blocks and reloads the state. */
     private Mark rebuild(Mark from, long lastGood) throws SQLException {
         LOG.warn(
                 "the database has block {} of a history that the ledger has lost; its tables are rebuilt",
@@ -232,20 +232,20 @@ final class SqlWriter {
         Optional<List<BlockChanges>> kept =
                 from.hasState() ? ledger.state().changes(from.height() + 1, MAX_BLOCKS) : Optional.empty();
         if (kept.isEmpty()) {
-            // Reading the whole state takes long, and meanwhile the node may prune the blocks of the missing events.
+            // A full state load is slow, and the node may meanwhile prune the blocks with the missing events.
             boolean eventsFirst = from.events() < from.height() && position.isOnChain(from);
             return eventsFirst ? from : reload(from);
         }
         List<BlockChanges> blocks = kept.get();
         if (blocks.isEmpty() || !blocks.get(0).parent().equals(from.hash())) {
-            return from; // in the second case the node has just changed its history, which the next step finds
+            return from; // in the second case the node's history has just changed, which the next step detects
         }
         writeLastValues(blocks);
         BlockRef last = blocks.get(blocks.size() - 1).block();
         return from.withState(last.height(), last.hash());
     }
 
-    /** Goes from the newest block to the oldest and writes each key once, as {@link RowWriter} requires. */
+    /** Iterates from the newest block to the oldest, writing each key once as {@link RowWriter} requires. */
     private void writeLastValues(List<BlockChanges> blocks) {
         Map<String, Set<Bytes>> keysByContract = new HashMap<>();
         for (int i = blocks.size() - 1; i >= 0; i--) {
@@ -260,8 +260,8 @@ final class SqlWriter {
     }
 
     /**
-     * Writes the whole state with its height, then removes the rows that have another height. So rows that stay are updated, not
-     * deleted and inserted, and the host's foreign keys hold.
+     * Writes the full state tagged with its height, then deletes rows with any other height. Surviving rows are thus updated
+     * rather than deleted and reinserted, which preserves the application's foreign keys.
      */
     private Mark reload(Mark from) throws SQLException {
         List<SqlTable> ofState =
@@ -271,7 +271,7 @@ final class SqlWriter {
             LOG.info("filling the database with the whole state of block {}", height);
             for (SqlTable table : ofState) {
                 rejected.dropFrom(table, Bytes.EMPTY);
-                // Rows of another block with this height must not pass as new.
+                // Rows from a different block at this height must not be mistaken for new ones.
                 rows.changeHeight(table, height, height + 1);
             }
             scan.forEach(entry -> write(entry, height));
@@ -338,7 +338,7 @@ final class SqlWriter {
         return mark.withEvents(done, skipped);
     }
 
-    /** The number of those pruned blocks whose events the database lacks. */
+    /** Counts the pruned blocks in the range whose events are missing from the database. */
     private long lackedAmong(long first, long last) throws SQLException {
         long lacked = last - first + 1 - position.writtenBeforeCrash(first, last);
         if (lacked > 0) {
@@ -381,7 +381,7 @@ final class SqlWriter {
         }
     }
 
-    /** The bytes of such keys sort by block, then by position in the block. */
+    /** These keys sort bytewise by block, then by position in the block. */
     private static Bytes eventKey(long height, int index) {
         return new CanonicalWriter(Long.BYTES + Integer.BYTES)
                 .u64(height)

@@ -29,12 +29,12 @@ final class TenantSchema extends DataSourceView {
         this.name = name;
     }
 
-    /** The schema of the same name through another data source. */
+    /** Returns the same schema, accessed through another data source. */
     TenantSchema in(DataSource other) {
         return new TenantSchema(other, name);
     }
 
-    /** Creates the schema if it is missing. A user who may not create schemas can work in one that exists. */
+    /** Creates the schema if it is missing. A user without the privilege to create schemas can use an existing one. */
     void create() throws SQLException {
         try (Connection connection = proxyOf(new Binding(database.getConnection(), false));
                 SqlSession sql = new SqlSession(connection, name, SqlSession.WRITER_TIMEOUT_MS)) {
@@ -47,7 +47,7 @@ final class TenantSchema extends DataSourceView {
         }
     }
 
-    /** Drops the schema with all that is in it, if it exists and its position names no other ledger. */
+    /** Drops the schema and its contents if it exists, unless its position belongs to another ledger. */
     void drop(String prefix, Hash chainId) throws SQLException {
         try (Connection connection = database.getConnection();
                 SqlSession sql = new SqlSession(connection, name, SqlSession.WRITER_TIMEOUT_MS)) {
@@ -119,7 +119,7 @@ final class TenantSchema extends DataSourceView {
             return call(connection, method, arguments);
         }
 
-        /** A statement can outlive the transaction in which it was made, and with that the search path. */
+        /** A statement can outlive the transaction that created it, and hence the search path setting. */
         private Object bound(Class<?> type, Object statement, Object owner) {
             InvocationHandler handler = (proxy, method, arguments) -> {
                 if (method.getName().startsWith("execute")) {

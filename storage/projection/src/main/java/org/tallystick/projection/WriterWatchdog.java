@@ -7,12 +7,12 @@ import org.tallystick.spi.runtime.NodeRuntime;
 
 /** A watchdog that preempts a writer whose step is overdue and that must yield its slot. Thread-safe. */
 final class WriterWatchdog implements AutoCloseable {
-    /** A step that has lasted this long is overdue. */
+    /** The time after which a step is overdue. */
     static final Duration STEP_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** A cancellation misses a writer that is between two statements, so it is repeated before the connection is given up. */
+    /** Cancelling has no effect between statements, so it is retried before the connection is aborted. */
     private static final int CANCELLATIONS = 3;
 
     /**

@@ -3,7 +3,7 @@ package org.tallystick.projection;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.RecordContract;
 
-/** A contract that the check refuses: it reads the host's clock. */
+/** A contract that fails the code check because it reads the system clock. */
 public final class ClockPets extends RecordContract {
     /** Answers the time. */
     public record Feed() implements Call<Long> {}

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The note of a checkpoint. {@link EmbeddedDatabaseTest} has the crashes that it tells apart. */
+/** Tests the checkpoint record. {@link EmbeddedDatabaseTest} covers the crashes that it distinguishes. */
 class H2CheckpointTest {
     @TempDir
     private Path directory;

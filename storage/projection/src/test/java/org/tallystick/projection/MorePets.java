@@ -31,7 +31,7 @@ public final class MorePets extends RecordContract {
     /** A dog has come. */
     public record Barked() implements Event {}
 
-    /** The dog is refused. */
+    /** The dog is rejected. */
     @Label(in = "en", value = "A dog of {age} is too old.")
     public record TooOld(int age) implements Reason {}
 

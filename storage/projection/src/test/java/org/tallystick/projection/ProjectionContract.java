@@ -183,7 +183,7 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
         sql("delete from ledger_grants_given_events" + inGaps);
         sql("delete from ledger_blocks" + inGaps);
         sql("update ledger_position set skipped_blocks = 4");
-        sql("delete from ledger_grants_given_events where block_height = 2"); // as an operator may, to make room
+        sql("delete from ledger_grants_given_events where block_height = 2"); // as an operator might, to free space
 
         try (Ledger ledger = open()) {
             Projection lists = inStep(ledger);

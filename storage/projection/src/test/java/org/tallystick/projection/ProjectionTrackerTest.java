@@ -137,7 +137,7 @@ class ProjectionTrackerTest {
         return sql.query("select block_height from ledger_grants_given_events order by 1", row -> row.getLong(1));
     }
 
-    /** H2 commits a new table at once, so a start that is broken off can leave it without its indexes. */
+    /** H2 commits a new table immediately, so an interrupted startup can leave it without its indexes. */
     @Test
     void indexesThatABrokenOffStartHasNotMadeAreMadeByTheNext() throws SQLException {
         trackerOf(ledger).step();

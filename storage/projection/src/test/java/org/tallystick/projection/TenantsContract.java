@@ -57,7 +57,7 @@ interface TenantsContract {
 
             call(delft, grant(1, 100, "of Delft"));
 
-            // The database is asked directly, since asking the projection would wake it too.
+            // Query the database directly, since querying the projection would wake it.
             await().atMost(TIMEOUT)
                     .untilAsserted(
                             () -> assertThat(Town.sql(database, "select note from ledger_delft.ledger_grants_given"))

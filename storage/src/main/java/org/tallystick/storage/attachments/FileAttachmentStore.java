@@ -40,7 +40,7 @@ public final class FileAttachmentStore implements AttachmentStore {
     /** The typical file system allocation unit. */
     private static final long BLOCK_BYTES = 4 << 10;
 
-    /** The part of the disk that stays free for the ledger's blocks, and for the files that an erasure rewrites. */
+    /** The disk space reserved for the ledger's blocks, and for the files that an erasure rewrites. */
     private static final long RESERVE_BYTES = 256L * 1024 * 1024;
 
     private final Path directory;
@@ -92,7 +92,7 @@ public final class FileAttachmentStore implements AttachmentStore {
     @Override
     public Map<String, Long> open() throws IOException {
         Map<String, Long> sizes = new HashMap<>();
-        hasExisted = !Files.notExists(directory); // a directory that cannot be looked at is not absent
+        hasExisted = !Files.notExists(directory); // an inaccessible directory does not count as absent
         size.set(0);
         if (!hasExisted) {
             return sizes;
@@ -136,7 +136,7 @@ public final class FileAttachmentStore implements AttachmentStore {
         sync(directory);
     }
 
-    /** Writes durably, and returns the name that the content chooses. */
+    /** Writes durably, and returns the file name supplied by the content. */
     private String writeDraft(CountedFile out, FileContent content) throws IOException {
         try (out) {
             String name = content.writeTo(out);
@@ -163,7 +163,7 @@ public final class FileAttachmentStore implements AttachmentStore {
         } finally {
             size.addAndGet(diskUsageOf(target) - before);
         }
-        if (position == 0) { // the file may be new, and its name must be durable too
+        if (position == 0) { // the file may be new, so its directory entry must be durable too
             sync(directory);
         }
     }
@@ -205,7 +205,7 @@ public final class FileAttachmentStore implements AttachmentStore {
         return directory;
     }
 
-    /** Makes the names in a directory durable. Windows cannot open a directory for that. */
+    /** Syncs a directory's entries to disk. Windows cannot open a directory for syncing. */
     private static void sync(Path directory) throws IOException {
         if (File.separatorChar == '/') {
             Interrupts.shield(() -> {
@@ -217,7 +217,7 @@ public final class FileAttachmentStore implements AttachmentStore {
         }
     }
 
-    /** A new file whose bytes count from the moment they are written. */
+    /** A new file whose bytes are counted as soon as they are written. */
     private final class CountedFile extends OutputStream {
         private final FileOutputStream file;
         private long length;

@@ -17,12 +17,12 @@ import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.KeyVault;
 
 /**
- * The root key in a file, under a passphrase (PBKDF2-HMAC-SHA-256, AES-256-GCM). The file is smaller than a sector and is
- * overwritten in place, which is atomic and leaves no old copy in the file system. An SSD, a copy-on-write file system or a
- * snapshot can still keep one; against that, implement {@link KeyVault} on a TPM or HSM.
+ * Stores the root key in a passphrase-encrypted file (PBKDF2-HMAC-SHA-256, AES-256-GCM). The file is smaller than a sector and
+ * is overwritten in place, which is atomic and leaves no old copy in the file system. An SSD, a copy-on-write file system or a
+ * snapshot can still retain a copy; to prevent that, implement {@link KeyVault} on a TPM or HSM.
  */
 public final class FileKeyVault implements KeyVault {
-    // The file has the salt, then the sealed root key.
+    // The file contains the salt, followed by the sealed root key.
     private static final int SALT_SIZE = 16;
     private static final int FILE_SIZE = SALT_SIZE + AesGcm.KEY_SIZE + AesGcm.OVERHEAD;
 
@@ -60,7 +60,7 @@ public final class FileKeyVault implements KeyVault {
 
     @Override
     public Optional<byte[]> root() throws IOException {
-        if (Files.notExists(file)) { // a file that cannot be looked at is not absent
+        if (Files.notExists(file)) { // an inaccessible file does not count as absent
             return Optional.empty();
         }
         byte[] content = Arrays.copyOf(Files.readAllBytes(file), FILE_SIZE); // a truncated file then fails as corrupt
@@ -74,7 +74,7 @@ public final class FileKeyVault implements KeyVault {
 
     @Override
     public void replace(byte[] root) throws IOException {
-        if (root().isPresent()) { // reading also proves the passphrase, so a wrong one destroys no key
+        if (root().isPresent()) { // reading also verifies the passphrase, so a wrong one cannot destroy the key
             overwrite(root);
         } else {
             create(root);
@@ -100,7 +100,7 @@ public final class FileKeyVault implements KeyVault {
         OwnerOnlyFile.create(file, content, JdkProvider.random());
     }
 
-    /** Derives keys from a passphrase, and keeps the one for the salt of new files. */
+    /** Derives keys from a passphrase, and caches the key for the salt used in new files. */
     private static final class Derivation {
         private final char[] passphrase;
         private final byte[] ownSalt;

@@ -1,2 +1,2 @@
-/** Files for attachments and for their root key. */
+/** File storage for attachments and their root key. */
 package org.tallystick.storage.attachments;

@@ -35,14 +35,14 @@ public final class DirectoryLock implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLock.class);
     /** Windows keeps a file lock until its own handle is closed. */
     private static final boolean NEEDS_SOCKET = File.separatorChar == '/';
-    /** Bytes in a directory's path; the address of a socket has at most 103 on some systems, with the file's name. */
+    /** The maximum directory path length in bytes; some systems limit a socket address to 103, including the file name. */
     private static final int MAX_PATH = 90;
 
     private static final String SOCKET = "lock.socket";
 
     private final Path socketFile;
     private final Channel lockedFile;
-    private final Channel socket; // while it is open, no other file gets this one's key
+    private final Channel socket; // while it is open, its file key cannot be reused
     private final Object key;
 
     private DirectoryLock(Path socketFile, Channel lockedFile, Channel socket) {
@@ -82,7 +82,7 @@ public final class DirectoryLock implements AutoCloseable {
                         StorageException.Kind.LOCKED,
                         directory + " is open in another store or another process: close that first");
             }
-            Files.deleteIfExists(address); // of a process that died
+            Files.deleteIfExists(address); // left by a process that died
             return new DirectoryLock(directory.resolve(SOCKET), file, listen(address));
         } catch (IOException | RuntimeException e) {
             file.close();
@@ -142,7 +142,7 @@ public final class DirectoryLock implements AutoCloseable {
         return key != null && key.equals(keyOf(socketFile));
     }
 
-    /** Throws a {@link StorageException} of kind IO once the directory belongs to no or another owner. */
+    /** Throws a {@link StorageException} of kind IO if the directory lock has been lost or taken over. */
     public void requireHeld() {
         if (!isHeld()) {
             throw new StorageException(

@@ -10,12 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces RocksDB's threads for flushes and compactions by unused ones, so that its native library can be unloaded.
+ * Replaces RocksDB's flush and compaction threads with fresh ones, so that its native library can be unloaded.
  *
- * <p>These threads end only when the library is unloaded. But a thread that has done any work has thread-local objects of the
- * library, and the C runtime does not unload a library while such a thread lives. Each redeployment of an application would
- * so leave a copy of the library and its threads. The pools also serve other databases of the process, the host's among
- * them: their running jobs finish, and their waiting jobs are delayed by about a second at most.
+ * <p>These threads terminate only when the library is unloaded. But a thread that has done any work holds thread-local objects
+ * from the library, and the C runtime does not unload a library while such a thread is alive. Each redeployment of an
+ * application would therefore leak a copy of the library and its threads. The pools also serve other databases in the process,
+ * including the host's: their running jobs finish, and their queued jobs are delayed by about a second at most.
  */
 final class BackgroundThreads {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundThreads.class);
@@ -27,7 +27,7 @@ final class BackgroundThreads {
     /** To be called after a database was closed. */
     @SuppressWarnings("LockOnNonEnclosingClassLiteral") // RocksDB itself never locks it
     static void renew() {
-        synchronized (Env.class) { // as widely shared as the pools, also among applications
+        synchronized (Env.class) { // shared as widely as the pools, even across applications
             renew(Priority.HIGH, ThreadType.HIGH_PRIORITY);
             renew(Priority.LOW, ThreadType.LOW_PRIORITY);
         }

@@ -141,7 +141,7 @@ final class Database implements AutoCloseable {
         columns.forEach((column, handle) -> families.put(column, handle.getID()));
     }
 
-    /** One of RocksDB's ways to open a database. */
+    /** One of RocksDB's open methods. */
     @FunctionalInterface
     private interface Opener {
         RocksDB open(
@@ -149,7 +149,7 @@ final class Database implements AutoCloseable {
                 throws RocksDBException;
     }
 
-    /** Opens the database with just the column families that it has; a new one has the default one. */
+    /** Opens the database with its existing column families only; a new database has just the default family. */
     private Map<String, ColumnFamilyHandle> openExisting(RocksDbTuning tuning, Opener opener) throws RocksDBException {
         List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
         for (String name : columnFamilyNames()) {
@@ -228,22 +228,22 @@ final class Database implements AutoCloseable {
         return rocks;
     }
 
-    /** A column's family; null when the database was opened only to be read, and has none. */
+    /** Returns a column family handle; null if the database is read-only and lacks that family. */
     ColumnFamilyHandle column(ColumnFamily column) {
         return columns.get(column);
     }
 
-    /** The number that RocksDB gave a column's family. */
+    /** The id that RocksDB assigned to a column family. */
     int family(ColumnFamily column) {
         return families.get(column);
     }
 
-    /** Adds the write buffers to the budget of their memory; see {@link WriteBufferBudget#join}. */
+    /** Registers the write buffers with their memory budget; see {@link WriteBufferBudget#join}. */
     WriteBufferBudget.Share joinWriteBuffers(Runnable flush) {
         return memory.writeBuffers().join(options.writeBufferBytes(), flush);
     }
 
-    /** Starts to write all write buffers to disk, and does not wait for it. */
+    /** Starts an asynchronous flush of all write buffers. */
     void startFlush() throws RocksDBException {
         try (FlushOptions inBackground =
                 new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true)) {
@@ -251,7 +251,7 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** Frees everything native; idempotent. */
+    /** Frees all native resources; idempotent. */
     @Override
     public void close() {
         if (!closed) {

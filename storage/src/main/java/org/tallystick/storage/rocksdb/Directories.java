@@ -40,10 +40,10 @@ final class Directories {
     }
 
     /**
-     * Why writing in a directory failed, and what to do about it. Looks at the file system, as the messages of errors are in
-     * the machine's language.
+     * Explains why a write to a directory failed, and how to fix it. Inspects the file system, because OS error messages are
+     * localized.
      *
-     * @param error what to say when the file system shows no reason
+     * @param error the fallback message if the file system reveals no cause
      */
     static String reason(Path directory, String error) {
         Path place = directory;
@@ -69,7 +69,7 @@ final class Directories {
         return error;
     }
 
-    /** Makes names that were added to or removed from a directory durable. Windows has no such call, nor the need. */
+    /** Makes added and removed directory entries durable. Windows neither supports nor needs this. */
     static void sync(Path directory) throws IOException {
         if (CAN_SYNC) {
             try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
@@ -78,7 +78,7 @@ final class Directories {
         }
     }
 
-    /** Writes a number of bytes to a new file, syncs them, and removes it again. */
+    /** Writes the given number of bytes to a new file, syncs it, and deletes it. */
     static void probe(Path file, long bytes) throws IOException {
         ByteBuffer part = ByteBuffer.allocate(64 << 10);
         try {
@@ -121,7 +121,7 @@ final class Directories {
         }
     }
 
-    /** The bytes in the files under a directory; files that vanish meanwhile do not count. */
+    /** The total size of the files under a directory, ignoring files that are deleted concurrently. */
     static long sizeInBytes(Path directory) throws IOException {
         long[] sum = new long[1];
         Files.walkFileTree(directory, new SimpleFileVisitor<>() {

@@ -32,7 +32,7 @@ final class DiskQuota {
     DiskQuota(Path directory, Limit limit) {
         this.directory = directory;
         this.limit = limit;
-        this.estimate = limit.bytes(); // so the first commit measures
+        this.estimate = limit.bytes(); // forces the first commit to measure disk usage
     }
 
     /** Counts a batch that is about to be committed; throws as {@link #requireSpace} does. */

@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes RocksDB's errors on to the host's log, in place of a file for each database. RocksDB begins that file with all its options
- * and keeps them in memory, which is a quarter of what an idle store needs.
+ * Forwards RocksDB's errors to the host's log instead of a per-database log file. RocksDB starts that file with all its options
+ * and keeps them in memory, which accounts for a quarter of an idle store's memory.
  */
 final class ErrorLog extends org.rocksdb.Logger {
     private static final Logger LOG = LoggerFactory.getLogger(RocksDbStorage.class);

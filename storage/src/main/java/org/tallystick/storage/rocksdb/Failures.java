@@ -33,7 +33,7 @@ final class Failures {
     private static StorageException.Kind kind(RocksDBException cause) {
         String message = String.valueOf(cause.getMessage());
         if (message.contains("While lock file") || message.contains("lock hold by current process")) {
-            return StorageException.Kind.LOCKED; // by an owner that the directory's own lock does not show
+            return StorageException.Kind.LOCKED; // by an owner that the directory lock did not detect
         }
         Status status = cause.getStatus();
         if (status == null) {

@@ -29,14 +29,14 @@ final class Frame {
     static final byte PADDING = (byte) 0xA5;
     static final int RECORD_HEADER = Long.BYTES + Integer.BYTES;
 
-    /** The longest payload: the largest record, or many small ones. */
+    /** The maximum payload size: one maximum-size record, or many small ones. */
     static final int MAX_PAYLOAD = RECORD_HEADER + VoteJournal.MAX_RECORD;
 
     private static final int CRC_INPUT = 2 * Long.BYTES + 2 * Integer.BYTES;
 
     private Frame() {}
 
-    /** The bytes that a frame takes in the file. */
+    /** The size of a frame on disk. */
     static int size(int payload) {
         return HEADER + payload + ALIGNMENT - payload % ALIGNMENT;
     }

@@ -16,9 +16,9 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.spi.storage.StorageException;
 
 /**
- * Loads RocksDB's native library, once for each class loader. The library comes out of a jar by way of a temporary
- * file of some 17 MB, which RocksDB leaves to the end of the process to delete, so that every process that is killed
- * would leave one behind. Here it goes into a directory of its own and is deleted as soon as it is loaded.
+ * Loads RocksDB's native library once per class loader. The library is extracted from a jar to a temporary file of about 17 MB,
+ * which RocksDB deletes only on exit, so every killed process would leave one behind. This class extracts it to a dedicated
+ * directory and deletes it as soon as it is loaded.
  */
 final class NativeLibrary {
     private static final Logger LOG = LoggerFactory.getLogger(NativeLibrary.class);
@@ -49,8 +49,9 @@ final class NativeLibrary {
     }
 
     /**
-     * Loads a copy without {@link UniqueSymbols}, where further class loaders may bring further copies. Returns false if RocksDB's own
-     * way is right: on the JVM's class path, on a system without such symbols, and for a library that the host has installed.
+     * Loads a copy without {@link UniqueSymbols}, for cases where other class loaders may load further copies. Returns false if
+     * RocksDB's default loader should be used: on the JVM's class path, on a system without such symbols, and for a library
+     * installed by the host.
      */
     private static boolean loadAsOneOfSeveral(Path directory) throws IOException {
         ClassLoader loader = RocksDB.class.getClassLoader();
@@ -64,7 +65,7 @@ final class NativeLibrary {
             }
             byte[] library = packed.readAllBytes();
             UniqueSymbols.weaken(library);
-            // Under the name that the next call looks for.
+            // Use the file name that the next call expects.
             Files.write(directory.resolve(Environment.getJniLibraryFileName("rocksdbjni")), library);
         }
         RocksDB.loadLibrary(List.of(directory.toAbsolutePath().toString()));
@@ -88,7 +89,7 @@ final class NativeLibrary {
                 Files.deleteIfExists(path);
             }
         } catch (IOException e) {
-            // Windows does not delete what is loaded; RocksDB has asked for it to be deleted at the end of the process.
+            // Windows cannot delete a loaded library; RocksDB has scheduled its deletion on exit.
             LOG.debug("RocksDB's native library stays in {} until the process ends", directory, e);
         }
     }

@@ -7,7 +7,7 @@ import org.rocksdb.RocksIterator;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 
-/** A quarantined database, opened for reading. One call at a time goes into native code; closing waits for it. */
+/** A quarantined database, opened read-only. Native calls are serialized; closing waits for the current call. */
 final class QuarantinedDatabase implements LedgerStore.Snapshot {
     private final Path directory;
     private final Database database;

@@ -29,7 +29,7 @@ public final class RocksDbMemory {
     }
 
     /**
-     * A budget that no store uses yet.
+     * Creates a budget that no store uses yet.
      *
      * @param bytes from 16 MiB to 1 TiB
      */
@@ -41,7 +41,7 @@ public final class RocksDbMemory {
         return new RocksDbMemory(bytes / 2, bytes / 2, true);
     }
 
-    /** The budget of a store that shares nothing. RocksDB itself bounds the write buffers of one store. */
+    /** Creates a budget for a single store. RocksDB itself limits the write buffers of a single store. */
     static RocksDbMemory ofOneStore(long cacheBytes) {
         return new RocksDbMemory(cacheBytes, Long.MAX_VALUE, false);
     }
@@ -54,7 +54,7 @@ public final class RocksDbMemory {
         return writeBuffers;
     }
 
-    /** The block cache, for a database that is being opened; {@link #release} must follow when that is closed. */
+    /** Acquires the block cache for a database being opened; call {@link #release} when the database is closed. */
     synchronized Cache acquire() {
         if (users == 0) {
             cache = new LRUCache(cacheBytes);

@@ -147,7 +147,7 @@ public final class RocksDbStorage implements Storage {
 
     /** RocksDB creates files with the process umask, which a library cannot set, so directory permissions protect them. */
     private void createStoreDirectories() throws IOException {
-        if (!Files.isDirectory(directory)) { // one that the host made may have other uses
+        if (!Files.isDirectory(directory)) { // a directory created by the host may have other uses
             Directories.createDurably(directory);
             OwnerOnlyFile.restrict(directory);
         }

@@ -84,7 +84,7 @@ final class RocksDbStore implements LedgerStore {
         }
     }
 
-    /** Runs on the thread of any store with the same memory, which must not wait for this one or share its failures. */
+    /** Runs on the thread of any store that shares the memory budget, so it must not block that store or propagate failures to it. */
     private void startFlush() {
         if (lock.readLock().tryLock()) {
             try {
@@ -250,7 +250,7 @@ final class RocksDbStore implements LedgerStore {
         }
     }
 
-    /** As {@link #enter}, for what must also be done when the store is being closed or is closed. */
+    /** Like {@link #enter}, for operations that must also run while the store is closing or closed. */
     void holdEvenIfClosing() {
         lock.readLock().lock();
     }

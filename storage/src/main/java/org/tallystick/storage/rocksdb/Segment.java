@@ -54,7 +54,7 @@ final class Segment {
         return frames == 0;
     }
 
-    /** The number of frames in the journal up to and with this segment. */
+    /** The number of frames in the journal up to and including this segment. */
     long framesThrough() {
         return header.framesBefore() + frames;
     }

@@ -21,8 +21,8 @@ import org.tallystick.spi.storage.StorageException;
  * 32  32  chain id
  * </pre>
  *
- * @param sequence counts segments from the journal's first
- * @param framesBefore counts frames from the journal's first
+ * @param sequence the segment's index in the journal
+ * @param framesBefore the number of frames in all earlier segments
  * @param chainId the chain
  */
 record SegmentHeader(long sequence, long framesBefore, Hash chainId) {

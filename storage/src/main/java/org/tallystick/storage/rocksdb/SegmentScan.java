@@ -79,7 +79,7 @@ record SegmentScan(List<VoteJournal.Entry> records, long frames, int end, int la
         return false;
     }
 
-    /** Whether there are zeros, or the file has ended. */
+    /** Whether every byte in the range is zero or beyond the end of the file. */
     private static boolean isZero(ByteBuffer in, int from, int count) {
         for (int i = from; i < from + count && i < in.limit(); i++) {
             if (in.get(i) != 0) {

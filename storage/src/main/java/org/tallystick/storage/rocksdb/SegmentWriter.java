@@ -120,7 +120,7 @@ final class SegmentWriter implements AutoCloseable {
         }
     }
 
-    /** Makes the last frame durable again, which an earlier failed sync may not have done, and erases what follows. */
+    /** Syncs the last frame again, in case an earlier sync failed, and erases everything after it. */
     void restore(byte[] bytes, SegmentScan scan) throws IOException {
         FileChannel out = channel();
         ByteBuffer lastFrame = ByteBuffer.wrap(bytes, scan.lastFrame(), scan.end() - scan.lastFrame());

@@ -23,10 +23,10 @@ import org.tallystick.spi.storage.VoteJournal;
  */
 final class SegmentedJournal implements VoteJournal, AutoCloseable {
     /**
-     * The sizes of files.
+     * Segment file sizes.
      *
-     * @param segment a new segment is begun when one would grow beyond this
-     * @param chunk a segment doubles until it has this size, and then grows by it
+     * @param segment a new segment is started when the current one would exceed this size
+     * @param chunk a segment doubles until it reaches this size, and then grows in increments of it
      */
     record Sizes(int segment, int chunk) {
         static final Sizes DEFAULT = new Sizes(16 << 20, 1 << 20);
@@ -35,7 +35,7 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentedJournal.class);
     private static final int BUFFER = 64 << 10;
 
-    /** A ledger that is seldom used keeps a small journal, which is read at each start. */
+    /** Keeps the journal of a rarely used ledger small, since it is read on every start. */
     private static final int INITIAL_SIZE = 64 << 10;
 
     private final SegmentFiles files;
@@ -65,7 +65,7 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
         }
     }
 
-    /** Whether all of the journal in a directory can be read. The caller holds the directory's lock. */
+    /** Whether the entire journal in a directory is readable. The caller holds the directory lock. */
     static boolean isIntact(Path directory, Hash chainId) {
         try (SegmentedJournal journal = open(directory, chainId, Sizes.DEFAULT, () -> {})) {
             journal.replay();
@@ -209,7 +209,7 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
         return Interrupts.shield(() -> files.read(segment, maxBytes));
     }
 
-    /** The last record is in the last segment, or, when that was made but never written to, in the one before. */
+    /** The last record is in the last segment, or in the previous one if the last was created but never written. */
     private boolean isLastWithRecords(Segment segment) {
         int last = segments.size() - 1;
         return segments.get(last).isEmpty() && segment == segments.get(last - 1);

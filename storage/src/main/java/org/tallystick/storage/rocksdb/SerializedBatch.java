@@ -22,7 +22,7 @@ final class SerializedBatch {
 
     private SerializedBatch() {}
 
-    /** The batch's bytes; {@code familyOf} gives the number of a column's family. */
+    /** Serializes a batch; {@code familyOf} maps a column family to its id. */
     static byte[] of(WriteBatch batch, ToIntFunction<ColumnFamily> familyOf) {
         ByteBuffer out = ByteBuffer.allocate(size(batch, familyOf)).order(ByteOrder.LITTLE_ENDIAN);
         out.putInt(COUNT_AT, batch.changes().size()).position(HEADER);

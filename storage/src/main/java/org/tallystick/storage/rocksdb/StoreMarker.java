@@ -30,7 +30,7 @@ record StoreMarker(Path file, Set<String> declaredLosses) {
     private static final Logger LOG = LoggerFactory.getLogger(StoreMarker.class);
     private static final String DATABASE_MARK_FILE = "openings";
 
-    /** The random id of a store, and the number of its openings. As text it has a fixed length. */
+    /** A store's random id and open count. Its text encoding has a fixed length. */
     private record Mark(String id, long openings) {
         private static final Pattern TEXT = Pattern.compile("(\\p{XDigit}{32}) (\\p{XDigit}{16})");
 
@@ -114,7 +114,7 @@ record StoreMarker(Path file, Set<String> declaredLosses) {
         return noted.isPresent() && found.isPresent() && !found.get().continues(noted.get());
     }
 
-    /** A declared loss removes the file, so the next store has another code. */
+    /** Declaring a loss deletes the file, so the next store has a different code. */
     private void requireDeclared(String finding) throws IOException {
         String code = Sha256.hash(Files.readAllBytes(file)).toHex().substring(0, 12);
         if (!declaredLosses.contains(code)) {
@@ -141,7 +141,7 @@ record StoreMarker(Path file, Set<String> declaredLosses) {
         });
     }
 
-    /** A disk that is full or read-only must not keep the right store from opening. */
+    /** A full or read-only disk must not prevent the correct store from opening. */
     private void countOpening(Path ofDatabase) {
         try {
             Optional<Mark> noted = Mark.read(file);

@@ -42,14 +42,14 @@ final class WriteBufferBudget {
     final class Share implements AutoCloseable {
         private final long ownLimit;
         private final Runnable flush;
-        private volatile long bufferedBytes; // written under the lock of this
+        private volatile long bufferedBytes; // written while holding this object's lock
 
         private Share(long ownLimit, Runnable flush) {
             this.ownLimit = ownLimit;
             this.flush = flush;
         }
 
-        /** Counts bytes that the store has put into its buffers. Above the budget, flushes the store that holds the most. */
+        /** Counts bytes written to the store's buffers. If the budget is exceeded, flushes the store with the most buffered data. */
         void written(long bytes) {
             add(bytes);
             if (total.get() > limit) {
@@ -66,7 +66,7 @@ final class WriteBufferBudget {
             total.addAndGet(added);
         }
 
-        /** Returns whether anything was held, so that of two threads only one flushes. */
+        /** Returns whether anything was buffered, so that only one of two racing threads flushes. */
         private synchronized boolean clear() {
             long before = bufferedBytes;
             bufferedBytes = 0;

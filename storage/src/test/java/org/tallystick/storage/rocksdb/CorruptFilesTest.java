@@ -27,9 +27,9 @@ import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.store.ChainWorkload;
 
 /**
- * The files of a real store, as a machine leaves them that stops while it writes, and with single bits flipped. The
- * store either opens at a block of the one chain there is and verifies in full, or rejects, or names the damage. More
- * rounds with {@code -Dtallystick.damages=1000}.
+ * Tests real store files after a simulated crash during a write, and with single bit flips. The store must either open at a
+ * block of the original chain and verify completely, refuse to open, or report the corruption. Run more rounds with
+ * {@code -Dtallystick.damages=1000}.
  */
 @Tag("slow")
 class CorruptFilesTest {
@@ -103,7 +103,7 @@ class CorruptFilesTest {
         return copy;
     }
 
-    /** Opens, verifies, and goes on; returns the height that the store opened at. */
+    /** Opens and verifies the store, then continues the chain; returns the height at which it opened. */
     private long requireSound(Path place) {
         try (LedgerStore store = open(place)) {
             FinalChain chain = FinalChain.open(store, GENESIS);
@@ -135,7 +135,7 @@ class CorruptFilesTest {
         assertThat(requireSound(corrupted(ROUNDS, log, whole))).isEqualTo(hashes.size() - 1);
     }
 
-    /** The machine stopped while a write was under way of which later sectors were there before an earlier one. */
+    /** Simulates a crash during a write in which later sectors reached the disk before an earlier one. */
     private static byte[] sectorMissing(byte[] whole, int cut) {
         byte[] torn = Arrays.copyOf(whole, Math.min(whole.length, (cut | 511) + 1 + 512));
         int sector = cut & ~511;

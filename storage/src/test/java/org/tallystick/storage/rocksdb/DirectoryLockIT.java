@@ -52,7 +52,7 @@ class DirectoryLockIT {
         return RocksDbStorage.at(place).open(Hash.ZERO, 1);
     }
 
-    /** Starts another process, which opens the store when it is told to. */
+    /** Starts another process, which opens the store on command. */
     private BufferedReader startOther(Path place) throws IOException {
         Process other = ChildProcess.start(StoreOwner.class, place);
         others.add(other);
@@ -66,7 +66,7 @@ class DirectoryLockIT {
         others.get(other).getOutputStream().flush();
     }
 
-    /** What another process is told that opens the store now. */
+    /** Returns the result of opening the store from another process now. */
     private String openElsewhere(Path place) throws IOException {
         BufferedReader answers = startOther(place);
         tellToOpen(others.size() - 1);

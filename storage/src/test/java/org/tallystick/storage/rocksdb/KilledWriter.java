@@ -17,8 +17,8 @@ import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * The process that {@link RocksDbKillTest} kills: goes on where the last one stopped, with one thread that commits
- * numbered batches and one that appends numbered votes, and says which are durable.
+ * The process that {@link RocksDbKillTest} kills. It resumes where the previous one stopped, with one thread committing
+ * numbered batches and one appending numbered votes, and reports which are durable.
  */
 final class KilledWriter {
     static final byte[] HEAD = "head".getBytes(UTF_8);

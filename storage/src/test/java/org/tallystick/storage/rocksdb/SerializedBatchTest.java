@@ -12,7 +12,7 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.WriteBatch;
 
 class SerializedBatchTest {
-    /** Where lengths begin to need one byte more. */
+    /** The boundaries at which a length needs one more byte. */
     private static final int[] LENGTHS = {0, 1, 127, 128, 16_383, 16_384, 2_097_151, 2_097_152};
 
     @TempDir

@@ -14,7 +14,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 
-/** The payloads of control frames. Both ends are of the same build, so there are no versions. */
+/** Codec for control frame payloads. Both ends run the same build, so the format is not versioned. */
 public final class ControlCodec {
     /** The maximum number of lanes or blocks per request, so that request and response each fit a frame. */
     public static final int MAX_LIST = 10_000;
@@ -26,7 +26,7 @@ public final class ControlCodec {
     /** A lane of an account. */
     public record Lane(AccountId account, int lane) {}
 
-    /** A query in the encoding of the contract that it is for. */
+    /** A query in the target contract's encoding. */
     record QueryRequest(ContractId contract, Bytes query) {}
 
     /** A request for a range of blocks. */
@@ -145,7 +145,7 @@ public final class ControlCodec {
         return new BlockSummary.Entry(id, succeeded, Optional.of(new BlockSummary.Content(sender, call)));
     }
 
-    /** The request of a {@link ControlKind#QUERY}. */
+    /** Encodes a {@link ControlKind#QUERY} request. */
     public static byte[] encode(ContractCodec codec, Query<?> query) {
         return new CanonicalWriter(128)
                 .text(codec.id().name())

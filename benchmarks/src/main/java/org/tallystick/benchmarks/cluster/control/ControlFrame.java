@@ -12,9 +12,9 @@ import java.io.IOException;
  * @param number the correlation id, echoed in the response
  * @param payload in {@link ControlCodec}'s form; owned by the receiver
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared, and handed on without a copy
+@SuppressWarnings("ArrayRecordComponent") // never compared, and passed on without copying
 record ControlFrame(ControlKind kind, long number, byte[] payload) {
-    /** Bytes before the payload. */
+    /** Header size in bytes. */
     static final int HEADER = 13;
 
     /** The maximum payload size in bytes; a larger declared length terminates the stream. */
@@ -32,7 +32,7 @@ record ControlFrame(ControlKind kind, long number, byte[] payload) {
         }
         int tag = in.readUnsignedByte();
         long number = in.readLong();
-        // The array grows with what arrives, so a length that is only claimed costs no memory.
+        // The array grows as data arrives, so a bogus length allocates no memory.
         byte[] payload = in.readNBytes(length - HEADER + 4);
         if (payload.length < length - HEADER + 4) {
             throw new EOFException("the stream ended inside a frame");

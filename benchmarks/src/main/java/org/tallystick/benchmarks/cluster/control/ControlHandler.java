@@ -48,7 +48,7 @@ public final class ControlHandler {
 
     private final FrameBuffer responses = new FrameBuffer(MAX_BUFFERED_BYTES);
 
-    /** With the directory of the node, for {@link SyncProbe} and {@link NodeUsage}. */
+    /** Takes the node's directory, which {@link SyncProbe} and {@link NodeUsage} need. */
     public ControlHandler(Ledger ledger, Path directory) {
         this.ledger = ledger;
         this.directory = directory;

@@ -20,7 +20,7 @@ public enum ControlKind {
     ERROR(6),
     /** The request gives a duration; the response lists latencies in nanoseconds, see {@link SyncProbe}. */
     SYNCS(7),
-    /** As {@link #BLOCKS}, with the sender and the call of each transaction. */
+    /** Like {@link #BLOCKS}, but includes each transaction's sender and call. */
     BLOCKS_WITH_CONTENT(8),
     /** The request is empty; the response is a {@link NodeUsage}. */
     USAGE(9);
@@ -31,7 +31,7 @@ public enum ControlKind {
         this.tag = tag;
     }
 
-    /** The kind's byte in a frame. */
+    /** The byte that identifies this kind in a frame. */
     int tag() {
         return tag;
     }

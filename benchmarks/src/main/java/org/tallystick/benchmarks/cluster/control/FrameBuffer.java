@@ -41,7 +41,7 @@ final class FrameBuffer {
         return true;
     }
 
-    /** Waits until there is something to write; false when the buffer is closed. */
+    /** Blocks until there is data to write; returns false if the buffer is closed. */
     synchronized boolean awaitContent() throws InterruptedException {
         while (size == 0 && !closed) {
             wait();

@@ -10,17 +10,17 @@ import org.tallystick.testkit.sim.SimProfile;
  * frame in VXLAN (RFC 7348); the last byte of a MAC address is the node number, from 1. Not thread-safe.
  */
 final class DelayLine {
-    /** About 100 MB. Further packets are dropped, as by a router with full buffers. */
+    /** About 100 MB. Excess packets are dropped, as in a router with full buffers. */
     static final int MAX_PACKETS = 65_536;
 
     private static final int VXLAN_HEADER_BYTES = 8;
     private static final int MAC_BYTES = 6;
     private static final int DESTINATION = VXLAN_HEADER_BYTES;
     private static final int SOURCE = DESTINATION + MAC_BYTES;
-    private static final byte MAC_PREFIX = 2; // locally administered, and no broadcast
+    private static final byte MAC_PREFIX = 2; // locally administered, unicast
 
-    /** A packet for the node with the index {@code to}. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared, and handed on without a copy
+    /** A packet addressed to node {@code to}. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared, and passed on without copying
     record Packet(long dueNanos, long number, int to, byte[] bytes) {}
 
     private final SimProfile profile;
@@ -35,7 +35,7 @@ final class DelayLine {
         this.nodes = nodes;
     }
 
-    /** The MAC address of the node with an index. */
+    /** Returns the MAC address of the given node. */
     static String macOf(int node) {
         return String.format("%02x:00:00:00:00:%02x", MAC_PREFIX, node + 1);
     }
@@ -62,7 +62,7 @@ final class DelayLine {
         return node < nodes ? node : -1;
     }
 
-    /** Nanoseconds until a packet is due: at most 0 if one is, and {@link Long#MAX_VALUE} if none waits. */
+    /** Nanoseconds until the next packet is due: 0 or less if due now, {@link Long#MAX_VALUE} if the queue is empty. */
     long nanosToNext(long nowNanos) {
         return waiting.isEmpty() ? Long.MAX_VALUE : waiting.peek().dueNanos() - nowNanos;
     }

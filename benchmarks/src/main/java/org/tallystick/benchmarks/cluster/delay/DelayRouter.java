@@ -27,12 +27,12 @@ import org.tallystick.testkit.sim.ScenarioText;
  * excess delay in microseconds. It exits when its input closes.
  */
 final class DelayRouter {
-    /** The port of VXLAN, at the router and at every node. */
+    /** The VXLAN port, on the router and on every node. */
     static final int PORT = 4789;
 
     private static final int MAX_DATAGRAM_BYTES = 65_535;
 
-    /** The kernel grants at most {@code net.core.rmem_max}. */
+    /** The kernel caps this at {@code net.core.rmem_max}. */
     private static final int SOCKET_BUFFER_BYTES = 16 << 20;
 
     private final DatagramChannel socket;
@@ -52,7 +52,7 @@ final class DelayRouter {
                 .bind(new InetSocketAddress(PORT));
     }
 
-    /** Takes the name of a simulated network, and the number of nodes. */
+    /** Arguments: the name of a simulated network and the number of nodes. */
     public static void main(String[] args) throws IOException {
         DelayRouter router = new DelayRouter(args[0], Integer.parseInt(args[1]));
         router.sender.start();
@@ -129,7 +129,7 @@ final class DelayRouter {
         }
     }
 
-    /** Datagrams that found the socket's buffer full. The router's namespace has no other socket. */
+    /** Counts datagrams dropped because the socket buffer was full. The router's namespace has only this socket. */
     private static long lostInKernel() throws IOException {
         List<List<String>> namesAndValues = Files.readAllLines(Path.of("/proc/self/net/snmp")).stream()
                 .filter(row -> row.startsWith("Udp: "))

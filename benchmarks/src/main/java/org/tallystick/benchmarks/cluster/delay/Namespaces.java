@@ -24,14 +24,14 @@ import org.tallystick.benchmarks.cluster.host.HostShell;
  * its input, so none is left behind, however this JVM ends. A user other than root gets a user namespace around them.
  */
 public final class Namespaces implements AutoCloseable {
-    /** A node's number is one byte of its addresses. */
+    /** The node number must fit in one address byte. */
     private static final int MAX_NODES = 254;
 
     private static final String PREREQUISITES =
             "network namespaces need Linux with veth and vxlan, the programs ip, unshare and"
                     + " nsenter, and root or the right to make user namespaces; ";
 
-    /** Only root has the directories of system programs on its path. */
+    /** Only root has the sbin directories on its PATH. */
     private static final String FIND_IP = "PATH=$PATH:/usr/sbin:/sbin";
 
     private final List<HostShell> namespaceShells = new ArrayList<>();
@@ -116,8 +116,9 @@ public final class Namespaces implements AutoCloseable {
                                 + namespaceShell.pid(),
                         "address add " + wireEndOfRouter(node) + "/30 dev " + wire,
                         "link set " + wire + " up"));
-        // No network card takes part, so nothing would cut a large segment into packets or fill in the checksum of TCP.
-        // With gso_max_segs the sender does the first, and with remote checksum offload the receiver does the second.
+        // No NIC is involved, so nothing would split large segments into packets or compute the TCP checksum. With
+        // gso_max_segs the sender does the splitting, and with remote checksum offload the receiver computes the
+        // checksum.
         List<String> commands = new ArrayList<>(List.of(
                 "link set lo up",
                 "address add " + wireEndOfNode(node) + "/30 dev wire",
@@ -127,7 +128,7 @@ public final class Namespaces implements AutoCloseable {
                         + " nolearning udpcsum remcsumtx remcsumrx",
                 "address add " + addressOf(node) + "/32 dev wan",
                 "link set wan up",
-                "route add 10.200.0.0/24 dev wan congctl cubic")); // whatever this machine prefers
+                "route add 10.200.0.0/24 dev wan congctl cubic")); // regardless of this machine's default
         for (int peer = 0; peer < nodes; peer++) {
             commands.add("neighbour add " + addressOf(peer) + " lladdr " + DelayLine.macOf(peer) + " dev wan");
         }
@@ -156,7 +157,7 @@ public final class Namespaces implements AutoCloseable {
     }
 
     private void startRouter(String network, int nodes) throws IOException {
-        // A router that waits for a processor makes packets late. Only root may give it priority.
+        // A router that waits for the CPU delays packets. Only root can raise its priority.
         String priority = isRoot ? "nice -n -15 " : "";
         router = hub.exec(priority
                 + HostShell.quote(List.of(

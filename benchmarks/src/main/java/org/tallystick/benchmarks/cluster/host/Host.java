@@ -57,9 +57,9 @@ public record Host(InetSocketAddress address, String command) {
     }
 
     /**
-     * Reads an address without looking it up.
+     * Parses an address without resolving it.
      *
-     * @throws IllegalArgumentException if it has none of the forms {@code name}, {@code 10.0.0.1:30304} and {@code [fd00::1]}
+     * @throws IllegalArgumentException if it is not of the form {@code name}, {@code 10.0.0.1:30304} or {@code [fd00::1]}
      */
     public static InetSocketAddress parseAddress(String text) {
         Matcher parts = ADDRESS.matcher(text);
@@ -73,12 +73,12 @@ public record Host(InetSocketAddress address, String command) {
         return InetSocketAddress.createUnresolved(parts.group(1) == null ? parts.group(2) : parts.group(1), port);
     }
 
-    /** The line of a file of hosts. */
+    /** Formats this host as a line of a hosts file. */
     public String line() {
         return this + " " + command;
     }
 
-    /** The address, as {@link #parseAddress} reads it. */
+    /** Returns the address in the format that {@link #parseAddress} accepts. */
     @Override
     public String toString() {
         String name = address.getHostString();

@@ -16,12 +16,12 @@ import java.util.stream.Collectors;
 public final class HostSession implements AutoCloseable {
     private static final String JAVA = "\"${JAVA_HOME:+$JAVA_HOME/bin/}java\"";
 
-    /** The check reads whole seconds. Validators reject a block whose time is far from their own. */
+    /** The check has a resolution of one second. Validators reject a block whose timestamp is far from their clock. */
     private static final long MAX_CLOCK_OFFSET_SECONDS = 2;
 
     /**
-     * The shell ignores signals, such as the Ctrl-C that a terminal sends to all its processes, and so ends only with its input.
-     * The second attempt to remove is for a node that was still writing during the first.
+     * The shell ignores signals, such as the Ctrl-C that a terminal sends to all its processes, so it exits only at end of
+     * input. The removal is retried once in case a node was still writing.
      */
     private static final String PREPARE = """
             umask 077 && home=${TALLYSTICK_SCRATCH:-$HOME/.cache}/tallystick-bench &&
@@ -47,7 +47,7 @@ public final class HostSession implements AutoCloseable {
     }
 
     /**
-     * Checks that a host has Java and the right time, and sends it the jars that it lacks.
+     * Checks that a host has Java and an accurate clock, and uploads any missing jars.
      *
      * @param command see {@link Host#command}
      * @param errors where the standard error of all programs on the host goes
@@ -77,7 +77,8 @@ public final class HostSession implements AutoCloseable {
 
     private void install(ProgramJars jars) throws IOException {
         shell.run("(cd ../jars && touch -c " + HostShell.quote(jars.names())
-                + " && find . -type f -mtime +30 -exec rm -f {} +) || true"); // another run may clear up meanwhile
+                // another run may be cleaning up concurrently
+                + " && find . -type f -mtime +30 -exec rm -f {} +) || true");
         Set<String> present = shell.run("ls ../jars").lines().collect(Collectors.toSet());
         for (String name : jars.names()) {
             if (!present.contains(name)) {
@@ -114,7 +115,7 @@ public final class HostSession implements AutoCloseable {
         }
     }
 
-    /** Removes the run's directory. Programs should have ended before. */
+    /** Removes the run's directory. All programs should have exited by now. */
     @Override
     public void close() {
         shell.close();
@@ -130,7 +131,7 @@ public final class HostSession implements AutoCloseable {
             this.process = process;
         }
 
-        /** The local process whose streams lead to the program, such as {@code ssh}. */
+        /** The local process, such as {@code ssh}, whose streams are connected to the remote program. */
         public Process process() {
             return process;
         }

@@ -54,7 +54,7 @@ public final class HostShell implements AutoCloseable {
     public static HostShell open(String command, Redirect errors) throws IOException {
         HostShell shell = new HostShell(command, errors);
         try {
-            shell.run(":"); // skips what a login prints
+            shell.run(":"); // discards the login banner
             shell.pid = Long.parseLong(shell.run("echo $$"));
             return shell;
         } catch (IOException | RuntimeException e) {
@@ -79,10 +79,10 @@ public final class HostShell implements AutoCloseable {
     }
 
     /**
-     * Runs a script in the shell itself, so that its directory, variables and traps last.
+     * Runs a script in the current shell, so that its working directory, variables and traps persist.
      *
-     * @return what it printed, without space around it
-     * @throws IOException with that output, if its status is not 0
+     * @return the script's output, trimmed
+     * @throws IOException containing that output, if the exit status is non-zero
      */
     public synchronized String run(String script) throws IOException {
         return exchange(line("{ " + script + "\n} </dev/null 2>&1; " + printStatusCommand()), RESPONSE_TIMEOUT);
@@ -106,10 +106,10 @@ public final class HostShell implements AutoCloseable {
     }
 
     /**
-     * Replaces the shell by a program. Afterwards only {@link #pid}, {@link #lastError} and {@link #close} may be called.
+     * Replaces the shell with a program. Afterwards only {@link #pid}, {@link #lastError} and {@link #close} may be called.
      *
-     * @param program a line for the shell
-     * @return the local process whose streams lead to the program
+     * @param program a shell command line
+     * @return the local process whose streams are connected to the program
      */
     public synchronized Process exec(String program) throws IOException {
         exchange(line("true; " + printStatusCommand() + "; exec " + program), RESPONSE_TIMEOUT);
@@ -184,11 +184,11 @@ public final class HostShell implements AutoCloseable {
         }
     }
 
-    /** Closes the input, and blocks until the command has ended. It is killed after 15 s. */
+    /** Closes standard input and blocks until the command exits. Kills it after 15 s. */
     @Override
     public void close() {
         CompletableFuture<Process> ended = process.onExit();
-        // On another thread, since a write that is stuck holds the stream until the process is killed.
+        // Use a separate thread, because a blocked write locks the stream until the process is killed.
         Thread closer = new Thread(this::closeInput, "close-shell");
         closer.setDaemon(true);
         closer.start();

@@ -38,12 +38,12 @@ public final class ProgramJars {
         return new ProgramJars(System.getProperty("java.class.path"));
     }
 
-    /** The names of the jars, in the order of the class path. */
+    /** The jar names, in class path order. */
     List<String> names() {
         return List.copyOf(sources.keySet());
     }
 
-    /** The bytes of a jar. They are read again, so that only one jar is in memory at a time. */
+    /** Returns the content of a jar. It is re-read on each call, so that only one jar is in memory at a time. */
     byte[] content(String name) throws IOException {
         byte[] content = read(sources.get(name));
         if (!name.startsWith(Sha256.hash(Bytes.wrap(content)).toHex())) {

@@ -11,7 +11,7 @@ public final class IdSet {
     private long[] table = new long[2 << 10];
     private int size;
 
-    /** Adds an id; false if it is there already. */
+    /** Adds an id; returns false if it is already present. */
     public boolean add(Hash id) {
         if (4L * size > table.length) {
             grow();
@@ -32,7 +32,7 @@ public final class IdSet {
         return table[at] == high && table[at + 1] == low;
     }
 
-    /** How many of another set's ids are not in this one. */
+    /** Counts the ids in the given set that are missing from this one. */
     public int missing(IdSet expected) {
         int missing = 0;
         for (int i = 0; i < expected.table.length; i += 2) {

@@ -12,11 +12,11 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
 /**
- * An account of the load.
+ * An account used by the load generator.
  *
- * @param index its number; the treasury, which issues to the others, is {@link #TREASURY}
- * @param id its name on the ledger
- * @param key signs for it
+ * @param index the account index; {@link #TREASURY} for the treasury, which issues tokens to the others
+ * @param id the account id on the ledger
+ * @param key the signing key
  */
 public record LoadAccount(int index, AccountId id, Signer key) {
     public static final int TREASURY = -1;
@@ -27,14 +27,14 @@ public record LoadAccount(int index, AccountId id, Signer key) {
         return new LoadAccount(index, AccountCodec.idOf(key.publicKey()), crypto.signer(key));
     }
 
-    /** The key of the account with a number. */
+    /** Derives the key of the account with the given index. */
     public static PrivateKey key(byte[] secret, int index) {
         byte[] input =
                 ByteBuffer.allocate(secret.length + 4).put(secret).putInt(index).array();
         return PrivateKey.fromSeed(Sha256.hash(Bytes.wrap(input)).toArray());
     }
 
-    /** The first accounts, without the treasury. */
+    /** Derives the accounts in the given index range, excluding the treasury. */
     public static List<LoadAccount> derive(byte[] secret, int from, int to, SignatureProvider crypto) {
         List<LoadAccount> accounts = new ArrayList<>(to - from);
         for (int i = from; i < to; i++) {

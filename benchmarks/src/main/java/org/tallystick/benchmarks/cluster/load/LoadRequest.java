@@ -90,7 +90,7 @@ final class LoadRequest {
         sentNanos = nanos;
     }
 
-    /** The node it was last sent to, -1 for none. */
+    /** The node that this request was last sent to, or -1 if none. */
     synchronized int node() {
         return node;
     }

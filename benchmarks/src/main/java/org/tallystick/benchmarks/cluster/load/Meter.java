@@ -36,7 +36,7 @@ public final class Meter {
             long indeterminate,
             Histogram latency) {}
 
-    /** The counters of one kind of request. */
+    /** Counters for one request type. */
     private static final class Tally {
         final Recorder latency = new Recorder(MAX_LATENCY_MICROS, 3);
         final LongAdder submitted = new LongAdder();
@@ -151,7 +151,7 @@ public final class Meter {
         return reads.takeCounts();
     }
 
-    /** All requests that were completed since the start, counted or not. */
+    /** The total number of requests completed since the start, whether measured or not. */
     public long allCompleted() {
         return allCompleted.sum();
     }
@@ -161,7 +161,7 @@ public final class Meter {
         return lastFinalNanos.get();
     }
 
-    /** Times of all requests in microseconds since the last call. */
+    /** Returns the latencies of all requests since the last call, in microseconds. */
     public Histogram recentLatency() {
         return live.getIntervalHistogram();
     }

@@ -72,14 +72,14 @@ public final class OpenLoop implements Load, RequestDispatcher.CompletionListene
         }
     }
 
-    /** The next request, once there is a slot for it. */
+    /** Returns the next request as soon as a slot is available. */
     private LoadRequest next() throws InterruptedException {
         Slot slot = free.poll();
         if (slot == null) {
             dispatcher.flush();
             slot = free.take();
         }
-        if (factory.drawsRead()) { // drawn first, so that refused writes do not change the mix
+        if (factory.drawsRead()) { // sampled first, so that rejected writes do not skew the mix
             return factory.read(slot);
         }
         LoadRequest before = signed.remove(slot);

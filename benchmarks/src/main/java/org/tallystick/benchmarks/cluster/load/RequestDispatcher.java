@@ -39,7 +39,7 @@ public final class RequestDispatcher implements NodeLink.Listener, AutoCloseable
             throw new IllegalStateException("busy rejections should have been retried");
         }
 
-        /** After a batch of calls, from the same thread. */
+        /** Called after a batch of calls, on the same thread. */
         void onBatchComplete();
     }
 

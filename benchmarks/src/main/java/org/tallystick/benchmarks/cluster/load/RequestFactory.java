@@ -38,12 +38,12 @@ public final class RequestFactory {
         this.random = random;
     }
 
-    /** Draws a read or a write. */
+    /** Generates a random read or write. */
     LoadRequest next(Slot slot) {
         return drawsRead() ? read(slot) : write(slot);
     }
 
-    /** Draws whether the next request is a read. */
+    /** Decides randomly whether the next request is a read. */
     boolean drawsRead() {
         return readFraction > 0 && random.nextDouble() < readFraction;
     }
@@ -68,7 +68,7 @@ public final class RequestFactory {
         return write.validUntil() - System.currentTimeMillis() > LIFETIME_MILLIS / 2;
     }
 
-    /** A call from a slot's account, with its next sequence number. */
+    /** Signs a call from the slot's account, using its next sequence number. */
     LoadRequest sign(Slot slot, Call<?> call) {
         long validUntil = System.currentTimeMillis() + LIFETIME_MILLIS;
         Transaction body = new Transaction(

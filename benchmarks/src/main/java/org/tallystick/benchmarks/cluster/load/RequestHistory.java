@@ -51,7 +51,7 @@ public final class RequestHistory {
         rejected.add(id);
     }
 
-    /** The outcome of a write is unknown. */
+    /** Records that the outcome of a write is unknown. */
     public synchronized void indeterminate(Hash id) {
         indeterminate.add(id);
     }
@@ -82,7 +82,7 @@ public final class RequestHistory {
         return finalIds;
     }
 
-    /** The ids of those final writes that did not succeed. */
+    /** The ids of the finalised writes that failed. */
     public synchronized IdSet revertedIds() {
         return reverted;
     }
@@ -97,7 +97,7 @@ public final class RequestHistory {
         return indeterminate;
     }
 
-    /** The sample of the reads, in no particular order. */
+    /** The sampled reads, in no particular order. */
     public synchronized List<CompletedRead> reads() {
         return List.copyOf(reads);
     }

@@ -25,7 +25,7 @@ public final class Slot {
         return nextSequence;
     }
 
-    /** The transaction with that sequence number has become final. */
+    /** Advances the sequence number once its transaction is final. */
     void used() {
         nextSequence++;
     }

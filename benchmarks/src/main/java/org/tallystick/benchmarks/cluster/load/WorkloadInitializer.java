@@ -9,7 +9,7 @@ import org.tallystick.contract.Call;
 
 /** Submits a workload's setup calls, such as funding accounts, concurrently over many lanes. */
 public final class WorkloadInitializer implements RequestDispatcher.CompletionListener {
-    /** Lanes of the treasury. */
+    /** The number of treasury lanes. */
     public static final int LANES = 128;
 
     private final RequestDispatcher dispatcher;

@@ -93,7 +93,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Waits until all nodes have the same last block. */
+    /** Waits until all nodes have the same chain head. */
     public void awaitSameHead(Duration timeout) throws InterruptedException, ClusterException {
         await(timeout, "all nodes to have the same last block", () -> {
             refresh();
@@ -119,7 +119,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** One line on each node. */
+    /** Returns one status line per node. */
     public String describe() {
         StringBuilder text = new StringBuilder();
         for (NodeHandle node : nodes) {

@@ -21,7 +21,7 @@ public enum ClusterEngine {
     private static final PoaSettings POA_SETTINGS = new PoaSettings(10, 500);
     private static final PowSettings POW_SETTINGS = PowSettings.of(6, 500, 30_000, 200_000);
 
-    /** The engine that a genesis or the command line names. */
+    /** Looks up an engine by the name used in a genesis or on the command line. */
     public static ClusterEngine named(String name) {
         for (ClusterEngine engine : values()) {
             if (engine.id().equals(name)) {

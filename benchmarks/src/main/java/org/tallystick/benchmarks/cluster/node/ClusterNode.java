@@ -28,7 +28,7 @@ public final class ClusterNode {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterNode.class);
     private static final int INPUT_BUFFER_BYTES = 64 << 10;
 
-    /** All validators are the cluster's own, so it may be resumed long after its unbonding delay. */
+    /** The cluster controls all its validators, so it can be resumed long after the unbonding delay. */
     private static final Duration TRUSTING_PERIOD = Duration.ofDays(3_650);
 
     private ClusterNode() {}

@@ -147,7 +147,7 @@ public final class ClusterSetup {
         }
     }
 
-    /** Accounts of earlier runs still hold tokens, so their number never falls. */
+    /** Accounts from earlier runs still hold tokens, so the count never decreases. */
     private static int raiseAccountCount(Path directory, int wanted) throws IOException {
         Path file = directory.resolve(ACCOUNTS_FILE);
         int count = Files.exists(file) ? Math.max(wanted, Integer.parseInt(Files.readString(file))) : wanted;
@@ -202,7 +202,7 @@ public final class ClusterSetup {
         OwnerOnlyFile.create(file, pem, new SecureRandom());
     }
 
-    /** A node opens its keys from a file, since that is part of the time that a real start takes. */
+    /** A node loads its keys from a file, because that is part of the real startup time. */
     static Path keyFile(LocalCluster cluster, int node) {
         return cluster.directory(node).resolve("keys.p12");
     }
@@ -228,12 +228,12 @@ public final class ClusterSetup {
         return directory;
     }
 
-    /** The file on this machine that gets the error output of a node. */
+    /** The local file that receives a node's standard error. */
     Path log(int node) {
         return cluster.directory(node).resolve("node.log");
     }
 
-    /** How the process of a node is started; {@code home} is the cluster's directory as the node sees it. */
+    /** The command that starts a node process; {@code home} is the cluster directory as seen by the node. */
     ChildJvm.Command command(int node, SignatureProvider crypto, Path home) {
         return NodeCommand.of(libraries(home))
                 .arguments(crypto.name(), node == 0 ? explorerPort : ClusterNode.NO_EXPLORER)
@@ -245,7 +245,7 @@ public final class ClusterSetup {
         return directory.resolve("governor" + (index + 1) + ".pem");
     }
 
-    /** The key file of an account with tokens and stake; only an open network has it. */
+    /** The key file of an account with tokens and stake; exists only in an open network. */
     public Path delegatorKey() {
         return directory.resolve("delegator.pem");
     }
@@ -265,7 +265,7 @@ public final class ClusterSetup {
         return open.map(network -> network.secret().toArray()).orElseGet(() -> secret(cluster, "load"));
     }
 
-    /** How many accounts there are, including those of earlier runs. */
+    /** The number of accounts, including those from earlier runs. */
     public int accounts() {
         return accounts;
     }

@@ -88,7 +88,7 @@ public final class ControlRequests {
         return numbers(node, send(node, ControlKind.SEQUENCES, ControlCodec.encodeLanes(lanes)));
     }
 
-    /** The state of the staking, as a node has it. */
+    /** Queries a node for the staking state. */
     public static Summary staking(NodeHandle node) throws ClusterException, InterruptedException {
         ContractCodec codec = BuiltInContracts.staking().codec();
         Overview query = new Overview();
@@ -98,7 +98,7 @@ public final class ControlRequests {
                 response -> codec.decodeResult(query, value(response).encoded()));
     }
 
-    /** Submits a transaction that is no part of the load. */
+    /** Submits a transaction that is not part of the workload. */
     public static ControlResponse submit(NodeHandle node, SignedTransaction transaction)
             throws ClusterException, InterruptedException {
         byte[] encoded = EncodedTransaction.of(transaction).bytes().toArray();

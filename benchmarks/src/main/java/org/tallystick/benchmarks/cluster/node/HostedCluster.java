@@ -44,7 +44,7 @@ final class HostedCluster implements AutoCloseable {
     }
 
     private void deploy(ClusterSetup setup, SignatureProvider crypto) throws IOException {
-        List<Path> files = filesOf(setup); // before logs and namespaces add theirs
+        List<Path> files = filesOf(setup); // before log and namespace files are added
         if (placement instanceof Placement.Delayed delayed) {
             Path scratch = setup.directory().resolve("namespaces");
             namespaces = Optional.of(
@@ -69,13 +69,13 @@ final class HostedCluster implements AutoCloseable {
                     .jvmOptions("-D" + HostedNode.ADDRESSES + "=" + addresses)
                     .javaArguments(session.classPath(), List.of(session.directory(), Integer.toString(node)))
                     .stream()
-                    .filter(word -> !word.startsWith("-XX:SharedArchiveFile=")) // fits only this machine's Java
+                    .filter(word -> !word.startsWith("-XX:SharedArchiveFile=")) // specific to this machine's JVM
                     .toList();
             sites.add(new HostedSite(session, arguments));
         }
     }
 
-    /** Without the native libraries, which each host unpacks for its own processor. */
+    /** Excludes the native libraries, which each host unpacks for its own architecture. */
     private static List<Path> filesOf(ClusterSetup setup) throws IOException {
         try (Stream<Path> all = Files.walk(setup.directory())) {
             return all.filter(Files::isRegularFile)
@@ -105,7 +105,7 @@ final class HostedCluster implements AutoCloseable {
         return fields;
     }
 
-    /** Stops all nodes at the same time, then removes their files and the namespaces. */
+    /** Stops all nodes concurrently, then removes their files and the namespaces. */
     @Override
     public void close() {
         sites.stream()

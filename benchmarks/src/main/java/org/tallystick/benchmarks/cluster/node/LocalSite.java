@@ -8,7 +8,7 @@ import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.node.cluster.LocalCluster;
 
-/** A node as a child of this process. It is measured from outside, which costs it nothing. Closing the cluster stops it. */
+/** Runs a node as a child process. It is measured externally, at no cost to the node. Closing the cluster stops it. */
 final class LocalSite implements NodeSite {
     private final LocalCluster cluster;
     private final int index;

@@ -4,16 +4,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.tallystick.node.cluster.ChildJvm;
 
-/** The JVM in which a measured node runs. */
+/** The JVM command line for a benchmarked node. */
 final class NodeCommand {
     private NodeCommand() {}
 
-    /** The command without its arguments; {@code libraries} holds what {@link UnpackedLibraries} unpacked. */
+    /** Returns the command without arguments; {@code libraries} is the output directory of {@link UnpackedLibraries}. */
     static ChildJvm.Command of(Path libraries) {
         ChildJvm.Command command = ChildJvm.command(ClusterNode.class).exitsOnEndOfInput();
-        // Small and quick to start: several of these share a machine that may have two cores. The young generation has
-        // a fixed size: when it is full, most of what a transfer left is garbage, and need not be copied. By default it
-        // would be a third of a heap that starts small.
+        // Tuned for a small footprint and fast startup: several nodes share a machine that may have only two cores. The
+        // young generation has a fixed size, so by the time it fills up, most objects allocated for a transfer are
+        // garbage and need no copying. By default it would be a third of an initially small heap.
         command.jvmOptions("-Xms192m", "-Xmn128m", "-Xmx320m", "-XX:+UseSerialGC");
         if (System.getProperty("os.name").equals("Linux")) {
             // Huge pages reduce TLB misses.
@@ -24,7 +24,7 @@ final class NodeCommand {
         command.jvmOptions(
                 "-Xshare:auto",
                 "-XX:+ExitOnOutOfMemoryError",
-                "-Dio.netty.jfr.enabled=false", // loading the JDK's flight recorder takes a tenth of a start
+                "-Dio.netty.jfr.enabled=false", // loading JDK Flight Recorder takes a tenth of the startup time
                 "--enable-native-access=ALL-UNNAMED",
                 "-Dfile.encoding=UTF-8",
                 "-Djava.library.path=" + libraries,

@@ -12,7 +12,7 @@ import org.tallystick.benchmarks.cluster.control.NodeLink;
 import org.tallystick.benchmarks.cluster.control.NodeReport;
 import org.tallystick.codec.MalformedException;
 
-/** One node of the cluster as the coordinator sees it: its process, which may be killed and started again, and the link to it. */
+/** The coordinator's handle to a cluster node: its process, which can be killed and restarted, and its control connection. */
 public final class NodeHandle {
     private static final Logger LOG = LoggerFactory.getLogger(NodeHandle.class);
     private static final int ROUND_TRIPS = 3;
@@ -21,7 +21,7 @@ public final class NodeHandle {
     public enum State {
         /** Not started, or stopped gracefully. */
         STOPPED,
-        /** Started, and not yet open. */
+        /** Started but not yet ready. */
         STARTING,
         /** Open; see its report for health. */
         UP,
@@ -36,7 +36,7 @@ public final class NodeHandle {
     private final NodeSite site;
     private final NodeLink.Listener listener;
 
-    /** Held while a process starts. That can take a login on another host, which the load must not wait for. */
+    /** Held while a process starts. That may involve a remote login, which must not block the load generator. */
     private final Object startLock = new Object();
 
     private Process process;
@@ -59,12 +59,12 @@ public final class NodeHandle {
         return name;
     }
 
-    /** The size of its store. */
+    /** The size of the node's store. */
     public long diskBytes() throws IOException {
         return site.diskBytes(link());
     }
 
-    /** Starts the process, and does not wait until the node is open. After {@link #retire} it does nothing. */
+    /** Starts the process without waiting for the node to be ready. Does nothing after {@link #retire}. */
     public void start() throws IOException {
         synchronized (startLock) {
             if (!retired) {
@@ -149,12 +149,12 @@ public final class NodeHandle {
         }
     }
 
-    /** The link, or null when the node is not open. */
+    /** Returns the connection, or null if the node is not up. */
     public synchronized NodeLink link() {
         return state == State.UP && link.isOpen() ? link : null;
     }
 
-    /** The latest report of this process, or null before the first. */
+    /** Returns the current process's latest report, or null if there is none yet. */
     public synchronized NodeReport report() {
         return state == State.UP ? report : null;
     }
@@ -201,7 +201,7 @@ public final class NodeHandle {
         return Math.round(shortest / 1e3) / 1e3;
     }
 
-    /** The last line that the process wrote to its error output, or nothing. */
+    /** The last line that the process wrote to standard error; empty if none. */
     public String lastErrorLine() {
         return site.lastErrorLine();
     }

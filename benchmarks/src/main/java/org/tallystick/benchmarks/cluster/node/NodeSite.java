@@ -9,7 +9,7 @@ import org.tallystick.benchmarks.cluster.control.NodeLink;
  * it is not open.
  */
 interface NodeSite {
-    /** Starts a process whose standard input and output lead to a {@link ClusterNode}; does not wait until that is open. */
+    /** Starts a process whose standard input and output connect to a {@link ClusterNode}; does not wait for it to be ready. */
     Process start() throws IOException;
 
     /** Sends SIGKILL and waits for the node to exit. */
@@ -18,12 +18,12 @@ interface NodeSite {
     /** CPU time of the current process; zero if there is none. */
     Duration cpu(NodeLink link);
 
-    /** Resident memory of the present process; zero if there is none. */
+    /** Resident memory of the current process; zero if there is none. */
     long residentKibibytes(NodeLink link);
 
     /** The size of the node's store. */
     long diskBytes(NodeLink link) throws IOException;
 
-    /** The last line that the latest process wrote to its error output, or nothing. */
+    /** The last line that the most recent process wrote to standard error; empty if none. */
     String lastErrorLine();
 }

@@ -45,7 +45,7 @@ public record OpenNetwork(Bytes secret) {
     /** The stake delegated to the first node. */
     public static final Amount DELEGATION = Amount.of(1_000_000_000);
 
-    /** Ample for any call of a run, since the price has a low ceiling. */
+    /** Enough for any call in a run, because the price cap is low. */
     public static final Fee FEE = Fee.upTo(Amount.of(20_000_000));
 
     static final String FILE = "open-network";
@@ -55,7 +55,7 @@ public record OpenNetwork(Bytes secret) {
     private static final int COMMISSION = 10;
     private static final int DELEGATOR = LoadAccount.TREASURY - 1;
 
-    /** A closed loop offers all that the nodes can take, so without a ceiling the price would rise until it stops. */
+    /** A closed loop saturates the nodes, so without a cap the price would rise until the load stalls. */
     private static final Economy.FeeTerms FEES = new Economy.FeeTerms(1, 8, 4, 2_000_000, 10_000);
 
     /** Short rounds, so that rewards appear quickly. A killed node is suspended only after many of them. */
@@ -78,7 +78,7 @@ public record OpenNetwork(Bytes secret) {
         return new OpenNetwork(Bytes.wrap(secret));
     }
 
-    /** How many of the nodes the genesis names as validators. */
+    /** The number of nodes that are genesis validators. */
     static int genesisValidators(int nodes) {
         return Math.max(1, nodes - 1);
     }
@@ -116,7 +116,7 @@ public record OpenNetwork(Bytes secret) {
         return AccountCodec.idOf(key.publicKey());
     }
 
-    /** The call that makes a node a candidate. */
+    /** Builds the call that registers a node as a candidate. */
     public Register registration(LocalCluster cluster, int node) {
         Identity identity = cluster.identity(node);
         return Register.sign(

@@ -6,18 +6,18 @@ import org.tallystick.testkit.sim.ScenarioText;
 
 /** Where the nodes of a cluster run. */
 public sealed interface Placement {
-    /** On this machine, connected by its loopback interface. */
+    /** On this machine, connected over the loopback interface. */
     record Loopback() implements Placement {}
 
     /** On this machine, in network namespaces with the delays of a simulated network, such as {@code wan}. */
     record Delayed(String network) implements Placement {
-        /** Rejects a network that the simulator does not know. */
+        /** Rejects a network name unknown to the simulator. */
         public Delayed {
             ScenarioText.profile(network);
         }
     }
 
-    /** On other machines, one for each node. */
+    /** On remote machines, one per node. */
     record OnHosts(List<Host> hosts) implements Placement {
         /** Copies the list. */
         public OnHosts {

@@ -8,13 +8,13 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
 /**
- * Unpacks the store's native library once for all nodes. Left to itself each process unpacks its own copy of 17 MB, which
- * takes time, and stays behind when the process is killed.
+ * Unpacks the store's native library once for all nodes. By default each process unpacks its own 17 MB copy, which takes time
+ * and is left behind when the process is killed.
  */
 final class UnpackedLibraries {
     private UnpackedLibraries() {}
 
-    /** Unpacks it into a directory, for {@code -Djava.library.path}; does nothing when it is there, or cannot be found. */
+    /** Unpacks the library into a directory for {@code -Djava.library.path}; a no-op if it already exists or is not found. */
     static void unpack(Path directory) throws IOException {
         String name = Environment.getJniLibraryFileName("rocksdb");
         Path file = directory.resolve(name);

@@ -1,2 +1,2 @@
-/** A cluster of nodes on this machine, each a process of its own. */
+/** A local cluster with one process per node. */
 package org.tallystick.benchmarks.cluster.node;

@@ -14,7 +14,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** The table of YCSB (Cooper and others, SoCC 2010). A record is one value of the state; any sender may change it. */
+/** The YCSB table (Cooper et al., SoCC 2010). Each record is one state value, which any sender may update. */
 public final class KeyValueStore extends RecordContract {
     static final int FIELDS = 10;
     static final int FIELD_BYTES = 100;
@@ -25,17 +25,17 @@ public final class KeyValueStore extends RecordContract {
     /** The fields of a record. */
     public record Row(@MaxItems(FIELDS) List<@MaxBytes(FIELD_BYTES) Bytes> fields) {}
 
-    /** Inserts records with consecutive keys; one that exists stays as it is. */
+    /** Inserts records with consecutive keys; existing records are left unchanged. */
     public record Insert(int first, @MaxItems(MAX_INSERTED) List<Row> rows) implements Call<Void> {}
 
-    /** Replaces one field of a record, counted from 0. */
+    /** Replaces one field of a record, by zero-based index. */
     public record Update(
             int key, int field, @MaxBytes(FIELD_BYTES) Bytes value) implements Call<Void> {}
 
-    /** All fields of a record. */
+    /** Reads all fields of a record. */
     public record Read(int key) implements Query<Optional<Row>> {}
 
-    /** There is no such record, or it has no such field. */
+    /** The record or the field does not exist. */
     public record UnknownField(int key, int field) implements Reason {}
 
     private final StateMap<Integer, Row> rows = lookup("usertable", Integer.class, Row.class);

@@ -22,8 +22,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
 /**
- * The core workloads A, B and C of YCSB on a {@link KeyValueStore}: a write replaces one field, and a read asks for all. The
- * random bytes of a field follow from its first eight, the seed, so the model keeps only those.
+ * YCSB core workloads A, B and C on a {@link KeyValueStore}: a write replaces one field and a read fetches all fields. A
+ * field's random bytes are derived from its first eight (the seed), so the model stores only the seed.
  */
 final class KeyValueWorkload implements Workload {
     private final ContractCodec codec = new KeyValueStore().codec();

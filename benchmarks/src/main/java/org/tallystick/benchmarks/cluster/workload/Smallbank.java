@@ -13,8 +13,8 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.model.MaxItems;
 
 /**
- * The bank of Alomari, Cahill, Fekete and Röhm (ICDE 2008), with the procedure SendPayment that H-Store added. Amounts are
- * cents. As in the benchmark, any sender may act for any customer, so this is no contract for real money.
+ * The Smallbank benchmark by Alomari, Cahill, Fekete and Röhm (ICDE 2008), plus H-Store's SendPayment procedure. Amounts are in
+ * cents. As in the benchmark, any sender may act for any customer, so this contract is unsuitable for real money.
  */
 public final class Smallbank extends RecordContract {
     /** The maximum number of customers created per call. */
@@ -26,19 +26,19 @@ public final class Smallbank extends RecordContract {
     /** The two balances of a customer; checking is negative after an overdraft. */
     public record Funds(long savings, long checking) {}
 
-    /** Opens customers with consecutive numbers; one that exists stays as it is. */
+    /** Creates customers with consecutive numbers; existing customers are left unchanged. */
     public record Open(int first, @MaxItems(MAX_OPENED) List<Funds> funds) implements Call<Void> {}
 
-    /** Adds to a checking balance. */
+    /** Credits a checking balance. */
     public record DepositChecking(int customer, long amount) implements Call<Void> {}
 
-    /** Adds to a savings balance, or takes from it if the amount is negative. */
+    /** Credits a savings balance, or debits it if the amount is negative. */
     public record TransactSavings(int customer, long amount) implements Call<Void> {}
 
     /** Moves all funds of a customer to the checking balance of another. */
     public record Amalgamate(int from, int to) implements Call<Void> {}
 
-    /** Takes from a checking balance, with a penalty if both balances together are less than the amount. */
+    /** Debits a checking balance, with a penalty if the amount exceeds the sum of both balances. */
     public record WriteCheck(int customer, long amount) implements Call<Void> {}
 
     /** Moves an amount from one checking balance to another. */
@@ -47,13 +47,13 @@ public final class Smallbank extends RecordContract {
     /** The sum of a customer's balances; empty for an unknown customer. */
     public record Balance(int customer) implements Query<Optional<Long>> {}
 
-    /** Both balances of a customer, for the check at the end. */
+    /** Both balances of a customer, for the final check. */
     public record FundsOf(int customer) implements Query<Optional<Funds>> {}
 
     /** No customer has this number. */
     public record UnknownCustomer(int customer) implements Reason {}
 
-    /** The amount is below zero. */
+    /** The amount is negative. */
     public record NegativeAmount(long amount) implements Reason {}
 
     /** The balance would fall below zero. */

@@ -11,7 +11,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
 
-/** The procedures of {@link Smallbank} with the weights and amounts of H-Store's client. The read is Balance. */
+/** Runs the {@link Smallbank} procedures with the weights and amounts of the H-Store client. Reads use Balance. */
 final class SmallbankWorkload implements Workload {
     private static final int PAYMENT_WEIGHT = 25;
 

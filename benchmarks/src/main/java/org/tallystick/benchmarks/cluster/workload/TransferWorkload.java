@@ -37,7 +37,7 @@ final class TransferWorkload implements Workload {
     private final Bytes memo;
     private final Zipf popularity;
 
-    /** A memo fills each transfer up to {@code payload} bytes of call data. */
+    /** Each transfer is padded with a memo to {@code payload} bytes of call data. */
     TransferWorkload(AccountId treasury, List<AccountId> accounts, int payload, double skew) {
         this.treasury = treasury;
         this.accounts = List.copyOf(accounts);

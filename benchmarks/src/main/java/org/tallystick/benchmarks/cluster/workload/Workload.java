@@ -12,14 +12,14 @@ import org.tallystick.model.AccountId;
  * workloads. Thread-safe if the random generator is.
  */
 public interface Workload {
-    /** The encoding of the contract's records. */
+    /** The codec for the contract's records. */
     ContractCodec codec();
 
-    /** A call for account 0 that needs only the first of {@link Model#missing}; it shows when the ledger is usable. */
+    /** A call from account 0 that depends only on the first {@link Model#missing} call; detects when the ledger is usable. */
     Call<?> firstWrite();
 
     /**
-     * Draws a call.
+     * Generates a random call.
      *
      * @param sender the index of the account that signs it
      */
@@ -28,7 +28,7 @@ public interface Workload {
     /** Returns a random query that is valid in any state. */
     Query<?> read(RandomGenerator random);
 
-    /** A new model of a ledger on which the contract has no state yet. */
+    /** Creates a model of a ledger with empty contract state. */
     Model model();
 
     /**
@@ -45,10 +45,10 @@ public interface Workload {
         /** Initialises the model from a scan result, before the run. */
         void restore(int index, Object result);
 
-        /** The calls of the treasury that create what the state lacks, in any order. They do not change the model. */
+        /** Returns the treasury calls that create the missing state, in any order. They do not change the model. */
         Iterator<Call<?>> missing();
 
-        /** Executes a call of the workload; false if the contract must revert it. */
+        /** Executes a workload call; returns false if the contract must revert it. */
         boolean execute(AccountId sender, Call<?> call);
 
         /** Returns the expected result of a read or scan query. */

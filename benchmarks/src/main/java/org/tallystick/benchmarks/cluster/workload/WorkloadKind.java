@@ -4,13 +4,13 @@ import java.util.Locale;
 import java.util.Optional;
 import org.tallystick.contract.Contract;
 
-/** The workloads that a cluster can run, with the skew and the share of reads of their published definitions. */
+/** The workloads that a cluster can run, with the skew and read ratio from their published definitions. */
 public enum WorkloadKind {
     /** Transfers of the built-in token. */
     TRANSFER(0, 0),
-    /** Smallbank with the mix of H-Store. */
+    /** Smallbank with the H-Store transaction mix. */
     SMALLBANK(0, 0.15),
-    /** The core workload A of YCSB; B and C differ only in their share of reads. */
+    /** YCSB core workload A; B and C differ only in their read ratio. */
     KV(0.99, 0.5);
 
     private final double defaultSkew;
@@ -21,22 +21,22 @@ public enum WorkloadKind {
         this.defaultReads = defaultReads;
     }
 
-    /** Its name on the command line and in results. */
+    /** The name used on the command line and in results. */
     public String id() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The skew when none is given. */
+    /** The default skew. */
     public double defaultSkew() {
         return defaultSkew;
     }
 
-    /** The share of reads when none is given. */
+    /** The default read ratio. */
     public double defaultReads() {
         return defaultReads;
     }
 
-    /** The contract whose code the genesis must have; empty if it is built in. */
+    /** The contract whose code must be in the genesis; empty for a built-in contract. */
     public Optional<Contract<?>> contract() {
         return switch (this) {
             case TRANSFER -> Optional.empty();

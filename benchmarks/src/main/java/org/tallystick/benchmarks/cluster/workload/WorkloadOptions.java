@@ -3,7 +3,7 @@ package org.tallystick.benchmarks.cluster.workload;
 import java.util.Objects;
 import picocli.CommandLine.Option;
 
-/** The options of the command {@code cluster} that choose a workload. */
+/** Workload options of the {@code cluster} command. */
 public final class WorkloadOptions {
     @Option(
             names = "--workload",

@@ -17,10 +17,10 @@ import org.tallystick.model.AccountId;
  * @param reads the share of requests that are queries, from 0 to 1
  */
 public record WorkloadSpec(WorkloadKind kind, int size, double skew, double reads) {
-    /** Bytes of call data in a transfer when none are given. */
+    /** The default call data size of a transfer, in bytes. */
     public static final int DEFAULT_PAYLOAD = 256;
 
-    /** Customers or records when no number is given. */
+    /** The default number of customers or records. */
     public static final int DEFAULT_RECORDS = 10_000;
 
     /** Validates the parameters, with user-facing error messages. */
@@ -49,7 +49,7 @@ public record WorkloadSpec(WorkloadKind kind, int size, double skew, double read
         };
     }
 
-    /** Whether these are uniform transfers without reads. */
+    /** Whether the workload consists of uniformly distributed transfers and no reads. */
     public boolean isPlain() {
         return kind == WorkloadKind.TRANSFER && skew == 0 && reads == 0;
     }
@@ -59,7 +59,7 @@ public record WorkloadSpec(WorkloadKind kind, int size, double skew, double read
         return isPlain() ? "transfer" : "request";
     }
 
-    /** The parameters by the names that results give them. */
+    /** The parameters, keyed by the names used in results. */
     public Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("workload", kind.id());
@@ -69,7 +69,7 @@ public record WorkloadSpec(WorkloadKind kind, int size, double skew, double read
         return fields;
     }
 
-    /** The options of the command {@code cluster} that choose it. */
+    /** The {@code cluster} command options that select this workload. */
     public List<String> arguments() {
         List<String> words = new ArrayList<>(List.of("--" + sizeName(), Integer.toString(size)));
         if (!isPlain()) {

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 final class Zipf {
     private final int items;
 
-    /** The weights of all items up to each; empty without skew. */
+    /** Cumulative item weights; empty if there is no skew. */
     private final double[] cumulative;
 
     /** Requires at least two items. A skew of 0 gives the uniform distribution. */
@@ -32,7 +32,7 @@ final class Zipf {
         return found >= 0 ? found : -found - 1;
     }
 
-    /** Draws among all items but one. */
+    /** Samples an item other than the given one. */
     int nextExcept(int other, RandomGenerator random) {
         int item = next(random);
         while (item == other) {

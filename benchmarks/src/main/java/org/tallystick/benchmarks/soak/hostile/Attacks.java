@@ -48,7 +48,7 @@ final class Attacks implements AutoCloseable {
     private static final int UPLOAD_BYTES = 60_000;
     private static final int NOTE_RANDOM_BYTES = 2_250;
 
-    // The staff's accounts sign for several attacks. Each attack has its own lanes, so that they do not collide.
+    // Several attacks share the staff accounts. Each attack uses its own lanes to avoid collisions.
     private static final int UPLOAD_LANE = 1;
     private static final int BULKY_LANE = 2;
     private static final int FIRST_ANONYMOUS_GAP_LANE = 300;
@@ -240,7 +240,7 @@ final class Attacks implements AutoCloseable {
         return new HttpFlood(HttpLink.addressOf(gateway), number -> SHARED_ADDRESS, requests);
     }
 
-    /** One of 2,000 addresses. Consecutive numbers give different networks. */
+    /** Returns one of 2,000 addresses. Consecutive numbers map to different networks. */
     private static String botnetAddress(long number) {
         long network = 100 + number % BOTNET_NETWORKS;
         long subnet = number / BOTNET_NETWORKS % BOTNET_SUBNETS;
@@ -269,7 +269,7 @@ final class Attacks implements AutoCloseable {
         return (int) (number % LANES_PER_ATTACK);
     }
 
-    /** A valid transaction that waits for a predecessor which never comes. */
+    /** A valid transaction that is stuck behind a sequence gap that is never filled. */
     private SignedTransaction behindGap(long number, int firstLane) {
         Signer key = hostile.staff(number);
         long turn = number / hostile.staff().size();
@@ -315,7 +315,7 @@ final class Attacks implements AutoCloseable {
         return attack;
     }
 
-    /** An attack that has fallen behind catches up. */
+    /** Runs an attack at its rate, catching up if it falls behind. */
     private void runAtRate(Attack attack, Step step) throws IOException, InterruptedException {
         long startTime = System.nanoTime();
         while (threads.isRunning()) {

@@ -38,8 +38,8 @@ import org.tallystick.storage.rocksdb.RocksDbOptions;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
- * A closed network of four organisations in this process, on RocksDB and real sockets. Each has a gateway with the default limits
- * and every scope public, which gives clients without keys the most to attack.
+ * An in-process permissioned network of four organisations, on RocksDB and real sockets. Each has a gateway with the default
+ * limits and all scopes public, which maximises the attack surface for unauthenticated clients.
  */
 final class Consortium implements AutoCloseable {
     static final Quota HOSTILE_QUOTA = new Quota(32 << 20, 4 << 20);
@@ -114,7 +114,7 @@ final class Consortium implements AutoCloseable {
         return node(of).service(HttpGateway.class).orElseThrow().uri();
     }
 
-    /** The header line with which a key signs in at a gateway, in the name of an account. */
+    /** Builds the header line that authenticates a key at a gateway on behalf of an account. */
     String signIn(Participant at, AccountId account, Signer key) {
         Ledger node = node(at);
         Instant until = node.now().plusSeconds(500);
@@ -123,7 +123,7 @@ final class Consortium implements AutoCloseable {
                         .token() + "\r\n";
     }
 
-    /** A transaction that is valid for most of an hour. */
+    /** Signs a transaction that is valid for almost an hour. */
     SignedTransaction sign(AccountId sender, Signer key, int lane, long sequence, Call<?> call) {
         Ledger node = node(victim);
         ContractCodec codec = node.state().codec(call.getClass());
@@ -152,7 +152,7 @@ final class Consortium implements AutoCloseable {
                 .sum();
     }
 
-    /** The size of all files of the attacked organisation's node. */
+    /** The disk usage of the victim's node. */
     long diskBytes() throws IOException {
         return ProcessUsage.directoryBytes(cluster.directory(victim.index()));
     }

@@ -56,7 +56,7 @@ final class DiskQuotaCheck {
                 .toList();
     }
 
-    /** Call it when the load has ended, as it reads all blocks. */
+    /** Reads all blocks, so call it only after the load has stopped. */
     Balance balance() throws IOException {
         long grown = consortium.diskBytes() - diskBefore;
         List<QuotaUse> after = honestQuotas();

@@ -147,7 +147,7 @@ public final class HostileSoak implements Callable<Integer> {
         return new AttackResult(scale, paced, peak, urgent.stopSeconds, urgent.failures.size());
     }
 
-    /** @param fullSeconds its length in a full run */
+    /** @param fullSeconds the duration of the phase in a full run */
     private Window phase(HonestLoad honest, String name, double rate, int fullSeconds) throws InterruptedException {
         honest.offer(rate);
         Window window = honest.measure((double) fullSeconds * seconds / FULL_SECONDS);

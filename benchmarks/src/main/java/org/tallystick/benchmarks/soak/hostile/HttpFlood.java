@@ -21,7 +21,7 @@ final class HttpFlood implements Closeable {
 
     private static final int SEND_BUFFER_BYTES = 256 << 10;
 
-    /** A server that does not read must not slow the attack down, so the rest of a request is dropped after this time. */
+    /** Write timeout, after which the rest of a request is dropped: a server that stops reading must not slow the attack. */
     private static final Duration MAX_WRITE_TIME = Duration.ofMillis(20);
 
     private static final Duration WRITE_PAUSE = Duration.ofMillis(2);
@@ -32,7 +32,7 @@ final class HttpFlood implements Closeable {
     private final Deque<SocketChannel> open = new ArrayDeque<>();
     private int maxOpen;
 
-    /** Both functions get the number of the request. */
+    /** Both functions take the request number. */
     HttpFlood(InetSocketAddress server, LongFunction<String> sourceAddresses, LongFunction<String> requests) {
         this.server = server;
         this.sourceAddresses = sourceAddresses;
@@ -45,7 +45,7 @@ final class HttpFlood implements Closeable {
         return this;
     }
 
-    /** Connects and sends the request with a number. */
+    /** Connects and sends the request with the given number. */
     void send(long number) throws IOException, InterruptedException {
         String source = sourceAddresses.apply(number);
         String request = requests.apply(number);

@@ -40,10 +40,10 @@ final class HttpLink implements AutoCloseable {
     }
 
     /**
-     * The text of a request.
+     * Formats an HTTP request.
      *
-     * @param target such as {@code GET /v1/status}
-     * @param headers whole lines
+     * @param target for example {@code GET /v1/status}
+     * @param headers complete header lines
      */
     static String request(URI gateway, String target, String headers, String json) {
         return target + " HTTP/1.1\r\nHost: " + gateway.getAuthority() + "\r\n" + headers

@@ -10,9 +10,9 @@ import org.tallystick.model.AccountId;
 import org.tallystick.node.cluster.LocalCluster;
 
 /**
- * A member with a validator, a governor, a stopper and staff.
+ * A member with a validator, a governor, an emergency stop key and staff.
  *
- * @param index of its node and its governor in the cluster
+ * @param index the index of its node and its governor in the cluster
  */
 record Participant(int index, String name, Signer governor, Signer stopper, List<Signer> staff) {
     private static final int STAFF = 24;
@@ -34,7 +34,7 @@ record Participant(int index, String name, Signer governor, Signer stopper, List
         return AccountCodec.idOf(signer.publicKey());
     }
 
-    /** One of the staff, for any number. */
+    /** Maps any number to a staff signer. */
     Signer staff(long number) {
         return staff.get((int) (number % STAFF));
     }

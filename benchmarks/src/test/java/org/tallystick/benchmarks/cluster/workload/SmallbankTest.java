@@ -29,7 +29,7 @@ import org.tallystick.contract.Reason;
 import org.tallystick.model.AccountId;
 import org.tallystick.testkit.ContractTestHarness;
 
-/** The published definition, with figures worked out by hand. */
+/** Tests against the published definition, with hand-calculated expected values. */
 class SmallbankTest {
     private final ContractTestHarness harness = new ContractTestHarness(new Smallbank());
     private final AccountId teller = harness.account("teller");

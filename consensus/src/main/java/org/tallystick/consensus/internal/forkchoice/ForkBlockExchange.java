@@ -19,7 +19,7 @@ final class ForkBlockExchange {
     private final ForkJournal own;
     private final MissingBlocks wants = new MissingBlocks();
     private final Map<NodeId, Integer> responseCounts = new HashMap<>();
-    private NodeId ahead; // a node whose last final block is above ours
+    private NodeId ahead; // a node whose finalized height is above ours
     private long aheadHeight;
     private boolean fetching;
     private long fetchDelay = ForkTimers.FETCH_FIRST;
@@ -75,7 +75,7 @@ final class ForkBlockExchange {
     void resendFired(boolean pending) {
         silentRounds++;
         if (pending && silentRounds >= ForkTimers.ROUNDS_BEFORE_REBROADCAST && Integer.bitCount(silentRounds) == 1) {
-            out.emit(new Effect.RebroadcastPending()); // perhaps we alone hold it
+            out.emit(new Effect.RebroadcastPending()); // we may be the only node that has it
         }
         resending = false;
         resendDelay = Math.min(ForkTimers.RESEND_MAX, 2 * resendDelay);
@@ -102,7 +102,7 @@ final class ForkBlockExchange {
         return new ForkMessage.Head(ask, tree.headHash(), tree.headHeight(), tree.rootHeight());
     }
 
-    /** A peer connected, which may lack anything. */
+    /** Handles a newly connected peer, which may have missed any message. */
     void onPeerConnected(NodeId peer) {
         out.send(peer, head(querying ? ReplyMode.ALL : ReplyMode.OTHERS));
         sendBlocks(peer, own.unfinal());
@@ -116,7 +116,7 @@ final class ForkBlockExchange {
                 && responseCounts.merge(peer, 1, Integer::sum) <= ForkLimits.MAX_RESPONSES;
     }
 
-    /** A peer reports its height. */
+    /** Handles a peer's height report. */
     void head(ForkMessage.Head head, NodeId from) {
         if (head.finalHeight() > tree.rootHeight() && (ahead == null || head.finalHeight() > aheadHeight)) {
             ahead = from;
@@ -154,7 +154,7 @@ final class ForkBlockExchange {
         }
         List<SealedBlock> path = tree.path(request.hash(), request.above());
         if (path.isEmpty()) {
-            out.send(from, head(ReplyMode.NONE)); // perhaps it is final here
+            out.send(from, head(ReplyMode.NONE)); // it may already be final locally
         } else {
             sendBlocks(from, path);
         }

@@ -125,7 +125,7 @@ public final class ForkCodec {
         out.bytes16(HeaderCodec.encode(header)).bytes16(seal);
     }
 
-    /** A header with its seal, as evidence shows it. */
+    /** Encodes a header with its seal, in the format used in evidence. */
     public static Bytes sealedHeader(SealedBlock block) {
         CanonicalWriter out = new CanonicalWriter(512);
         writeSealed(block.header(), block.seal(), out);

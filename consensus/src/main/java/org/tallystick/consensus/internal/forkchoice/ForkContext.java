@@ -55,7 +55,7 @@ public final class ForkContext {
         return rules;
     }
 
-    /** The receiver of effects. */
+    /** The effect sink. */
     public ForkEffects out() {
         return out;
     }
@@ -70,7 +70,7 @@ public final class ForkContext {
         return own;
     }
 
-    /** Transactions that could be ordered, counted against the last final block. */
+    /** The number of transactions ready for ordering, relative to the last final block. */
     public int readyTransactions() {
         return readyTransactions;
     }

@@ -28,7 +28,7 @@ public final class ForkJournal {
     private final long epoch;
     private final ForkEffects out;
     private final List<SealedBlock> unfinal = new ArrayList<>();
-    private final List<SealedBlock> replayed = new ArrayList<>(); // all, in the order of writing
+    private final List<SealedBlock> replayed = new ArrayList<>(); // all blocks, in write order
     private final Map<Hash, Long> recorded = new HashMap<>(); // with their heights
     private boolean empty = true;
     private long highest;
@@ -115,7 +115,7 @@ public final class ForkJournal {
         write(BLOCK, block.height(), block);
     }
 
-    /** Records a block that this node builds on, of any proposer; blocks on top of it are sent later. */
+    /** Records a block from any proposer that this node extends; its descendants are sent later. */
     void adopt(SealedBlock block) {
         if (recorded.putIfAbsent(block.hash(), block.height()) == null) {
             write(empty ? ADOPTED_UNCONFIRMED : ADOPTED, block.height(), block);

@@ -1,14 +1,14 @@
 package org.tallystick.consensus.internal.forkchoice;
 
-/** The limits on what a faulty or malicious peer can cause. */
+/** Limits on the resources that a faulty or malicious peer can consume. */
 final class ForkLimits {
-    /** Heights above the last final block at which blocks are kept, beyond the depth of finality. */
+    /** The number of heights above the last final block at which blocks are retained, in addition to the finality depth. */
     static final int MAX_ABOVE = 128;
 
     /** Maximum number of non-final blocks; at the limit the lightest tip is evicted. */
     static final int MAX_BLOCKS = 512;
 
-    /** Bytes of the blocks kept above the last final one. */
+    /** The maximum total size of the blocks retained above the last final block. */
     static final long MAX_BYTES = 96L << 20;
 
     /** Maximum number of orphan blocks; at the limit the oldest is evicted. */
@@ -38,7 +38,7 @@ final class ForkLimits {
     /** Request attempts for a block until it is announced again; higher if more peers announced it. */
     static final int MAX_ATTEMPTS = 8;
 
-    /** Blocks in one message. */
+    /** The maximum number of blocks per message. */
     static final int MAX_BLOCKS_PER_MESSAGE = 32;
 
     /** Size in bytes after which no further block is added to a message. */

@@ -28,7 +28,7 @@ sealed interface ForkMessage {
         enum ReplyMode {
             /** No node. */
             NONE,
-            /** Nodes with another head. */
+            /** Nodes with a different head. */
             OTHERS,
             /** All nodes. */
             ALL

@@ -114,7 +114,7 @@ public final class ForkProtocol implements ConsensusProtocol {
         } catch (MalformedException e) {
             return; // wrong chain or epoch; the transport's peer scoring handles spam
         }
-        // The origin of a relayed message is unknown: blocks are proven by their seals, nothing else is.
+        // The origin of a relayed message is unknown: only blocks are authenticated, by their seals.
         NodeId from = received.relayed() ? core.node().self() : received.from();
         if (decoded instanceof ForkMessage.Blocks blocks) {
             blocks.blocks().forEach(block -> offered(block, from));

@@ -2,7 +2,7 @@ package org.tallystick.consensus.internal.forkchoice;
 
 /** Timer ids, and durations in milliseconds. Engine-specific ids start at {@link #FIRST_ENGINE_TIMER}. */
 public final class ForkTimers {
-    /** Timers from this number on are the engine's own. */
+    /** Timer numbers from this value up are engine-specific. */
     public static final int FIRST_ENGINE_TIMER = 100;
 
     static final int RESEND = 1;

@@ -26,11 +26,11 @@ public final class ForkTree {
     enum Offer {
         /** It was added to the tree. */
         ADDED,
-        /** It is there already, or no longer of interest. */
+        /** The block is already known, or obsolete. */
         OLD,
-        /** Its parent is not known. */
+        /** The block's parent is unknown. */
         ORPHAN,
-        /** It may not follow its parent. */
+        /** The block is not a valid child of its parent. */
         VIOLATION
     }
 
@@ -65,7 +65,7 @@ public final class ForkTree {
         return rootHeader.height();
     }
 
-    /** The tip of the heaviest chain all of whose blocks have been found valid; the last final block if there is none. */
+    /** The tip of the heaviest fully validated chain; the last final block if there is none. */
     public Hash headHash() {
         return best == null ? rootHash : best.sealed().hash();
     }
@@ -85,17 +85,17 @@ public final class ForkTree {
         return hash.equals(rootHash) || blocks.containsKey(hash);
     }
 
-    /** A block above the last final one. */
+    /** Looks up a block above the last final block. */
     public Optional<SealedBlock> find(Hash hash) {
         return Optional.ofNullable(blocks.get(hash)).map(TreeBlock::sealed);
     }
 
-    /** How many blocks are kept. */
+    /** The number of retained blocks. */
     public int size() {
         return blocks.size();
     }
 
-    /** Whether a block of a height may be kept. */
+    /** Whether a block at this height may be retained. */
     boolean isWithinWindow(long height) {
         return height > rootHeight() && height <= rootHeight() + rules.depth() + ForkLimits.MAX_ABOVE;
     }
@@ -254,7 +254,7 @@ public final class ForkTree {
         }
     }
 
-    /** Whether a block or one below it cannot be checked now. */
+    /** Whether a block or one of its ancestors cannot be validated now. */
     private boolean isBlocked(TreeBlock block) {
         for (TreeBlock at = block; at != null && at.sealed().height() > rootHeight(); at = at.parent()) {
             if (at.status() == Status.PARKED) {
@@ -327,7 +327,7 @@ public final class ForkTree {
         }
     }
 
-    /** The block that the head makes final, and those on top of it up to the head; empty when there is none. */
+    /** The block that the head finalizes, and its descendants up to the head; empty if there is none. */
     List<SealedBlock> finalPath() {
         Deque<SealedBlock> path = new ArrayDeque<>();
         for (TreeBlock at = best; at != null && at.sealed().height() > rootHeight(); at = at.parent()) {
@@ -339,7 +339,7 @@ public final class ForkTree {
         return List.of();
     }
 
-    /** A block and its ancestors above a height, oldest first; empty when the block is not kept. */
+    /** A block and its ancestors above a height, oldest first; empty if the block is not in the tree. */
     List<SealedBlock> path(Hash hash, long above) {
         Deque<SealedBlock> path = new ArrayDeque<>();
         TreeBlock at = blocks.get(hash);

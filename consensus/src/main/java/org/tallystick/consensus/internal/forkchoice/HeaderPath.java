@@ -11,10 +11,10 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * A certificate of finality by depth: the seal of the block, and the headers and seals of the blocks on top of it.
+ * A depth-based finality certificate: the block's seal, and the headers and seals of its descendants.
  *
- * @param seal of the block itself
- * @param above the blocks on top, the nearest first
+ * @param seal the seal of the block itself
+ * @param above the descendants, nearest first
  */
 record HeaderPath(Bytes seal, List<Step> above) {
     private static final int VERSION = 1;
@@ -26,7 +26,7 @@ record HeaderPath(Bytes seal, List<Step> above) {
         above = List.copyOf(above);
     }
 
-    /** The path from the first of some blocks to the last. */
+    /** Builds the path from the first of the given blocks to the last. */
     static HeaderPath of(List<SealedBlock> blocks) {
         List<Step> above = blocks.subList(1, blocks.size()).stream()
                 .map(block -> new Step(block.header(), block.hash(), block.seal()))
@@ -43,7 +43,7 @@ record HeaderPath(Bytes seal, List<Step> above) {
         return out.toBytes();
     }
 
-    /** Decodes a path of exactly {@code depth} blocks on top. */
+    /** Decodes a path with exactly {@code depth} descendants. */
     static HeaderPath decode(Bytes encoded, int depth) throws MalformedException {
         CanonicalReader in = CanonicalReader.of(encoded);
         if (in.u8("version") != VERSION) {

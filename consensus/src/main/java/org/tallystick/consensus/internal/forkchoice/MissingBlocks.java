@@ -30,7 +30,7 @@ final class MissingBlocks {
 
     private final Map<Hash, Want> wants = new LinkedHashMap<>();
 
-    /** Whether the block is newly wanted. */
+    /** Returns whether the block was newly added. */
     boolean add(Hash block, long height, NodeId source) {
         Want want = wants.get(block);
         boolean fresh = want == null;

@@ -18,7 +18,7 @@ public final class PathVerifier implements FinalityVerifier {
     private final boolean supportsLightClients;
 
     /**
-     * Verifies by the rules that an engine has on a chain with some validators.
+     * Creates a verifier that applies the engine's rules for a given chain and validator set.
      *
      * @param supportsLightClients see {@link FinalityVerifier#supportsLightClients}
      */

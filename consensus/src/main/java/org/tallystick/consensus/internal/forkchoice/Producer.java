@@ -11,7 +11,7 @@ public interface Producer {
     /** The node has started and the journal has been replayed. */
     void started();
 
-    /** Starts what is due. Called after every event. */
+    /** Starts any work that is due. Called after every event. */
     void update();
 
     /** Signals that transactions have arrived, or that none are left. */
@@ -26,10 +26,10 @@ public interface Producer {
     /** An engine-specific timer has fired. */
     void onTimer(int timer);
 
-    /** A node has connected. */
+    /** Called when a peer connects. */
     default void connected(NodeId peer) {}
 
-    /** A node reports its height, unverified. */
+    /** Called when a peer reports its height, which is unverified. */
     default void onPeerHead(NodeId peer, Hash head, long height) {}
 
     /** A validly sealed block was received; it may be known or invalid. */

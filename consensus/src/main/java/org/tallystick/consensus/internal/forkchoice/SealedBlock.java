@@ -27,7 +27,7 @@ public record SealedBlock(ProposedBlock block, Bytes seal) {
         return block.header().height();
     }
 
-    /** About how many bytes it occupies. */
+    /** The approximate size in bytes. */
     int size() {
         return block.body().size() + 1024;
     }

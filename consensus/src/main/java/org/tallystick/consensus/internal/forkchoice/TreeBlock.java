@@ -5,9 +5,9 @@ import org.tallystick.model.NodeId;
 
 /** A block in the tree, with its validation status. Not thread-safe. */
 final class TreeBlock {
-    /** The phase of a check. */
+    /** The validation status. */
     enum Status {
-        /** Not executed yet; it is when its chain would be the heaviest. */
+        /** Not executed yet; execution starts once its chain would be the heaviest. */
         WAITING,
         /** Validation is in progress. */
         CHECKING,
@@ -24,11 +24,11 @@ final class TreeBlock {
     private Status status = Status.WAITING;
 
     /**
-     * A block that follows another.
+     * Creates a child block.
      *
-     * @param parent null when that is the last final block
-     * @param total weight of the chain up to this block, from some earlier final block on
-     * @param from who delivered it; null when it was made here
+     * @param parent null if the parent is the last final block
+     * @param total the cumulative chain weight from an earlier final block up to this block
+     * @param from the peer that sent it; null if it was produced locally
      */
     TreeBlock(SealedBlock sealed, TreeBlock parent, BigInteger total, NodeId from) {
         this.sealed = sealed;
@@ -41,12 +41,12 @@ final class TreeBlock {
         return sealed;
     }
 
-    /** The block below, or null when that is the last final one. */
+    /** The parent, or null if the parent is the last final block. */
     TreeBlock parent() {
         return parent;
     }
 
-    /** The block below is final now; drops the references to it and all below. */
+    /** Drops the references to the parent and its ancestors once the parent is final. */
     void detachParent() {
         parent = null;
     }

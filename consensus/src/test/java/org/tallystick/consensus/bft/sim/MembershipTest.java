@@ -308,7 +308,7 @@ class MembershipTest {
                 .isTrue();
         comeToRest();
         assertThat(cluster.runUntil(
-                        () -> roleOf(2).contains("OBSERVER"), SECOND)) // said a moment after the last block came
+                        () -> roleOf(2).contains("OBSERVER"), SECOND)) // reported shortly after the last block arrives
                 .as(roleOf(2))
                 .isTrue();
     }

@@ -143,7 +143,7 @@ class SimulationTest {
                     + ";reordering=45.166@36+14192459~4341770256:0#5814634368815573997"
                     + ";bit-flips@48+6988486~465947411:2#3213031795333992772";
 
-    /** One of seven heard two others give up the last view, and nobody else heard of more than one: it talked for ever. */
+    /** One of seven nodes saw two others abandon the last view, while no other node saw more than one; it kept sending forever. */
     private static final String ONLY_ONE_KNOWS_WHO_GAVE_UP =
             "seed=515883 engine=bft validators=7 observers=0 twins=0 villains= view-timeout=200 "
                     + "max-view-timeout=1600 block-transactions=2 settings= network=uniform:4869053+7632359 "
@@ -288,7 +288,7 @@ class SimulationTest {
         assertThat(forks).isPositive();
     }
 
-    /** Three answered each other's replays with replays for ever. */
+    /** Three nodes responded to each other's replays with more replays, forever. */
     @Test
     @Tag("slow")
     void replaysOfReplaysComeToAnEnd() {

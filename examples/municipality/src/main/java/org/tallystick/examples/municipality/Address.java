@@ -5,7 +5,7 @@ import java.util.Locale;
 /**
  * The postal address of a household or a shop.
  *
- * @param number the house number with its addition, such as {@code 12-A}
+ * @param number the house number with its suffix, such as {@code 12-A}
  * @param postcode such as {@code 1234 AB}
  */
 public record Address(String street, String number, String postcode, String place) {

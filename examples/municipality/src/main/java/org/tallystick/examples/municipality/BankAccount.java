@@ -13,7 +13,7 @@ import org.tallystick.model.Hash;
  * @param salt keeps readers of the ledger from guessing the account behind its commitment
  */
 public record BankAccount(String holder, String iban, Hash salt) {
-    /** A payee's first account. */
+    /** Creates a payee's initial bank account. */
     public static BankAccount of(String holder, String iban) {
         return new BankAccount(holder, iban, Secrets.random());
     }

@@ -20,7 +20,7 @@ public record Business(
         BankAccount account,
         Trade trade,
         Optional<AccountId> successor) {
-    /** Finds shops by their number at the chamber of commerce. */
+    /** Index of shops by Chamber of Commerce number. */
     public static final Index<Business> BY_CHAMBER_NUMBER =
             Index.of(Business.class, "chamber-number", shop -> List.of(shop.chamberNumber()));
 
@@ -28,7 +28,7 @@ public record Business(
     public static final Index<Business> BY_IBAN =
             Index.of(Business.class, "iban", shop -> List.of(shop.account().iban()));
 
-    /** Finds shops by their trade; none that has a successor. */
+    /** Index of shops by trade, excluding shops that have a successor. */
     public static final Index<Business> BY_TRADE =
             Index.of(Business.class, "trade", shop -> shop.successor().isEmpty() ? List.of(shop.trade()) : List.of());
 

@@ -29,7 +29,7 @@ public record Handset(
     public static final Index<Handset> BY_HOUSEHOLD =
             Index.of(Handset.class, "household", handset -> List.of(handset.household()));
 
-    /** Finds a letter by the key of any phone that it has had. */
+    /** Finds a letter by the key of any phone it has been activated on. */
     public static final Index<Handset> BY_PHONE = Index.of(
             Handset.class,
             "phone",
@@ -41,7 +41,7 @@ public record Handset(
             "passkey",
             handset -> handset.passkey().map(Passkey::key).stream().toList());
 
-    /** A phone, and when it took over. */
+    /** A phone and the time it became active. */
     public record Tenure(AccountId key, Instant since) {}
 
     /**
@@ -52,7 +52,7 @@ public record Handset(
      */
     public record Passkey(AccountId key, @MaxBytes(128) Bytes sealedCode) {}
 
-    /** A letter that no phone has used. */
+    /** Creates the record for a letter that has not been activated on any phone. */
     public static Handset unused(Hash household, AccountId letter) {
         return new Handset(household, letter, List.of(), Optional.empty(), Optional.empty(), false);
     }
@@ -64,7 +64,7 @@ public record Handset(
                 && phones.get(phones.size() - 1).key().equals(key);
     }
 
-    /** When the letter was used. */
+    /** Returns when the letter was first activated. */
     public Optional<Instant> activated() {
         return phones.stream().findFirst().map(Tenure::since);
     }

@@ -32,7 +32,7 @@ public record Household(
         int income,
         List<Guardian> parents,
         List<Member> members) {
-    /** Finds a household by the office's number. */
+    /** Index of households by client number. */
     public static final Index<Household> BY_CLIENT_NUMBER =
             Index.unique(Household.class, "client-number", household -> List.of(household.clientNumber()));
 
@@ -76,7 +76,7 @@ public record Household(
      * @param letter the random id of the present letter, which gets one code when it is first printed
      */
     public record Guardian(String name, Optional<Address> address, AccountId letter) {
-        /** A parent with a new letter. */
+        /** Creates a parent with a new letter id. */
         public static Guardian of(String name, Optional<Address> address) {
             return new Guardian(name, address, new AccountId(Secrets.random()));
         }
@@ -121,7 +121,7 @@ public record Household(
         return parents.get(0).name();
     }
 
-    /** One of the two parents, if there is such a person. */
+    /** Returns the given parent, if present. */
     public Optional<Guardian> guardian(Parent parent) {
         return parents.stream().skip(parent.ordinal()).findFirst();
     }
@@ -143,12 +143,12 @@ public record Household(
         return members.stream().flatMap(member -> member.rights().stream()).toList();
     }
 
-    /** The same household with other parents. */
+    /** Returns a copy with the given parents. */
     public Household withParents(List<Guardian> next) {
         return new Household(clientNumber, address, account, income, next, members);
     }
 
-    /** The same household with other members. */
+    /** Returns a copy with the given members. */
     public Household withMembers(List<Member> next) {
         return new Household(clientNumber, address, account, income, parents, next);
     }

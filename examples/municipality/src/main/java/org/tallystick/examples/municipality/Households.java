@@ -52,12 +52,12 @@ public final class Households {
         this.kit = kit;
     }
 
-    /** The household with the office's number. */
+    /** Finds a household by client number. */
     public Optional<Version<Household>> byClientNumber(String number) {
         return first(Household.BY_CLIENT_NUMBER, number);
     }
 
-    /** The household of a member. */
+    /** Finds a household by a member's BSN. */
     public Optional<Version<Household>> byBsn(String bsn) {
         return first(Household.BY_BSN, bsn);
     }

@@ -38,7 +38,10 @@ public final class LetterKeys {
 
     private final Function<AccountId, Optional<AccountId>> codes;
 
-    /** Takes the account of each letter's code, by {@link Guardian#letter}; empty until two officers have agreed to one. */
+    /**
+     * Takes a lookup from {@link Guardian#letter} to the account of the letter's code, which is empty until two officers
+     * approve one.
+     */
     public LetterKeys(Function<AccountId, Optional<AccountId>> codes) {
         this.codes = codes;
     }
@@ -48,12 +51,12 @@ public final class LetterKeys {
         return code.key("");
     }
 
-    /** The account of a code, which is all that the town learns of it. */
+    /** Derives the account for a code. The town learns only the account, never the code. */
     public static AccountId accountOf(PrintedCode code) {
         return AccountCodec.idOf(signInKey(code).publicKey());
     }
 
-    /** The account of a parent's code; empty until that is printed. */
+    /** Returns the account for a parent's code, or empty if the code has not been printed. */
     public Optional<AccountId> codeOf(Guardian guardian) {
         return codes.apply(guardian.letter());
     }

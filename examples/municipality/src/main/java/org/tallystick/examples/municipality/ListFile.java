@@ -19,7 +19,7 @@ import org.tallystick.contract.Blob;
 
 /** An uploaded CSV file or workbook, and the fields to import from it. */
 public record ListFile(List<ListSheet> sheets, List<ListField> fields) {
-    /** Enough for the titles above the headings, and some data. */
+    /** Covers any title rows above the header, plus some data rows. */
     private static final int PREVIEW_ROWS = 35;
 
     private static final int MAX_SOURCES = 8;
@@ -30,16 +30,16 @@ public record ListFile(List<ListSheet> sheets, List<ListField> fields) {
     private static final byte[] GZIP = {0x1f, (byte) 0x8b};
 
     /**
-     * A file as it was read.
+     * The layout of a parsed file.
      *
-     * @param sheets their names; a CSV file has one without a name
-     * @param lines the first of the chosen sheet
-     * @param required the keys of the fields that need a column
+     * @param sheets the sheet names; a CSV file has a single unnamed sheet
+     * @param lines the first rows of the selected sheet
+     * @param required the keys of the fields that must be mapped to a column
      */
     public record ListLayout(
             List<String> sheets, int sheet, List<Line> lines, ColumnMapping mapping, List<String> required) {}
 
-    /** The lines below the headings, and the columns of each field. */
+    /** The rows below the header, and the field-to-column mapping. */
     public record MappedLines(List<Line> lines, ColumnMapping mapping) {}
 
     /**
@@ -71,7 +71,7 @@ public record ListFile(List<ListSheet> sheets, List<ListField> fields) {
         }
     }
 
-    /** The chosen sheet, or else the first visible one that names most fields. */
+    /** Returns the layout of the selected sheet; defaults to the first visible sheet that matches the most fields. */
     public ListLayout layout(Optional<Integer> chosen) {
         int index = chosen.orElseGet(() -> IntStream.range(0, sheets.size())
                 .boxed()

@@ -36,9 +36,9 @@ public record Offer(
         BUDGET,
         /** Visits, redeemed at a point of sale. */
         USES,
-        /** Cents, paid back against a bill. */
+        /** An amount in cents, reimbursed on submission of a bill. */
         BILLS,
-        /** Cents, paid back on request, with spot checks. */
+        /** An amount in cents, reimbursed on request, subject to spot checks. */
         ON_REQUEST;
 
         /** Whether shops take part. */

@@ -57,16 +57,16 @@ public final class Offers extends RecordContract {
             Trade.SCHOOL = school
             """;
 
-    /** An issuer's order gives a scheme its offer, once. */
+    /** Sets a scheme's offer, which can be done only once. Requires an order from the issuer. */
     public record Describe(Scheme scheme, Offer offer) implements Call<Void> {}
 
     /** The offer of a scheme. */
     public record OfferOf(Scheme scheme) implements Query<Optional<Offer>> {}
 
-    /** A scheme has its offer. */
+    /** Emitted when a scheme's offer is set. */
     public record Described(Scheme scheme, Offer offer) implements Event {}
 
-    /** The scheme has an offer already. */
+    /** The scheme already has an offer. */
     public record AlreadyDescribed() implements Reason {}
 
     private final StateMap<Scheme, Offer> offers = lookup("offers", Scheme.class, Offer.class);

@@ -77,7 +77,7 @@ public final class Organisation {
         return kit.dossiers();
     }
 
-    /** Its name on the ledger, which is the scope of its roles. */
+    /** Returns the organisation's name on the ledger, which is also the scope of its roles. */
     public String id() {
         return kit.organisation();
     }
@@ -99,7 +99,7 @@ public final class Organisation {
     public Party partyOf(Request request) {
         AccountId caller = request.caller();
         if (kit.personOf(caller).isPresent()) {
-            // The access rule may have accepted a supplier, whose key has been enrolled since.
+            // The access rule may have accepted a supplier whose key has since been enrolled.
             Operation.require(supplierWith(caller).isEmpty() || STAFF.accepts(kit, caller), "NotAllowed");
             return party();
         }
@@ -115,18 +115,18 @@ public final class Organisation {
                 kit.query(new PartyOf(party)).flatMap(PartyRow::suspended).isEmpty(), "SupplierSuspended");
     }
 
-    /** Callers that are an outside supplier. A key that is enrolled for a member of staff never is. */
+    /** Accepts external suppliers. A key enrolled for a staff member never counts as a supplier. */
     public Access suppliers() {
         return Access.of(caller ->
                 supplierWith(caller).isPresent() && kit.personOf(caller).isEmpty());
     }
 
-    /** {@link #STAFF} and {@link #suppliers}. Show each only what belongs to {@link #partyOf} the request. */
+    /** Accepts {@link #STAFF} and {@link #suppliers}. Handlers must return only the data of the caller's party ({@link #partyOf}). */
     public Access staffOrSuppliers() {
         return STAFF.or(suppliers());
     }
 
-    /** A member of its staff by the pseudonym; the name is empty if it is not known. */
+    /** Looks up a staff member by pseudonym. The name is empty if unknown. */
     public Staff staff(Hash person) {
         Optional<Version<Staff.StaffName>> known = dossiers().find(person, Staff.StaffName.class);
         return new Staff(person, known.map(version -> version.value().name()).orElse(""));

@@ -43,7 +43,7 @@ public final class PendingDraftLimiter {
      */
     public void take(Hash dossier, Request request, Supplier<List<? extends Version<?>>> waiting, Runnable drafting) {
         Slot slot = new Slot(dossier, request.origin());
-        Set<Slot> ended = draftedSoFar(); // before the list is read, which may lack later ones
+        Set<Slot> ended = draftedSoFar(); // snapshot first: the list may miss later drafts
         Set<Hash> listed = waiting.get().stream().map(Version::id).collect(Collectors.toSet());
         ended.removeIf(earlier -> listed.contains(earlier.dossier()));
         begin(slot, listed, ended);

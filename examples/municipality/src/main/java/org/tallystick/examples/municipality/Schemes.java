@@ -14,11 +14,11 @@ import org.tallystick.contracts.entitlement.SchemeRecords.State;
 /** Looks up the town's schemes. Thread-safe; methods block. */
 public final class Schemes {
     /**
-     * A scheme as it is now.
+     * The current state of a scheme.
      *
-     * @param first the first day on which people can pay
-     * @param last the last such day
-     * @param hasEnded whether it is closed or past its last day
+     * @param first the first day on which payments are accepted
+     * @param last the last day on which payments are accepted
+     * @param hasEnded whether the scheme is closed or past its last day
      */
     public record SchemeView(
             Scheme scheme, Offer offer, Plan plan, LocalDate first, LocalDate last, boolean hasEnded) {}
@@ -29,7 +29,7 @@ public final class Schemes {
         this.kit = kit;
     }
 
-    /** One scheme of this town. Needs no database. */
+    /** Looks up one of this town's schemes. Does not require a database. */
     public Optional<SchemeView> find(Scheme scheme) {
         return kit.query(new Offers.OfferOf(scheme))
                 .filter(offer -> scheme.town().name().equals(kit.responsible()))
@@ -46,12 +46,12 @@ public final class Schemes {
         return kit.query(new Offers.OfferOf(scheme)).map(Offer::title).orElse(scheme.name());
     }
 
-    /** The schemes of all years, the latest first. */
+    /** Returns the schemes for all years, newest first. */
     public List<SchemeView> all() {
         return endingAfter(Instant.EPOCH);
     }
 
-    /** The schemes that have not ended, the latest first. */
+    /** Returns the schemes that have not ended, newest first. */
     public List<SchemeView> running() {
         return endingAfter(kit.now()).stream().filter(view -> !view.hasEnded()).toList();
     }

@@ -36,7 +36,7 @@ public final class Town {
     /** Auditors. */
     public static final Access AUDITORS = Access.staff(AUDITOR);
 
-    /** Officers at the town's node, and auditors at theirs. */
+    /** Accepts officers on the town's node and auditors on the auditor's node. */
     public static final Access STAFF = OFFICERS.or(AUDITORS);
 
     private final Kit kit;
@@ -69,7 +69,7 @@ public final class Town {
         return kit;
     }
 
-    /** The town's dossiers; at the auditor's node only the listed ones. */
+    /** Returns the town's dossiers. The auditor's node has only the listed ones. */
     public Dossiers dossiers() {
         return kit.dossiers();
     }
@@ -79,12 +79,12 @@ public final class Town {
         return settings;
     }
 
-    /** The town as the contract names it, also at the auditor's node. */
+    /** Returns the town's id in the contract, even on the auditor's node. */
     public SchemeRecords.Town id() {
         return new SchemeRecords.Town(kit.responsible());
     }
 
-    /** Whether this node is the town's own, and not the auditor's. */
+    /** Whether this node belongs to the town rather than the auditor. */
     public boolean isOperator() {
         return kit.organisation().equals(kit.responsible());
     }
@@ -119,7 +119,7 @@ public final class Town {
         return new Households(kit);
     }
 
-    /** The keys of letters. */
+    /** Returns the lookup for letter keys. */
     public LetterKeys letters() {
         return new LetterKeys(new Printings(this)::codeOf);
     }
@@ -129,7 +129,10 @@ public final class Town {
         return kit.query(new RightOf(id)).orElseThrow(() -> Operation.rejection("NoRight"));
     }
 
-    /** The shop with an account, once an order has adopted its dossier. It may be suspended, or in no scheme. */
+    /**
+     * Finds a shop by account, provided an order has adopted its dossier. The shop may be suspended or not enrolled in any
+     * scheme.
+     */
     public Optional<Version<Business>> shop(AccountId account) {
         return dossiers().find(account.hash(), Business.class);
     }
@@ -142,12 +145,12 @@ public final class Town {
         return shop(key).filter(shop -> shop.value().successor().isEmpty());
     }
 
-    /** Callers that are a {@link #shopInBusiness}. */
+    /** Accepts callers for which {@link #shopInBusiness} finds a shop. */
     public Access shops() {
         return Access.of(caller -> shopInBusiness(caller).isPresent());
     }
 
-    /** Callers that are an active key of a phone. */
+    /** Accepts callers that use an active phone key. */
     public Access beneficiaries() {
         return Access.of(caller -> households().phoneCard(caller).isPresent()
                 || households().byHandset(caller).isPresent());

@@ -55,8 +55,8 @@ import org.tallystick.node.NodeApplication.Setup;
 import org.tallystick.node.NodeApplication.Values;
 
 /**
- * The application that the setting {@code application=municipality} loads: at the node of each organisation that has a
- * {@link TownSubject}, and with {@code application.audits} at the auditor's. {@code docs/run-a-town.md} has the steps.
+ * The application loaded by {@code application=municipality}. It runs on the node of every organisation that has a
+ * {@link TownSubject} and, with {@code application.audits}, on the auditor's node. See {@code docs/run-a-town.md} for setup.
  */
 public final class TownApplication extends Application {
     /** The value of the setting {@code application}. */
@@ -122,7 +122,7 @@ public final class TownApplication extends Application {
             List<TrialPlace> region,
             long height) {}
 
-    /** For the service loader. */
+    /** Called by the service loader. */
     public TownApplication() {}
 
     @Override

@@ -18,7 +18,8 @@ public final class TownDisk {
      */
     public static void writeSecret(Path file, Bytes secret) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
-        Path draft = Files.createTempFile(Files.createDirectories(folder), "secret", ".draft"); // for its owner only
+        // owner-only permissions
+        Path draft = Files.createTempFile(Files.createDirectories(folder), "secret", ".draft");
         try {
             Files.write(draft, secret.toArray(), StandardOpenOption.SYNC);
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);

@@ -32,7 +32,7 @@ final class TownMandate {
 
     private TownMandate() {}
 
-    /** The calls for the organisation whose settings these are. */
+    /** Builds the calls for the organisation that these settings describe. */
     static List<Call<?>> calls(Values values, Ledger ledger) {
         Mandate mandate = Mandate.of(values, ledger).retainFor(RETENTION_DAYS).cancellableWithin(CANCELLATION_HOURS);
         if (!values.text(Application.AUDITS).isEmpty()) {
@@ -56,7 +56,7 @@ final class TownMandate {
         if (subjects.contains(TownSubject.POLLS)) {
             PollsPart.addMandate(mandate);
         }
-        // Benefits, papers and polls share the office of the officers.
+        // Benefits, certificates and polls share the officers' office.
         return mandate.calls().stream().distinct().toList();
     }
 

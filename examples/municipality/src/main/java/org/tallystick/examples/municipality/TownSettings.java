@@ -45,7 +45,7 @@ public record TownSettings(
 
     static final List<Option> OPTIONS = List.of(OWN_NAME, NAME, ADDRESS, HELP, OBJECTIONS, REGULATION, IBAN, BIC);
 
-    /** Reads and checks the settings; an error names the one that is wrong. */
+    /** Reads and validates the settings. Errors name the invalid setting. */
     static TownSettings read(Setup setup, boolean isOperator) {
         Values values = setup.values();
         for (Option option : isOperator ? List.of(NAME, ADDRESS, HELP, IBAN) : List.of(NAME)) {
@@ -65,7 +65,7 @@ public record TownSettings(
                 pagesOf(setup.settings()));
     }
 
-    /** For an organisation without benefits, which needs none of these settings. Its name is by default that on the ledger. */
+    /** Settings for an organisation without benefits, where all are optional. The name defaults to its name on the ledger. */
     static TownSettings withoutBenefits(Setup setup) {
         Values values = setup.values();
         String name = given(values, OWN_NAME).orElse(values.text(Application.ORGANISATION));
@@ -91,7 +91,7 @@ public record TownSettings(
         return typed;
     }
 
-    /** Letters name the first of the gateway's addresses. */
+    /** Letters show the gateway's first address. */
     private static URI pagesOf(NodeSettings settings) {
         String scheme = settings.text(Setting.GATEWAY_KEY_STORE).isEmpty() ? "http://" : "https://";
         String addresses = settings.text(Setting.GATEWAY_ADDRESSES);

@@ -17,7 +17,7 @@ public enum TownSubject {
     AGREEMENTS,
     /** The care log. It needs {@link #AGREEMENTS}, under which care is billed. */
     CARE,
-    /** Certificates, the notary, and the advice on whether a ledger helps. */
+    /** Certificates, the notary, and the ledger suitability advice. */
     PAPERS,
     /** Local polls with a secret ballot. */
     POLLS;
@@ -25,7 +25,7 @@ public enum TownSubject {
     static final Option OPTION =
             new Option("subjects", "benefits", "Comma-separated list of benefits, agreements, care, papers and polls");
 
-    /** The subjects that a node's settings name; an error says what is wrong with them. */
+    /** Parses the subjects from a node's settings, failing with a descriptive error if they are invalid. */
     static Set<TownSubject> read(Values values) {
         Set<TownSubject> subjects = values.read(OPTION.key(), TownSubject::parse);
         if (!values.text(Application.AUDITS).isEmpty() && !subjects.equals(Set.of(BENEFITS))) {

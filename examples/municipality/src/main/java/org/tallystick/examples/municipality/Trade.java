@@ -2,7 +2,7 @@ package org.tallystick.examples.municipality;
 
 import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 
-/** What a shop sells. */
+/** A shop's line of business. */
 public enum Trade {
     CLOTHES,
     TOYS,

@@ -13,7 +13,7 @@ public final class TypedText {
         return text;
     }
 
-    /** Replaces each run of control characters and spaces by one space, and strips the ends. */
+    /** Collapses each run of control characters and whitespace into one space, and trims the result. */
     public static String clean(String typed) {
         return typed.replaceAll("[\\p{C}\\p{Z}]+", " ").strip();
     }

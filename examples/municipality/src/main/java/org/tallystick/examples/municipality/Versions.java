@@ -39,7 +39,7 @@ public final class Versions {
         return List.copyOf(found.values());
     }
 
-    /** The order that made a version current. */
+    /** Returns the order that adopted a version. */
     public static Optional<Summary> adoptedBy(Town town, Version<?> version) {
         VersionId id = new VersionId(new DossierId(town.id().name(), version.id()), version.number());
         return town.kit()

@@ -70,7 +70,7 @@ public final class HarnessOrganisation {
         return person;
     }
 
-    /** One of its budget holders. */
+    /** Returns the budget holder with the given index. */
     public AccountId budgetHolder(int index) {
         return staff(Organisation.BUDGET_HOLDER, index);
     }
@@ -105,7 +105,7 @@ public final class HarnessOrganisation {
         return HarnessTown.assertRejected(reason, () -> call(caller, operation));
     }
 
-    /** The second budget holder approves an order. Returns the reasons of the steps that have failed. */
+    /** Approves an order as the second budget holder. Returns the reasons for any failed steps. */
     public List<String> tryToApprove(Draft order) {
         return service.approve(budgetHolder(1), order);
     }
@@ -141,7 +141,7 @@ public final class HarnessOrganisation {
         return service.notes(order);
     }
 
-    /** Makes a call as the office of the budget holders, past all operations. */
+    /** Makes a call as the budget holders' office, bypassing all operations. */
     public <R> R order(Call<R> call) {
         return ledger.order(new Office(Organisation.BUDGET_HOLDER, id()), call);
     }

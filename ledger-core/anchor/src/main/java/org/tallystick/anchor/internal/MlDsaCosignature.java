@@ -14,8 +14,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The ML-DSA-44 (FIPS 204) signature on a checkpoint, as C2SP tlog-cosignature specifies it: a time of 8 bytes, then 2,420
- * bytes. A private key is its seed of 32 bytes, the one form that all libraries can read.
+ * An ML-DSA-44 (FIPS 204) checkpoint signature as specified by C2SP tlog-cosignature: an 8-byte timestamp followed by 2,420
+ * bytes. A private key is represented by its 32-byte seed, the only format that all libraries can read.
  */
 public final class MlDsaCosignature {
     /** The signature type, which key ids and verifier keys begin with. */
@@ -30,7 +30,7 @@ public final class MlDsaCosignature {
 
     private MlDsaCosignature() {}
 
-    /** The public key of a seed. */
+    /** Derives the public key from a seed. */
     public static Bytes publicKey(byte[] seed) {
         return Bytes.wrap(privateKey(seed).getPublicKey());
     }
@@ -39,7 +39,7 @@ public final class MlDsaCosignature {
      * Signs a checkpoint.
      *
      * @param time in seconds since 1970
-     * @return what follows the key id in the note's signature line
+     * @return the bytes after the key id in the note's signature line
      */
     public static Bytes sign(byte[] seed, String name, long time, String origin, long size, Hash root) {
         byte[] message = message(name, time, origin, size, root);
@@ -56,7 +56,7 @@ public final class MlDsaCosignature {
         }
     }
 
-    /** Whether the bytes after a key id are a signature of this key and name on the checkpoint; never throws. */
+    /** Verifies a checkpoint signature (the bytes after the key id) for the given key and name. Never throws. */
     public static boolean verify(Bytes publicKey, String name, String origin, long size, Hash root, Bytes signature) {
         if (signature.size() != SIGNATURE_BYTES || !fits(name) || !fits(origin) || size < 0) {
             return false;
@@ -69,7 +69,7 @@ public final class MlDsaCosignature {
                 && verifyPlain(publicKey.toArray(), message(name, time, origin, size, root), new byte[0], plain);
     }
 
-    /** ML-DSA.Verify of FIPS 204. A cosignature has the empty context. */
+    /** ML-DSA.Verify from FIPS 204. Cosignatures use an empty context. */
     static boolean verifyPlain(byte[] publicKey, byte[] message, byte[] context, byte[] signature) {
         if (publicKey.length != PUBLIC_KEY_BYTES) {
             return false;
@@ -85,7 +85,7 @@ public final class MlDsaCosignature {
         }
     }
 
-    /** The structure {@code cosigned_message}, for the subtree that begins at 0. */
+    /** Encodes the {@code cosigned_message} structure for the subtree starting at 0. */
     private static byte[] message(String name, long time, String origin, long size, Hash root) {
         if (!fits(name) || !fits(origin)) {
             throw new IllegalArgumentException("ML-DSA signs a name and an origin of 1 to 255 bytes");

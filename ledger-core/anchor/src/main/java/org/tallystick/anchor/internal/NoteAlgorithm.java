@@ -14,7 +14,7 @@ import org.tallystick.model.SignatureScheme;
 
 /** The supported signature algorithms of a signed note. */
 public enum NoteAlgorithm {
-    /** Over the text itself (c2sp.org/signed-note). */
+    /** Signs the text itself (c2sp.org/signed-note). */
     ED25519(0x01, SignatureScheme.ED25519.keySize()) {
         @Override
         public boolean verifies(VerifierKey key, String text, Bytes signature) {
@@ -23,7 +23,7 @@ public enum NoteAlgorithm {
         }
     },
 
-    /** Over the fields of a checkpoint (c2sp.org/tlog-cosignature), so it signs no other text. */
+    /** Signs the fields of a checkpoint (c2sp.org/tlog-cosignature), so it cannot sign other text. */
     ML_DSA_44(MlDsaCosignature.TYPE, MlDsaCosignature.PUBLIC_KEY_BYTES) {
         @Override
         public boolean verifies(VerifierKey key, String text, Bytes signature) {
@@ -52,12 +52,12 @@ public enum NoteAlgorithm {
                 .findFirst();
     }
 
-    /** The type, followed by a public key. */
+    /** Returns the type byte followed by the public key. */
     public Bytes material(Bytes publicKey) {
         return new CanonicalWriter(1 + keySize).u8(type).raw(publicKey).toBytes();
     }
 
-    /** Whether a signature, without the id of its key, is that of a key of this algorithm on a text. */
+    /** Verifies a signature (without its key id) over the text, using a key of this algorithm. */
     public abstract boolean verifies(VerifierKey key, String text, Bytes signature);
 
     private static Bytes publicKeyOf(VerifierKey key) {

@@ -23,7 +23,7 @@ sealed interface FileTree {
     /** The maximum number of branches above a leaf. */
     int MAX_DEPTH = 16;
 
-    /** The first byte of each kind of node in a proof. */
+    /** Tag bytes for the node types in a proof. */
     int LEAF = 0;
 
     int BRANCH = 1;
@@ -66,7 +66,7 @@ sealed interface FileTree {
         return ((Hidden) this).hash;
     }
 
-    /** The files that are not hidden, from left to right. */
+    /** Returns the disclosed files, from left to right. */
     default List<NotarizedFile> files() {
         List<NotarizedFile> files = new ArrayList<>();
         addFilesTo(files);
@@ -82,7 +82,7 @@ sealed interface FileTree {
         }
     }
 
-    /** The tree with the same root in which all other files are hidden. */
+    /** Returns a tree with the same root that discloses only the matching files. */
     default FileTree only(Predicate<NotarizedFile> isShown, Optional<AccountId> signer) {
         FileTree cut = this instanceof Branch branch
                 ? new Branch(branch.left.only(isShown, signer), branch.right.only(isShown, signer))
@@ -105,7 +105,7 @@ sealed interface FileTree {
         }
     }
 
-    /** Reads a tree that shows at least one file. */
+    /** Decodes a tree, which must disclose at least one file. */
     static FileTree read(CanonicalReader in) throws MalformedException {
         FileTree tree = read(in, 0);
         if (tree instanceof Hidden) {

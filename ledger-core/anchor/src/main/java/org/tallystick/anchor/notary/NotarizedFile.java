@@ -37,7 +37,7 @@ public record NotarizedFile(String name, long size, Hash digest) {
         }
     }
 
-    /** Hashes a file of any size in constant memory. Its name is taken without the directory. */
+    /** Hashes a file of any size in constant memory. The recorded name excludes the directory. */
     public static NotarizedFile of(Path file) throws IOException {
         try (InputStream content = Files.newInputStream(file)) {
             return of(String.valueOf(file.getFileName()), content);
@@ -51,12 +51,12 @@ public record NotarizedFile(String name, long size, Hash digest) {
         return new NotarizedFile(name, size, Hash.of(digest.digest()));
     }
 
-    /** Hashes content that is in memory. */
+    /** Hashes in-memory content. */
     public static NotarizedFile of(String name, Bytes content) {
         return new NotarizedFile(name, content.size(), Sha256.hash(content));
     }
 
-    /** Whether another file has the same bytes, whatever its name. */
+    /** Returns whether another file has the same content, regardless of its name. */
     public boolean hasContentOf(NotarizedFile other) {
         return size == other.size && digest.equals(other.digest);
     }

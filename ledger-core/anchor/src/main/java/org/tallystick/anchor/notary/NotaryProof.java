@@ -63,10 +63,10 @@ public final class NotaryProof {
     }
 
     /**
-     * Gives each file a random salt of 32 bytes. The result has no proof of the ledger yet.
+     * Assigns each file a random 32-byte salt. The result does not contain a ledger proof yet.
      *
-     * @param signer the account that will sign the root; no other can
-     * @throws IllegalArgumentException without files, or with more than {@link #MAX_FILES}
+     * @param signer the only account that may sign the root
+     * @throws IllegalArgumentException if there are no files, or more than {@link #MAX_FILES}
      */
     public static NotaryProof prepare(List<NotarizedFile> files, Optional<AccountId> signer) {
         SecureRandom random = JdkProvider.random();
@@ -121,7 +121,7 @@ public final class NotaryProof {
         return key.root();
     }
 
-    /** The root and its signer, by which the ledger finds the entry. */
+    /** Returns the root and its signer, which form the key of the ledger entry. */
     public SignedRoot key() {
         return key;
     }
@@ -194,7 +194,7 @@ public final class NotaryProof {
         }
     }
 
-    /** Verifies it offline. Never throws on bad input. */
+    /** Verifies this proof offline. Never throws on bad input. */
     public NotaryVerdict verify(LightClient client) {
         if (ledgerProof.size() == 0) {
             return new NotaryVerdict.Unproven(Reason.UNREADABLE, "it is unfinished, and has no proof of the ledger");

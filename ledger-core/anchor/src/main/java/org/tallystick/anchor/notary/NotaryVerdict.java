@@ -33,27 +33,27 @@ public sealed interface NotaryVerdict {
             files = List.copyOf(files);
         }
 
-        /** The proven file with the content of this one, under the same name if there is one. Empty if a byte differs. */
+        /** Finds a proven file with identical content, preferring one with the same name. Returns empty if there is none. */
         public Optional<NotarizedFile> find(NotarizedFile file) {
             return files.contains(file)
                     ? Optional.of(file)
                     : files.stream().filter(file::hasContentOf).findFirst();
         }
 
-        /** Whether this is a later version of exactly that entry, by the same signer. */
+        /** Returns whether this entry is the declared successor of the given entry and has the same signer. */
         public boolean follows(Proven earlier) {
             return key.signer().equals(earlier.key.signer()) && entry.follows().equals(Optional.of(earlier.key.root()));
         }
     }
 
     /**
-     * The file proves nothing.
+     * Verification failed.
      *
-     * @param reason that of the ledger's proof; {@code BAD_CLAIM} also if that is valid and does not have these files
-     * @param message one line that is safe to print
+     * @param reason why the ledger proof was rejected; also {@code BAD_CLAIM} if it is valid but does not cover these files
+     * @param message a single line that is safe to print
      */
     record Unproven(VerificationResult.Reason reason, String message) implements NotaryVerdict {
-        /** Makes the message safe to print. */
+        /** Sanitises the message for printing. */
         public Unproven {
             message = SafeText.line(message);
         }

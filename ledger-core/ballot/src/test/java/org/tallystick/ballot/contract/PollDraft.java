@@ -43,7 +43,7 @@ public final class PollDraft {
         return "town-" + trustee;
     }
 
-    /** Replaces the questions by equal ones that allow a blank vote and any number of their options, with the longest texts. */
+    /** Replaces the questions with identical ones that have maximum-length texts and allow a blank vote and any number of options. */
     public PollDraft withLongQuestions(int count, int optionsOfEach) {
         questions = Collections.nCopies(
                 count, new QuestionTerms("\"".repeat(300), 0, optionsOfEach, true, Optional.of(Amount.of(9))));

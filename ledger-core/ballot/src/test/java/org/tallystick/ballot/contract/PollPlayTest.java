@@ -100,7 +100,7 @@ class PollPlayTest {
         }
     }
 
-    /** Sends a valid ballot, perhaps after a damaged copy. The choices are blank, yes and no. */
+    /** Sends a valid ballot, sometimes preceded by a corrupt copy. The choices are blank, yes and no. */
     private void vote(int voter) throws ContractRevert {
         int choice = random.nextInt(3);
         Bytes ballot = choice == 0 ? poll.ballot(voter) : poll.ballot(voter, choice - 1);

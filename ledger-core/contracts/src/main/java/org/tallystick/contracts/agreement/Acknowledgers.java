@@ -65,7 +65,7 @@ final class Acknowledgers {
         }
     }
 
-    /** The number of the member with a name, plus one. */
+    /** Returns the named member's number plus one. */
     private long memberCodeOf(StateReader state, String name) throws ContractRevert {
         return members(state).organisations().stream()
                 .filter(organisation -> organisation.name().equals(name))

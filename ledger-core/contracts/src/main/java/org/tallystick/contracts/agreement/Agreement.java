@@ -15,10 +15,10 @@ import org.tallystick.model.Hash;
  * thread-safe.
  */
 public final class Agreement extends CareRecords {
-    /** The role of the office that binds a member. It counts only in an order; its amount bounds a maximum or a budget. */
+    /** The role of the office that can legally bind a member. Valid only in an order; its amount caps a maximum or budget. */
     public static final String SIGNATORY = "signatory";
 
-    /** The role of a service's key. It relays, acknowledges and suspends, and can never create or redirect a debt. */
+    /** The role for service keys. It can relay, acknowledge and suspend, but never create or redirect a debt. */
     public static final String CLERK = "clerk";
 
     /** A staff role that prepares work statements, and signs them up to its mandate in the terms. */

@@ -8,7 +8,7 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.StateReader;
 import org.tallystick.model.Amount;
 
-/** The checks that the rules of {@link Agreement} share. A check reverts the call when it fails. */
+/** Checks shared by the {@link Agreement} rules. A failed check reverts the call. */
 final class AgreementChecks {
     private AgreementChecks() {}
 

@@ -96,19 +96,19 @@ final class AgreementHashes {
         return finish(writerFor("key").text(host).hash(key.hash()));
     }
 
-    /** Counts the open proposals of one party to another. */
+    /** Counter key for open proposals from one party to another. */
     static Hash proposals(Party by, Party to) {
         return finish(writerFor("proposals").text(by.name()).text(to.name()));
     }
 
-    /** Counts the open statements of a supplier under an agreement. */
+    /** Counter key for a supplier's open work statements under an agreement. */
     static Hash openWorks(WorkRow work) {
         return finish(writerFor("open")
                 .hash(work.entry().agreement())
                 .text(work.supplier().name()));
     }
 
-    /** Counts the accepted statements of an agreement that wait for an invoice. */
+    /** Counter key for an agreement's accepted but uninvoiced work statements. */
     static Hash unbilledWorks(WorkEntry entry) {
         return finish(writerFor("unbilled").hash(entry.agreement()));
     }
@@ -118,22 +118,22 @@ final class AgreementHashes {
         return finish(ofPeriod("silence", entry));
     }
 
-    /** Holds the number of the member that has acknowledged a statement, plus one. */
+    /** Key that stores the number (plus one) of the member that acknowledged a work statement. */
     static Hash acknowledger(Hash work) {
         return finish(writerFor("acknowledger").hash(work));
     }
 
-    /** Holds the number of a statement's client, plus one, if a clerk from outside that member has acknowledged it. */
+    /** Key that stores the number (plus one) of a work statement's client, if a clerk outside that member acknowledged it. */
     static Hash representedClient(Hash work) {
         return finish(writerFor("represented").hash(work));
     }
 
-    /** Holds 1 once a party has signed terms while it was a member of the ledger. */
+    /** Key of a flag that is set to 1 once a party has signed terms as a ledger member. */
     static Hash signedAsMember(Party party) {
         return finish(writerFor("signed-as-member").text(party.name()));
     }
 
-    /** Counts the invoices and credit notes of a supplier in a year. */
+    /** Counter key for a supplier's invoices and credit notes in a year. */
     static Hash series(Party supplier, int year) {
         return finish(writerFor("series").text(supplier.name()).i32(year));
     }

@@ -22,7 +22,7 @@ import org.tallystick.model.Decimal;
 
 /** Validates terms. Within these bounds, no date and no sum of a work statement or invoice overflows. */
 final class AgreementTermsValidator {
-    /** The largest maximum of an agreement, and the largest budget. */
+    /** Upper limit for an agreement's maximum and for a budget. */
     static final Amount MAX_TOTAL = Amount.of(1_000_000_000_000L);
 
     private static final int FIRST_YEAR = 2000;
@@ -105,7 +105,7 @@ final class AgreementTermsValidator {
         return isWithin(vat.percent(), MAX_VAT_PERCENT) && fitsCategory;
     }
 
-    /** Whether a number is from 0 to a limit, with at most two places. */
+    /** Whether a number is between 0 and the limit and has at most two decimal places. */
     private static boolean isWithin(Decimal number, int limit) {
         return number.signum() >= 0 && number.places() <= 2 && number.compareTo(Decimal.of(limit)) <= 0;
     }

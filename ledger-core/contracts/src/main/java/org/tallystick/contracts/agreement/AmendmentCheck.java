@@ -21,7 +21,7 @@ import org.tallystick.model.Hash;
 
 /** Validates what an amendment must preserve. Runs at the proposal and at each signature, since work continues meanwhile. */
 record AmendmentCheck(AgreementTables tables) {
-    /** Checks the next terms, and returns the party that they replace. */
+    /** Validates the amended terms and returns the party that they replace, if any. */
     Optional<Party> check(StateReader state, Hash id, AgreementRow row, AgreementTerms next) throws ContractRevert {
         AgreementTerms old = tables.terms(state, id, row.version());
         boolean hasClient = next.client().equals(old.client());
@@ -51,7 +51,7 @@ record AmendmentCheck(AgreementTables tables) {
                         && !next.cycle().endOf(period).isBefore(next.firstDay()));
     }
 
-    /** A milestone is known by its position, so an accepted one keeps that and its amount. */
+    /** Milestones are identified by index, so an accepted milestone must keep its index and amount. */
     private boolean preservesMilestones(StateReader state, Hash id, AgreementTerms old, AgreementTerms next) {
         for (int i = 0; i < old.milestones().size(); i++) {
             boolean isKept = i < next.milestones().size()

@@ -90,7 +90,7 @@ record BookRules(BookTables tables) {
         return tables.shared().terms(context, agreement, version).cutOff(year);
     }
 
-    /** Sums by version, since a transfer gives versions other parties. */
+    /** Sums per version, because versions have different parties after a transfer. */
     private void accrueOnce(CallContext context, Hash agreement, int year, List<BilledWork> justBilled)
             throws ContractRevert {
         if (tables.shared().count(context, accruedKey(agreement, year)) > 0) {
@@ -135,7 +135,7 @@ record BookRules(BookTables tables) {
         }
     }
 
-    /** The cents of a year's statements that the supplier approved before its books closed. */
+    /** Totals, in cents, of a year's work statements that the supplier approved before its books closed. */
     private record Sums(int year, Instant closed, TreeMap<Integer, Long> byVersion) {
         void add(WorkRow work) {
             boolean counts = !work.entry().isCredit()

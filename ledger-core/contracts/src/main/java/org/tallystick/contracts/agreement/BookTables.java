@@ -39,7 +39,7 @@ record BookTables(
                 AgreementHashes.writerFor("payment").text(party.name()).hash(mark));
     }
 
-    /** The dues of an invoice of which a member is client or supplier. */
+    /** Returns the dues of an invoice on which the member is the client or supplier. */
     InvoiceDues duesOf(StateReader state, Party member, InvoiceId id) throws ContractRevert {
         Optional<InvoiceDues> row = dues.get(state, id);
         require(row.isPresent() && !member.isOutside(), new NotAParty());
@@ -61,7 +61,7 @@ record BookTables(
         }
     }
 
-    /** How many credit notes of an invoice its client has yet to deduct or to get back in full. */
+    /** Counts an invoice's credit notes that have not yet been deducted by the client or refunded in full. */
     long openCredits(StateReader state, InvoiceId invoice) {
         return shared.count(state, openCreditsKey(invoice));
     }

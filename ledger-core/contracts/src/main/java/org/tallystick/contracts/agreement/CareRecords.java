@@ -90,7 +90,7 @@ public abstract class CareRecords extends InvoiceRecords {
     /** The work statement has fewer previously unbilled cases than the terms require. */
     public record TooFewCases(int minimum) implements Reason {}
 
-    /** No consent of the mother to this client has been filed. */
+    /** The mother's consent for this client has not been filed. */
     public record NoMothersConsent() implements Reason {}
 
     /** A case is listed twice, or has a work statement that is open or based on the same log. */

@@ -120,7 +120,7 @@ record CareRules(
         require(fresh >= terms.minCases() || repeatsFailed(context, earlier), new TooFewCases(terms.minCases()));
     }
 
-    /** Returns the last statement that has named the case. */
+    /** Returns the last work statement that referenced the case. */
     private Optional<Hash> claim(CallContext context, CareKey key, Hash work, Party client) throws ContractRevert {
         CaseRow row = cases.get(context, key)
                 .filter(filed -> filed.recipient().equals(client.name()))

@@ -27,13 +27,13 @@ public abstract class InvoiceRecords extends WorkRecords {
     public record BilledWork(Hash work, Hash lines, List<PricedItem> priced, WorkTrail trail) {}
 
     /**
-     * A row of the table {@code invoices}: an invoice or, with positive amounts too, a credit note. It never changes.
+     * A row of the {@code invoices} table: an invoice or a credit note, both with positive amounts. Never updated.
      *
-     * @param version of the terms, whose {@code hash} this is
-     * @param firstDay of the period, within the agreement; its year is the one whose budget pays
-     * @param issued the date in the ledger's time zone; its year is that of the series
-     * @param clientProfile the version of the client's particulars at that moment
-     * @param credits for a credit note, its invoice
+     * @param version the version of the terms identified by {@code hash}
+     * @param firstDay the period's first day within the agreement; determines the budget year
+     * @param issued the issue date in the ledger's time zone; determines the year of the number series
+     * @param clientProfile the version of the client's particulars at the time of issue
+     * @param credits for a credit note, the credited invoice
      * @param tax {@link Vat#on} the net amount
      */
     public record InvoiceRow(
@@ -60,10 +60,10 @@ public abstract class InvoiceRecords extends WorkRecords {
         }
     }
 
-    /** Any account bills accepted statements of one period and version when that is due; at most 50 on one invoice. */
+    /** Invoices up to 50 accepted work statements of one period and version, once due. Any account may call this. */
     public record IssueInvoice(Hash agreement, int version, YearMonth period) implements Call<Void>, Errand {}
 
-    /** An invoice or a credit note. */
+    /** Queries an invoice or credit note. */
     public record InvoiceOf(InvoiceId invoice) implements Query<Optional<InvoiceRow>> {}
 
     /**
@@ -75,7 +75,7 @@ public abstract class InvoiceRecords extends WorkRecords {
     /** An invoice or a credit note was issued. */
     public record InvoiceIssued(InvoiceId invoice, Party client) implements Event {}
 
-    /** No accepted statement of this period and version waits for an invoice. */
+    /** There are no accepted, uninvoiced work statements for this period and version. */
     public record NothingToBill() implements Reason {}
 
     /** An invoice's status as reported by one party: whether it is booked, and how much was paid or received. */
@@ -108,12 +108,18 @@ public abstract class InvoiceRecords extends WorkRecords {
             return party.equals(client) == credits.isPresent() ? gross.units() : -gross.units();
         }
 
-        /** Whether it is a credit note that its client has neither deducted nor got back in full. Its invoice is not paid without it. */
+        /**
+         * Whether this is a credit note that has not been deducted or fully refunded. It must be included when its invoice is
+         * paid.
+         */
         public boolean isOwedCredit() {
             return credits.isPresent() && settlement == 0 && !clientWord.paid().equals(gross);
         }
 
-        /** Whether a party can put it into a settlement: it is in none, and neither that party nor the creditor knows of a payment. */
+        /**
+         * Whether a party can add this to a settlement: it is not in one, and neither that party nor the creditor has recorded
+         * a payment.
+         */
         public boolean isOpenFor(Party party) {
             BookWord ofCreditor = credits.isPresent() ? clientWord : supplierWord;
             return settlement == 0
@@ -123,11 +129,11 @@ public abstract class InvoiceRecords extends WorkRecords {
     }
 
     /**
-     * One transfer that settles invoices and credit notes between two parties.
+     * A single transfer that settles invoices and credit notes between two parties.
      *
-     * @param amount what the payer owes on balance; zero needs no transfer
-     * @param profile the version of the payee's particulars whose account gets it
-     * @param netting whether both parties sign. Only then can it have invoices of the payer
+     * @param amount the net amount that the payer owes; zero requires no transfer
+     * @param profile the version of the payee's particulars that specifies the receiving account
+     * @param netting whether both parties sign, which is required to include invoices issued by the payer
      */
     public record SettlementPlan(
             Party payer,
@@ -141,7 +147,7 @@ public abstract class InvoiceRecords extends WorkRecords {
             invoices = List.copyOf(invoices);
         }
 
-        /** The other of its two parties. */
+        /** Returns the counterparty. */
         public Party otherThan(Party party) {
             return party.equals(payer) ? payee : payer;
         }
@@ -179,17 +185,17 @@ public abstract class InvoiceRecords extends WorkRecords {
         PAYMENT
     }
 
-    /** The key of the table {@code postings}. A member's entries count from 1 without a gap. */
+    /** The key of the {@code postings} table. A member's entries are numbered consecutively from 1. */
     public record PostingId(Party party, long number) {}
 
     /**
      * An entry for a member's financial system.
      *
-     * @param invoice of an invoice, and of a payment outside a settlement
-     * @param settlement of a settlement and its payments; else 0
-     * @param terms of an accrual
-     * @param cents what it brings the member; negative for what it owes or has paid
-     * @param year in which it is booked. Work counts in its own year if it is billed by the cut-off
+     * @param invoice set for an invoice, and for a payment outside a settlement
+     * @param settlement set for a settlement and its payments; otherwise 0
+     * @param terms set for an accrual
+     * @param cents the amount in the member's favour; negative for amounts it owes or has paid
+     * @param year the accounting year. Work is booked in the year it was performed if it is billed by the cut-off
      */
     public record BookPosting(
             PostingKind kind,
@@ -241,8 +247,8 @@ public abstract class InvoiceRecords extends WorkRecords {
             implements Call<Void> {}
 
     /**
-     * A member's order settles invoices. The payer alone orders a plain payment. A netting is proposed by either party, and holds
-     * no invoice until the other signs the same plan.
+     * Settles invoices through a member's order. A plain payment needs only the payer. Either party can propose a netting,
+     * which reserves no invoices until the counterparty signs the same plan.
      *
      * @param settlement the proposal to sign; 0 for a new one
      */
@@ -275,9 +281,9 @@ public abstract class InvoiceRecords extends WorkRecords {
     /** An invoice is in a settlement or has a payment, a mark was used, or the payee has received a transfer. */
     public record PaidAlready() implements Reason {}
 
-    /** A payment is zero or above what is open, or a settlement's amount is not the balance of its invoices. */
+    /** A payment is zero or exceeds the outstanding amount, or a settlement's amount differs from the balance of its invoices. */
     public record WrongSum() implements Reason {}
 
-    /** A settlement has an invoice without its open credit notes. */
+    /** A settlement includes an invoice but omits its open credit notes. */
     public record CreditLeftOut() implements Reason {}
 }

@@ -52,7 +52,7 @@ record InvoiceRules(AgreementTables tables, WorkStatementStore works, BookRules 
         put(context, id, billed, Optional.empty());
     }
 
-    /** Notice or an amendment can have ended the period sooner since the statement was accepted. */
+    /** A termination or amendment may have shortened the period since the work statement was accepted. */
     private Instant dueOf(StateReader state, WorkRow work) throws ContractRevert {
         LocalDate lastDay = tables.agreement(state, work.entry().agreement()).lastDay();
         Instant afterEnd = state.startOf(lastDay.plusDays(1));
@@ -60,7 +60,7 @@ record InvoiceRules(AgreementTables tables, WorkStatementStore works, BookRules 
         return afterEnd.isBefore(due) ? afterEnd : due;
     }
 
-    /** Accepts a credit. Its amount is free again under the maximum, and in the budget of the year of the work. */
+    /** Accepts a credit and releases its amount from the agreement's maximum and from the budget for the year of the work. */
     void credit(CallContext context, Hash id, WorkRow credit, Signoff person) throws ContractRevert {
         Hash loweredId = credit.entry().credits().orElseThrow();
         WorkRow lowered = tables.work(context, loweredId);
@@ -73,7 +73,7 @@ record InvoiceRules(AgreementTables tables, WorkStatementStore works, BookRules 
         put(context, note, List.of(works.write(context, id, billed)), lowered.invoice());
     }
 
-    /** A proof has every row that is read here. */
+    /** Every row read here is included in the proof. */
     boolean evidence(InvoiceEvidence query, StateReader state) {
         InvoiceId id = query.invoice();
         Optional<InvoiceRow> found = tables.invoices().get(state, id);

@@ -55,7 +55,7 @@ record PartyRules(AgreementTables tables) {
         putProfile(context, new ProfileId(party, call.version()), profile, Optional.empty());
     }
 
-    /** A member holds one number at a time, so it can keep at most one from its rightful owner. */
+    /** A member holds one number at a time, so it can squat on at most one. */
     private void takeNumber(CallContext context, Party party, Particulars particulars) throws ContractRevert {
         Hash number = AgreementHashes.ownerKeyOf(particulars);
         Party owner = tables.holders().get(context, number).orElse(party);
@@ -67,7 +67,7 @@ record PartyRules(AgreementTables tables) {
         tables.holders().put(context, number, party);
     }
 
-    /** A VAT number stays, since an invoice for work that is already accepted may need it. */
+    /** A VAT number cannot be removed, because invoices for already accepted work may need it. */
     private void putProfile(CallContext context, ProfileId id, ProfileRow profile, Optional<AccountId> key)
             throws ContractRevert {
         PartyRow old =

@@ -53,7 +53,7 @@ final class Pricing {
         return requirePositiveTotal(priced);
     }
 
-    /** Rounds all that is credited of an item, and takes off the earlier credits. So credits never add up to more than it. */
+    /** Rounds an item's cumulative credit and subtracts earlier credits, so the total never exceeds the item's amount. */
     static List<PricedItem> ofCredit(List<WorkItem> items, WorkRow billed) throws ContractRevert {
         requireInOrder(items);
         List<PricedItem> priced = new ArrayList<>();
@@ -67,7 +67,7 @@ final class Pricing {
         return requirePositiveTotal(priced);
     }
 
-    /** What is credited of each item of a statement after one more credit. */
+    /** Returns the cumulative credit per item of a work statement after applying another credit. */
     static List<PricedItem> creditedAfter(WorkRow billed, List<PricedItem> credit) {
         List<PricedItem> credited = new ArrayList<>();
         for (PricedItem line : billed.priced()) {

@@ -69,7 +69,7 @@ record SettlementRules(BookTables tables) {
         }
     }
 
-    /** Nettings count towards the same bound as proposals of terms. */
+    /** Nettings count towards the same limit as proposed terms. */
     private void countProposal(CallContext context, Party by, SettlementPlan plan, int change) throws ContractRevert {
         Party other = by.equals(plan.payer()) ? plan.payee() : plan.payer();
         long open = tables.shared().add(context, AgreementHashes.proposals(by, other), change);
@@ -202,7 +202,7 @@ record SettlementRules(BookTables tables) {
                         row.received()));
     }
 
-    /** What a party has noted for an invoice, or for the settlement that has it. */
+    /** Returns the paid amount that a party has recorded for an invoice or its settlement. */
     private Amount paidBy(CallContext context, Party party, InvoiceDues row) {
         return tables.settlements()
                 .get(context, row.settlement())
@@ -210,7 +210,7 @@ record SettlementRules(BookTables tables) {
                 .orElse(row.reportedBy(party).paid());
     }
 
-    /** Sets that amount. Returns the change in the party's bank account. */
+    /** Sets the recorded paid amount and returns the change in the party's bank balance. */
     private long setTotal(CallContext context, Party party, InvoiceId id, Amount total) throws ContractRevert {
         InvoiceDues row = tables.dues().get(context, id).orElseThrow();
         long change = total.units() - paidBy(context, party, row).units();

@@ -33,13 +33,13 @@ record Signatories(AgreementTables tables) {
     /** The roles that can have a mandate. */
     static final List<String> DECIDERS = List.of(Agreement.BUDGET_HOLDER, Agreement.MANAGER);
 
-    /** Checks for an order of a member's office, whose role covers an amount. */
+    /** Requires an order from a member's office whose role covers the amount. */
     static void requireOffice(CallContext context, String member, Amount amount) throws ContractRevert {
         context.requireRole(Agreement.SIGNATORY, member, amount);
         context.requireApproval();
     }
 
-    /** Checks for the clerk of the node that acts for a party. */
+    /** Requires the caller to be a clerk of the party's host node. */
     static void requireClerk(CallContext context, Party party) throws ContractRevert {
         context.requireRole(Agreement.CLERK, party.host(), Amount.ZERO);
     }
@@ -54,7 +54,7 @@ record Signatories(AgreementTables tables) {
         }
     }
 
-    /** Checks for the present key of an outside supplier that is not suspended. */
+    /** Requires the current key of an outside supplier that is not suspended. */
     Signoff outsideSupplier(CallContext context, Party party, AccountId key) throws ContractRevert {
         PartyRow row = tables.party(context, party);
         require(row.key().equals(Optional.of(key)), new NotAParty());

@@ -24,7 +24,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** The records of {@link Agreement} for parties, budgets and terms. All amounts are cents without VAT. */
+/** The {@link Agreement} records for parties, budgets and terms. All amounts are in cents, excluding VAT. */
 public abstract class TermsRecords extends RecordContract {
     static final String CENTS = "EUR/100";
 
@@ -32,30 +32,30 @@ public abstract class TermsRecords extends RecordContract {
         super(id, version);
     }
 
-    /** A member's name, which is the scope of its roles; or an outside supplier of a member, such as {@code delft/17}. */
+    /** Identifies a member by name (also the scope of its roles), or a member's outside supplier, such as {@code delft/17}. */
     public record Party(@MaxBytes(84) String name) {
         /** Requires a name of 1 to 64 bytes, optionally followed by '/' and 1 to 19 digits. */
         public Party {
             ParticularsValidator.requireParty(name);
         }
 
-        /** The outside supplier with a number, at least 0, that its client chooses. */
+        /** Returns the outside supplier with the given non-negative, client-assigned number. */
         public static Party outside(String client, long number) {
             return new Party(client + "/" + number);
         }
 
-        /** Whether it has no node of its own. */
+        /** Whether this is an outside supplier, which does not run a node. */
         public boolean isOutside() {
             return name.indexOf('/') >= 0;
         }
 
-        /** The member whose node acts for it. */
+        /** Returns the member whose node acts for this party. */
         public String host() {
             return isOutside() ? name.substring(0, name.indexOf('/')) : name;
         }
     }
 
-    /** The Dutch register that numbers a party: an OIN has 20 digits, a number of the chamber of commerce 8. */
+    /** The type of Dutch registration number: an OIN (20 digits) or a Chamber of Commerce number (8 digits). */
     public enum NumberKind {
         OIN,
         KVK
@@ -82,22 +82,22 @@ public abstract class TermsRecords extends RecordContract {
             return ParticularsValidator.validate(this);
         }
 
-        /** Their hash under a random salt. */
+        /** Returns the hash of these particulars with a random salt. */
         public Hash commitment(Hash salt) {
             return AgreementHashes.of(this, salt);
         }
     }
 
-    /** The key of the table {@code profiles}; versions count from 1. */
+    /** The key of the {@code profiles} table. Versions start at 1. */
     public record ProfileId(Party party, int version) {}
 
-    /** One version of a party's particulars. An outside supplier has only the commitment, whose salt is zero for a member. */
+    /** One version of a party's particulars. Only the commitment is stored for an outside supplier. Members use a zero salt. */
     public record ProfileRow(Optional<Particulars> particulars, Hash commitment, boolean hasVatNumber, Instant at) {}
 
-    /** A row of {@code parties}: its newest profile, and for an outside supplier its key and its last suspension, if any. */
+    /** A row of {@code parties}: the latest profile version and, for an outside supplier, its key and last suspension, if any. */
     public record PartyRow(int version, Optional<AccountId> key, Optional<Instant> suspended) {}
 
-    /** The key of the table {@code budgets}. */
+    /** The key of the {@code budgets} table. */
     public record BudgetYear(Party party, int year) {}
 
     /** A client's budget for a year: the maximum, the amount reserved by approved work statements, and accepted minus credited. */
@@ -111,7 +111,7 @@ public abstract class TermsRecords extends RecordContract {
         }
     }
 
-    /** The length of a period. A period is named by its first month. */
+    /** The length of a billing period. A period is identified by its first month. */
     public enum Cycle {
         MONTH,
         QUARTER;
@@ -128,13 +128,13 @@ public abstract class TermsRecords extends RecordContract {
         }
     }
 
-    /** The VAT categories of EN 16931 for domestic work, by their codes. All but {@code O} need the supplier's VAT number. */
+    /** The EN 16931 VAT category codes for domestic work. All except {@code O} require the supplier's VAT number. */
     public enum VatCategory {
         /** The standard or reduced rate. */
         S,
         /** Zero rated. */
         Z,
-        /** Exempt. The wording has the reason. */
+        /** Exempt. The agreement's wording states the reason. */
         E,
         /** Reverse charge. The client needs a VAT number too. */
         AE,
@@ -142,7 +142,7 @@ public abstract class TermsRecords extends RecordContract {
         O
     }
 
-    /** The percentage has at most two places. It is from 1 to 100 for {@code S}, and 0 for all others. */
+    /** A VAT category and percentage (at most two decimal places): 1 to 100 for {@code S}, and 0 otherwise. */
     public record Vat(VatCategory category, Decimal percent) {
         /** The VAT on the total of an invoice, rounded half away from zero. */
         public Amount on(Amount net) {
@@ -152,7 +152,7 @@ public abstract class TermsRecords extends RecordContract {
 
     /** Rates rise by 0 to 25 percent on each 1 January after the base year. Milestones do not. */
     public record Indexing(Decimal percent, int baseYear) {
-        /** Rates stay as they are. */
+        /** No indexation. */
         public static final Indexing NONE = new Indexing(Decimal.ZERO, 2000);
     }
 
@@ -215,7 +215,10 @@ public abstract class TermsRecords extends RecordContract {
             return AgreementTermsValidator.validate(this);
         }
 
-        /** The price of a rate, by its position from 0, for work of a year. Each year's rise is rounded to whole cents. */
+        /**
+         * Returns the price of the rate at a zero-based index for work in the given year. Each annual increase is rounded to
+         * whole cents.
+         */
         public Amount price(int rate, int year) {
             return Pricing.indexed(rates.get(rate), indexing, year);
         }
@@ -239,14 +242,14 @@ public abstract class TermsRecords extends RecordContract {
      */
     public record TermsConsent(Party party, Hash order, Instant at) {}
 
-    /** The key of a version of an agreement. Versions count from 1; the next proposal takes the number of a declined one. */
+    /** The key of an agreement version. Versions start at 1; the next proposal reuses a declined version's number. */
     public record TermsId(Hash agreement, int version) {}
 
     /**
      * One version of an agreement.
      *
      * @param leaving for a transfer, the party that is replaced
-     * @param consents the proposer's first
+     * @param consents the consents given, starting with the proposer's
      */
     public record TermsVersion(
             AgreementTerms terms, Hash hash, TermsState state, Optional<Party> leaving, List<TermsConsent> consents) {
@@ -256,7 +259,7 @@ public abstract class TermsRecords extends RecordContract {
                     .orElse(List.of(terms.client(), terms.supplier()));
         }
 
-        /** Whether it is proposed, and lacks this party's signature. */
+        /** Whether this version is proposed and awaits the party's signature. */
         public boolean awaits(Party party) {
             return state == TermsState.PROPOSED
                     && signers().contains(party)
@@ -281,13 +284,13 @@ public abstract class TermsRecords extends RecordContract {
             return accepted.minus(credited);
         }
 
-        /** Accepted, and on no invoice yet. */
+        /** Returns the amount accepted but not yet invoiced. */
         public Amount unbilled() {
             return spent().minus(billed);
         }
     }
 
-    /** A party has given notice. No amendment undoes that. */
+    /** A party's notice of termination. Amendments cannot revoke it. */
     public record Termination(Party by, LocalDate lastDay, Instant at) {}
 
     /** The phase of an agreement on a given day. A credit or a higher maximum ends {@code EXHAUSTED}. */
@@ -342,14 +345,17 @@ public abstract class TermsRecords extends RecordContract {
         }
     }
 
-    /** A member's order publishes the next version of its particulars. The governors can too, to end a false claim to a number. */
+    /**
+     * Publishes the next version of a member's particulars through its order. The governors may also call this to remove a
+     * false claim to a number.
+     */
     public record PublishParticulars(Party party, int version, Particulars particulars) implements Call<Void> {}
 
-    /** A client's order sets its budget for a year, never below what is reserved and spent. */
+    /** Sets a client's annual budget through its order. The budget cannot be less than the amount reserved and spent. */
     public record SetYearBudget(
             Party party, int year, @Unit(CENTS) Amount maximum) implements Call<Void> {}
 
-    /** The host's order admits an outside supplier with version 1. The next version changes its particulars or its key. */
+    /** Admits an outside supplier (version 1) through the host's order. Later versions change its particulars or key. */
     public record AdmitSupplier(Party party, int version, AccountId key, Hash commitment, boolean hasVatNumber)
             implements Call<Void> {}
 
@@ -357,12 +363,12 @@ public abstract class TermsRecords extends RecordContract {
     @AlwaysPossible
     public record SuspendSupplier(Party party) implements Call<Void> {}
 
-    /** The host's order ends a suspension, unless that was renewed after this time. */
+    /** Lifts a suspension through the host's order, unless it was renewed after the given time. */
     public record ReinstateSupplier(Party party, Instant suspended) implements Call<Void> {}
 
-    /** A member's order proposes and signs the next version. With one other party than before, it is a transfer. */
+    /** Proposes and signs the next version through a member's order. Replacing one party makes it a transfer. */
     public record ProposeTerms(Party by, Hash agreement, int version, AgreementTerms terms) implements Call<Void> {
-        /** The proposal of a new agreement, whose id is the hash of these terms. */
+        /** Creates the proposal for a new agreement, whose id is the hash of these terms. */
         public static ProposeTerms first(Party by, AgreementTerms terms) {
             return new ProposeTerms(by, terms.hash(), 1, terms);
         }
@@ -370,7 +376,7 @@ public abstract class TermsRecords extends RecordContract {
 
     /** An action that a member takes by an order, and an external supplier by a {@link SupplierWord}. */
     public sealed interface PartyAct permits SignTerms, DeclineTerms, EndAgreement {
-        /** The party that acts. */
+        /** The acting party. */
         Party by();
     }
 
@@ -380,10 +386,10 @@ public abstract class TermsRecords extends RecordContract {
      */
     public record SignTerms(Party by, Hash agreement, int version, Hash hash) implements Call<Void>, PartyAct {}
 
-    /** Declines a proposal, or withdraws one's own. A member's clerk may do this alone. */
+    /** Declines a proposal, or withdraws the party's own. A member's clerk may do this alone. */
     public record DeclineTerms(Party by, Hash agreement, int version, Hash hash) implements Call<Void>, PartyAct {}
 
-    /** Gives notice: the agreement ends on this day or, if that is later, after its days of notice. */
+    /** Gives notice. The agreement ends on the given day or at the end of its notice period, whichever is later. */
     public record EndAgreement(Party by, Hash agreement, LocalDate lastDay) implements Call<Void>, PartyAct {}
 
     /** An external supplier's signed statement. */
@@ -396,10 +402,10 @@ public abstract class TermsRecords extends RecordContract {
     /** A party. */
     public record PartyOf(Party party) implements Query<Optional<PartyRow>> {}
 
-    /** One version of a party's particulars. */
+    /** Queries one version of a party's particulars. */
     public record ProfileOf(Party party, int version) implements Query<Optional<ProfileRow>> {}
 
-    /** The outside supplier of a member whose present key this is, also while it is suspended. */
+    /** Looks up a member's outside supplier by its current key, including suspended suppliers. */
     public record SupplierWithKey(Party host, AccountId key) implements Query<Optional<Party>> {}
 
     /** A client's budget. */
@@ -408,7 +414,7 @@ public abstract class TermsRecords extends RecordContract {
     /** Returns an agreement. A pending amendment is the version after the active one. */
     public record AgreementOf(Hash agreement) implements Query<Optional<AgreementRow>> {}
 
-    /** A version of an agreement. */
+    /** Queries one version of an agreement. */
     public record TermsOf(Hash agreement, int version) implements Query<Optional<TermsVersion>> {}
 
     /** A version has taken effect. */
@@ -432,10 +438,10 @@ public abstract class TermsRecords extends RecordContract {
     /** Another member has published this OIN or KvK number. */
     public record NumberTaken(Party party) implements Reason {}
 
-    /** The key is or was that of another outside supplier of this host. */
+    /** The key belongs or belonged to another outside supplier of this host. */
     public record KeyTaken() implements Reason {}
 
-    /** The VAT category needs this party's VAT number. One that was given cannot be left out later. */
+    /** The VAT category requires this party's VAT number. Once provided, the number cannot be removed. */
     public record VatNumberNeeded(Party party) implements Reason {}
 
     /** The party has no particulars. */
@@ -444,7 +450,7 @@ public abstract class TermsRecords extends RecordContract {
     /** The outside supplier is suspended. */
     public record SupplierSuspended() implements Reason {}
 
-    /** The call names another version or suspension than the ledger expects. */
+    /** The version or suspension in the call is not the one that the ledger expects. */
     public record OutOfDate() implements Reason {}
 
     /** The client must be a member, and the supplier another member or the client's own outside supplier. */
@@ -459,7 +465,7 @@ public abstract class TermsRecords extends RecordContract {
     /** A rate is not a whole number of cents. */
     public record FractionOfCent() implements Reason {}
 
-    /** The percentage does not fit the VAT category. */
+    /** The percentage is invalid for the VAT category. */
     public record WrongVat() implements Reason {}
 
     /** A party has no role with a mandate. */
@@ -471,21 +477,21 @@ public abstract class TermsRecords extends RecordContract {
     /** No such agreement is in effect. */
     public record NoAgreement() implements Reason {}
 
-    /** No proposal with this version and hash waits for this party. */
+    /** No proposal with this version and hash is pending for this party. */
     public record NoSuchProposal() implements Reason {}
 
-    /** The agreement has an open proposal already, or the proposer has 64 with one party. */
+    /** The agreement already has an open proposal, or the proposer has 64 open proposals with one party. */
     public record ProposalsOpen() implements Reason {}
 
     /** An amendment changes the cycle, the kind of work or both parties, or leaves out accepted work. */
     public record WrongAmendment() implements Reason {}
 
-    /** A maximum or budget would be below what is already taken. */
+    /** A maximum or budget would fall below the amount already committed. */
     public record BelowAccepted(@Unit(CENTS) Amount amount) implements Reason {}
 
-    /** The period, or the notice, lies after the end of the agreement. */
+    /** The period or notice falls after the end of the agreement. */
     public record AfterEnd(LocalDate lastDay) implements Reason {}
 
-    /** One key or person acts for both sides. */
+    /** The same key or person acts for both sides. */
     public record BothSides() implements Reason {}
 }

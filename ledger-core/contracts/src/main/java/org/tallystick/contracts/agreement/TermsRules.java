@@ -88,7 +88,7 @@ record TermsRules(
         tables.agreements().put(context, id, row);
     }
 
-    /** Checks that both parties have what EN 16931 asks of an invoice in this VAT category. */
+    /** Checks that both parties have the details that EN 16931 requires on an invoice in this VAT category. */
     private void requireBillable(StateReader state, AgreementTerms terms) throws ContractRevert {
         VatCategory category = terms.vat().category();
         boolean clientHasNumber = tables.profile(state, terms.client()).hasVatNumber();
@@ -137,7 +137,7 @@ record TermsRules(
         TermsId id = new TermsId(call.agreement(), call.version());
         TermsVersion proposal = requireProposal(context, id, call.hash(), call.by());
         require(proposal.awaits(call.by()), new NoSuchProposal());
-        // The other party can propose the same terms again, and run an order from before the decline.
+        // The other party could propose the same terms again and execute an order that predates the decline.
         context.requireNotOvertaken(DECLINE, tables.versions().stateKey(id));
         if (!call.by().isOutside()) {
             Signatories.requireOffice(
@@ -161,7 +161,7 @@ record TermsRules(
         }
     }
 
-    /** Checks that no key which has signed the order of this call has signed that of another party. */
+    /** Checks that no key signed both this call's order and another party's order. */
     private static void requireOtherKeys(CallContext context, TermsVersion proposal) throws ContractRevert {
         List<AccountId> own = keysOfOrder(context, orderOf(context));
         for (TermsConsent earlier : proposal.consents()) {

@@ -29,20 +29,21 @@ public abstract class WorkRecords extends TermsRecords {
         super(id, version);
     }
 
-    /** Which list of the terms has an item. */
+    /** The list in the terms that an item refers to. */
     public enum ItemKind {
         RATE,
         MILESTONE
     }
 
     /**
-     * A quantity of one rate, or a milestone.
+     * A quantity at one rate, or a milestone.
      *
-     * @param index the position in the terms, from 0
-     * @param hundredths of a unit, from 1 to 100 million. A milestone is 100, and a credit can take a part of that
+     * @param index the zero-based position in the terms
+     * @param hundredths the quantity in hundredths of a unit, from 1 to 100 million. A milestone is 100 and may be credited in
+     *     part
      */
     public record WorkItem(ItemKind kind, int index, long hundredths) {
-        /** A quantity of a rate. */
+        /** Creates an item for a quantity at the given rate. */
         public static WorkItem rate(int index, long hundredths) {
             return new WorkItem(ItemKind.RATE, index, hundredths);
         }
@@ -59,10 +60,10 @@ public abstract class WorkRecords extends TermsRecords {
     }
 
     /**
-     * An item with its price: one line of an invoice.
+     * A priced item: one invoice line.
      *
-     * @param amount {@link WorkItem#at} the price. A further credit on one item can differ from that by a cent, so that all
-     *     its credits add up to exactly what was billed
+     * @param amount the item's value {@link WorkItem#at} the price. A subsequent credit on the same item may differ by a cent,
+     *     so that its credits add up to exactly the billed amount
      */
     public record PricedItem(
             WorkItem item,
@@ -97,12 +98,12 @@ public abstract class WorkRecords extends TermsRecords {
             cases = List.copyOf(cases);
         }
 
-        /** The id of the statement. None is used twice. */
+        /** Returns the work statement's id, which is never reused. */
         public Hash id() {
             return AgreementHashes.of(this);
         }
 
-        /** Whether it lowers another statement. */
+        /** Whether this entry credits another work statement. */
         public boolean isCredit() {
             return credits.isPresent();
         }
@@ -115,7 +116,7 @@ public abstract class WorkRecords extends TermsRecords {
 
     /** The state of a work statement or a credit. */
     public enum WorkState {
-        /** It waits for a second person of the supplier. */
+        /** Awaiting approval by a second person at the supplier. */
         PREPARED,
         /** The supplier has signed, and the amount is reserved. */
         APPROVED,
@@ -123,11 +124,11 @@ public abstract class WorkRecords extends TermsRecords {
         ACKNOWLEDGED,
         /** The tacit acceptance period is running. */
         NOTICED,
-        /** It waits for its invoice. */
+        /** Awaiting invoicing. */
         ACCEPTED,
         /** It is on an invoice or a credit note. */
         BILLED,
-        /** The client objects. The supplier corrects or withdraws it. */
+        /** Disputed by the client. The supplier corrects or withdraws it. */
         DISPUTED,
         /** It was disputed or outdated, and another work statement has replaced it. */
         CORRECTED,
@@ -141,13 +142,13 @@ public abstract class WorkRecords extends TermsRecords {
             return this == APPROVED || this == ACKNOWLEDGED || this == NOTICED;
         }
 
-        /** Whether one of the sides must still sign. */
+        /** Whether either party has yet to sign. */
         public boolean isOpen() {
             return this == PREPARED || awaitsClient();
         }
     }
 
-    /** Why a client disputes. Its node alone can give only the last two. */
+    /** The client's reason for a dispute. Its node can raise only the last two automatically. */
     public enum DisputeGround {
         QUANTITY,
         RATE,
@@ -163,7 +164,7 @@ public abstract class WorkRecords extends TermsRecords {
     /** A dispute: its ground, and the id of a dossier with the client's explanation. */
     public record Objection(DisputeGround ground, Optional<Hash> note) {}
 
-    /** Who signed: the key, and the person's pseudonym in the organisation. That of an outside supplier is its key's hash. */
+    /** The signer's key and pseudonym within the organisation. An outside supplier's pseudonym is its key hash. */
     public record Signoff(AccountId key, Hash person, Instant at) {}
 
     /**
@@ -181,7 +182,7 @@ public abstract class WorkRecords extends TermsRecords {
             Optional<Signoff> decider,
             Optional<Instant> decided) {}
 
-    /** The series of a supplier has one year, and numbers invoices and credit notes from 1 without gaps. */
+    /** Identifies an invoice or credit note. Each supplier has one series per year, numbered consecutively from 1. */
     public record InvoiceId(Party supplier, int year, int number) {
         /** Returns the number as printed on the invoice, such as {@code 2027-00012}. */
         public String printed() {
@@ -218,7 +219,7 @@ public abstract class WorkRecords extends TermsRecords {
             return amount.minus(Pricing.total(credited));
         }
 
-        /** What a credit of some items of this statement is worth now; reverts if that is more than is left. */
+        /** Prices a credit for items of this work statement. Reverts if it exceeds the remaining amount. */
         public List<PricedItem> credit(List<WorkItem> items) throws ContractRevert {
             return Pricing.ofCredit(items, this);
         }
@@ -232,7 +233,7 @@ public abstract class WorkRecords extends TermsRecords {
             Optional<AccountId> submitter)
             implements Statement {}
 
-    /** The first two are the supplier's, the others the client's. */
+    /** A decision on a work statement. The supplier makes the first two, and the client the others. */
     public enum WorkDecision {
         APPROVE,
         WITHDRAW,
@@ -264,15 +265,15 @@ public abstract class WorkRecords extends TermsRecords {
     public record PrepareWork(Signed<WorkList> signed) implements Call<Void> {}
 
     /**
-     * Relays a verdict, all or none. To approve and to accept, the sender is the clerk of the signer's side; any account relays
-     * a dispute or a withdrawal. A credit gets its credit note when it is accepted.
+     * Relays a verdict, which is applied atomically. An approval or acceptance must be sent by a clerk of the signer's party;
+     * any account may relay a dispute or withdrawal. Accepting a credit issues its credit note.
      */
     public record DecideWork(Signed<WorkVerdict> signed) implements Call<Void> {}
 
-    /** The client's clerk has read, checked and copied the lines of approved statements. */
+    /** Confirms that the client's clerk has read, checked and copied the lines of approved work statements. */
     public record AcknowledgeWork(@MaxItems(MAX_WORKS) List<Hash> works) implements Call<Void> {}
 
-    /** The client's clerk disputes approved statements whose lines are missing, or else differ from what was signed. */
+    /** Disputes approved work statements whose lines are missing or differ from the signed ones. Sent by the client's clerk. */
     public record RejectLines(@MaxItems(MAX_WORKS) List<Hash> works, boolean missing) implements Call<Void> {}
 
     /** A scheduled call that a service submits automatically when it is due. */
@@ -291,10 +292,13 @@ public abstract class WorkRecords extends TermsRecords {
      */
     public record PostponeSilence(@MaxItems(MAX_WORKS) List<Hash> works) implements Call<Void>, Errand {}
 
-    /** A statement or a credit. */
+    /** Queries a work statement or credit. */
     public record WorkOf(Hash work) implements Query<Optional<WorkRow>> {}
 
-    /** The newest statement with the subject or milestone of an entry; for a credit, the newest on the same statement. */
+    /**
+     * Finds the latest work statement with an entry's subject or milestone or, for a credit, the latest credit on the same
+     * statement.
+     */
     public record WorkInPlaceOf(WorkEntry entry) implements Query<Optional<Hash>> {}
 
     /**
@@ -312,19 +316,19 @@ public abstract class WorkRecords extends TermsRecords {
     /** The work statement is not in the required state. */
     public record WrongWorkState(WorkState state) implements Reason {}
 
-    /** This subject or milestone has a statement already, or this statement an open credit. */
+    /** The subject or milestone already has a work statement, or the statement already has an open credit. */
     public record StatedTwice() implements Reason {}
 
     /** The work statement does not refer to the active version. */
     public record TermsAmended(int version) implements Reason {}
 
-    /** The month begins no period of the agreement, or that period has not begun. */
+    /** No period of the agreement starts in this month, or the period has not started yet. */
     public record NoSuchPeriod() implements Reason {}
 
     /** The year of the work is closed. */
     public record AfterCutOff(LocalDate lastDay) implements Reason {}
 
-    /** The items are empty, out of order, out of bounds, worth nothing, or not in the terms. */
+    /** The items are empty, out of order, out of range, of zero value, or not defined in the terms. */
     public record WrongItems() implements Reason {}
 
     /** The amount exceeds what remains of the agreement's maximum. */
@@ -333,7 +337,7 @@ public abstract class WorkRecords extends TermsRecords {
     /** The amount exceeds the client's remaining budget for the year; an unset budget is zero. */
     public record AboveYearBudget(int year, @Unit(CENTS) Amount left) implements Reason {}
 
-    /** The supplier has 200 open statements under this agreement, or 500 accepted ones wait for an invoice. */
+    /** The supplier has 200 open work statements under this agreement, or 500 accepted but uninvoiced ones. */
     public record TooManyOpen() implements Reason {}
 
     /** The signer does not currently have a suitable role at the party. */
@@ -345,10 +349,10 @@ public abstract class WorkRecords extends TermsRecords {
     /** The amount exceeds the mandates of the signer's roles. */
     public record BeyondMandate(@Unit(CENTS) Amount maximum) implements Reason {}
 
-    /** The person who has prepared a statement cannot approve it. */
+    /** A work statement cannot be approved by the person who prepared it. */
     public record PreparerApproves() implements Reason {}
 
-    /** The list is empty, its total is another, or the objection does not fit the decision. */
+    /** The list is empty, its total does not match, or the objection is inconsistent with the decision. */
     public record WrongVerdict() implements Reason {}
 
     /** Tacit acceptance does not apply to credits, or beyond the per-period limit in the terms. */
@@ -357,9 +361,9 @@ public abstract class WorkRecords extends TermsRecords {
     /** The tacit acceptance period, or the billing period, has not ended. */
     public record NotYetDue(Instant due) implements Reason {}
 
-    /** A credit must name a billed statement, with its agreement, version and period. */
+    /** A credit must reference a billed work statement with the same agreement, version and period. */
     public record NotBilled() implements Reason {}
 
-    /** A credit takes more of an item than was billed and not yet credited. */
+    /** A credit exceeds the billed, not yet credited quantity of an item. */
     public record AboveBilled() implements Reason {}
 }

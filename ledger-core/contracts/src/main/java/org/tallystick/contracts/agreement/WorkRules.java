@@ -106,7 +106,7 @@ record WorkRules(
                 List.of());
     }
 
-    /** The statement that an entry credits; empty unless it is a credit. */
+    /** Returns the credited work statement, or empty if the entry is not a credit. */
     private Optional<WorkRow> creditedBy(StateReader state, WorkEntry entry) throws ContractRevert {
         if (!entry.isCredit()) {
             return Optional.empty();

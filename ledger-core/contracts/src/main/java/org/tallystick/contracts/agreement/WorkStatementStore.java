@@ -44,7 +44,7 @@ record WorkStatementStore(AgreementTables tables) {
 
     static final YearBudget NO_BUDGET = new YearBudget(Amount.ZERO, Amount.ZERO, Amount.ZERO);
 
-    /** Whether a statement is accepted, and not wholly credited. */
+    /** Whether a work statement is accepted and not fully credited. */
     static boolean isOwed(WorkRow work) {
         boolean isAccepted = work.state() == WorkState.ACCEPTED || work.state() == WorkState.BILLED;
         return isAccepted && !work.entry().isCredit() && !work.uncredited().isZero();
@@ -55,7 +55,7 @@ record WorkStatementStore(AgreementTables tables) {
         return work.state().isOpen() || isOwed(work);
     }
 
-    /** Checks that a statement is in the state that a call needs. */
+    /** Checks that a work statement is in the required state. */
     void requireState(StateReader state, WorkRow work, boolean isRight) throws ContractRevert {
         if (!isRight && work.state() == WorkState.OUTDATED) {
             int version = tables.agreement(state, work.entry().agreement()).version();

@@ -26,7 +26,7 @@ record AnchorRules(
         StateMap<AccountId, DayUsage> usage) {
     private static final long SECONDS_PER_DAY = 86_400;
 
-    /** The calls that an account has made on a day, counted from 1970. */
+    /** An account's call count on a given epoch day. */
     public record DayUsage(long day, long calls) {}
 
     long cut(CallContext context) throws ContractRevert {
@@ -105,7 +105,7 @@ record AnchorRules(
         return own.orElseThrow();
     }
 
-    /** A note's text ends at its last empty line, so no second one may follow that of the checkpoint. */
+    /** A note's text ends at its last blank line, so the blank line after the checkpoint must be the only one. */
     private static boolean isNoteOf(Anchor anchor, Bytes note, CallContext context) {
         Bytes beginning = Bytes.utf8(CheckpointText.of(context.chainId(), anchor.size(), anchor.root()) + "\n— ");
         if (note.size() <= beginning.size() || !note.slice(0, beginning.size()).equals(beginning)) {

@@ -78,7 +78,7 @@ public final class Anchors extends RecordContract {
      */
     public record Entry(long number, Optional<Long> anchor, long renews, Stamp stamp, AccountId by) {}
 
-    /** The root over the first entries of the log, and the RFC 6962 inclusion of one entry in it. */
+    /** The Merkle root of a prefix of the log, and an RFC 6962 inclusion proof for one entry. */
     public record LogPath(Hash root, List<Hash> path) {}
 
     /** Identifies a witness as used by one account. */
@@ -96,7 +96,7 @@ public final class Anchors extends RecordContract {
     /** Creates an anchor over all blocks before the current one, and returns its size. */
     public record Cut() implements Call<Long> {}
 
-    /** Adds the signed checkpoint to the sender's anchor, once. Its text must be exactly that of the anchor. */
+    /** Attaches the signed checkpoint to the sender's anchor. Allowed once; the text must match the anchor exactly. */
     public record Publish(long size, @MaxBytes(MAX_NOTE) Bytes note) implements Call<Void> {}
 
     /**
@@ -111,7 +111,7 @@ public final class Anchors extends RecordContract {
      */
     public record Renew(long count, Stamp stamp) implements Call<Long> {}
 
-    /** The anchor of a size. */
+    /** Looks up an anchor by size. */
     public record AnchorOf(long size) implements Query<Optional<Anchor>> {}
 
     /** The latest anchor that an account has created. */
@@ -123,7 +123,7 @@ public final class Anchors extends RecordContract {
     /** The number of entries in the log. */
     public record EntryCount() implements Query<Long> {}
 
-    /** The entry with a number. */
+    /** Looks up an entry by number. */
     public record EntryOf(long number) implements Query<Optional<Entry>> {}
 
     /**
@@ -133,33 +133,34 @@ public final class Anchors extends RecordContract {
      */
     public record Covering(long height, Optional<Long> after) implements Query<List<Long>> {}
 
-    /** The first {@link #MAX_NUMBERS} accounts that have made a renewal. */
+    /** Lists the first {@link #MAX_NUMBERS} accounts that submitted a renewal. */
     public record Renewers() implements Query<List<AccountId>> {}
 
     /**
-     * The numbers of an account's first {@link #MAX_NUMBERS} renewals after an entry. Those that renew more than its number
-     * cover it. They are listed by account, so that one cannot bury those of another under false ones.
+     * Lists the entry numbers of an account's first {@link #MAX_NUMBERS} renewals after the given entry. A renewal covers the
+     * entry if its count exceeds the entry's number. Listing per account prevents one account from burying another's renewals
+     * under fake ones.
      */
     public record RenewalsAfter(AccountId by, long number) implements Query<List<Long>> {}
 
-    /** The path from an entry to the root over the first {@code count} entries. */
+    /** Queries an entry's Merkle path in the tree of the first {@code count} entries. */
     public record PathOf(long number, long count) implements Query<LogPath> {}
 
     /** A witness has time-stamped an anchor. */
     public record Witnessed(
             long size, long number, @MaxBytes(MAX_NAME) String witness, Instant time) implements Event {}
 
-    /** A witness has renewed the first entries. */
+    /** A witness renewed the first {@code count} entries. */
     public record Renewed(
             long count, long number, @MaxBytes(MAX_NAME) String witness, Instant time) implements Event {}
 
-    /** The block has an anchor already. */
+    /** The block already has an anchor. */
     public record AlreadyCut(long size) implements Reason {}
 
     /** The sender has not created an anchor of that size. */
     public record NotOwnAnchor(long size) implements Reason {}
 
-    /** The anchor has a note already. */
+    /** The anchor already has a note. */
     public record AlreadyPublished(long size) implements Reason {}
 
     /** The anchor has no note yet. */
@@ -171,13 +172,13 @@ public final class Anchors extends RecordContract {
     /** The anchor has {@link #MAX_RECEIPTS} receipts. */
     public record TooManyReceipts(long size) implements Reason {}
 
-    /** The sender has added a stamp of this witness that covers as much. */
+    /** The sender has already added a stamp from this witness with at least the same coverage. */
     public record AlreadyStamped() implements Reason {}
 
-    /** A stamp lacks its kind, witness or evidence, or expires before its time. */
+    /** A stamp lacks its kind, witness or evidence, or its expiry precedes its timestamp. */
     public record IncompleteStamp() implements Reason {}
 
-    /** The log has fewer entries, or the entry is not among those that are named. */
+    /** The count exceeds the log size, or the entry is outside the requested range. */
     public record OutsideLog(long count) implements Reason {}
 
     /** Version 1. */
@@ -214,7 +215,7 @@ public final class Anchors extends RecordContract {
         query(PathOf.class, log::path);
     }
 
-    /** The text of the C2SP checkpoint of a ledger's first blocks: origin, size and root, each on a line. */
+    /** Returns the C2SP checkpoint text for a ledger's first blocks: origin, size and root, one per line. */
     public static String checkpointText(Hash chainId, long size, Hash root) {
         return CheckpointText.of(chainId, size, root);
     }

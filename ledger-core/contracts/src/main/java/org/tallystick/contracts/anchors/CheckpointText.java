@@ -2,7 +2,7 @@ package org.tallystick.contracts.anchors;
 
 import org.tallystick.model.Hash;
 
-/** Writes the text of a checkpoint (c2sp.org/tlog-checkpoint), with no more than contract code may use. */
+/** Formats checkpoint text (c2sp.org/tlog-checkpoint) using only APIs allowed in contract code. */
 final class CheckpointText {
     private static final String BASE64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     private static final int BITS = Hash.SIZE * Byte.SIZE;

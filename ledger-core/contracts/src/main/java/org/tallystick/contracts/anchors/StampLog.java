@@ -27,13 +27,13 @@ record StampLog(
         StateMap<ReceiptPlace, Boolean> receipts,
         StateMap<RenewalPlace, Boolean> renewals,
         StateMap<AccountId, Boolean> renewers) {
-    /** Leaves that fill a subtree; their number is a power of two. */
+    /** A complete subtree. The leaf count is a power of two. */
     public record Subtree(long first, long leaves) {}
 
-    /** Orders receipts by the size of their anchor. */
+    /** Index key that sorts receipts by anchor size. */
     public record ReceiptPlace(long size, long number) {}
 
-    /** Orders renewals by their sender. */
+    /** Index key that sorts renewals by sender. */
     public record RenewalPlace(AccountId by, long number) {}
 
     long size(StateReader state) {

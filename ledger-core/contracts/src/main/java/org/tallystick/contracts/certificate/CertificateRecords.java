@@ -16,7 +16,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** The records of {@link Certificates}, which inherits them: write {@code Certificates.Revoke}. */
+/** The records inherited by {@link Certificates}. Refer to them through that class, as in {@code Certificates.Revoke}. */
 public abstract class CertificateRecords extends RecordContract {
     /** The size of a key's status list, and thus the maximum number of certificates per key. */
     public static final int LIST_SIZE = 131_072;
@@ -42,7 +42,7 @@ public abstract class CertificateRecords extends RecordContract {
         TEXT,
         /** As in 2001-12-31. */
         DATE,
-        /** A whole number of at most 15 digits. */
+        /** An integer of at most 15 digits. */
         NUMBER,
         /** {@code true} or {@code false}. */
         YES_NO
@@ -66,12 +66,12 @@ public abstract class CertificateRecords extends RecordContract {
             ValueType type,
             boolean identifies,
             Optional<Age> age) {
-        /** A field whose value the issuer gives. */
+        /** Creates a field whose value is supplied by the issuer. */
         public static Field of(String name, Wording label, ValueType type) {
             return new Field(name, label, type, false, Optional.empty());
         }
 
-        /** The same, for a field that names the subject. */
+        /** Creates an issuer-supplied field that identifies the subject. */
         public static Field identifying(String name, Wording label, ValueType type) {
             return new Field(name, label, type, true, Optional.empty());
         }
@@ -100,22 +100,22 @@ public abstract class CertificateRecords extends RecordContract {
             @MaxItems(MAX_FIELDS) List<Field> fields,
             Duration longest) {}
 
-    /** One version of a kind, from 1. It never changes; a certificate names it by its number, also from 1. */
+    /** An immutable version of a certificate kind. Certificates reference it by number. Numbers and versions start at 1. */
     public record Kind(int number, int version, Definition definition) {}
 
-    /** An X.509 certificate in DER. */
+    /** A DER-encoded X.509 certificate. */
     public record X509(@MaxBytes(2048) Bytes der) {}
 
     /**
-     * A key with which an organisation signs certificates.
+     * The terms of an organisation's certificate signing key.
      *
-     * @param issuer the organisation, as the scope of its roles
-     * @param publicKey a compressed point of P-256
-     * @param from the first moment at which it signs
-     * @param until the last one
-     * @param expires no certificate of this key is valid from then on; after {@code until}
-     * @param address where wallets find status lists and type metadata: an HTTPS URL (HTTP on loopback) without a final '/'
-     * @param chain for wallets: the key's own certificate first, without the root. Empty if there is none
+     * @param issuer the organisation, identified by the scope of its roles
+     * @param publicKey a compressed P-256 point
+     * @param from the start of the signing period, inclusive
+     * @param until the end of the signing period, inclusive
+     * @param expires the time from which no certificate signed with this key is valid; after {@code until}
+     * @param address where wallets fetch status lists and type metadata: an HTTPS URL (HTTP on loopback) without a trailing '/'
+     * @param chain the X.509 chain for wallets, leaf first and without the root; may be empty
      */
     public record KeyTerms(
             @Published @MaxBytes(64) String issuer,
@@ -129,11 +129,11 @@ public abstract class CertificateRecords extends RecordContract {
     /**
      * An admitted key.
      *
-     * @param number from 1
-     * @param terms as they were admitted
-     * @param signsUntil the end of the terms, or the earlier moment at which it was retired or reported stolen
-     * @param stolen when it was reported stolen
-     * @param revoked the number of bits that are set in its status list
+     * @param number the key number, starting at 1
+     * @param terms the terms at admission
+     * @param signsUntil the end of the signing period or, if earlier, when the key was retired or reported stolen
+     * @param stolen when the key was reported stolen
+     * @param revoked the number of bits set in its status list
      * @param vouched the number of fingerprints that the issuer has vouched for
      */
     public record IssuerKey(
@@ -148,33 +148,33 @@ public abstract class CertificateRecords extends RecordContract {
     /** How many kinds and keys exist, and when that was last confirmed. Keys that had expired by then have no lists. */
     public record Head(int kinds, int keys, Instant at) {}
 
-    /** A page of a key's status list or vouchers, from 0. */
+    /** Identifies a zero-based page of a key's status list or vouchers. */
     public record PageId(int key, int page) {}
 
     /** Fingerprints of certificates that remain valid although their key was stolen. */
     public record Vouchers(List<Hash> fingerprints) {}
 
-    /** The name that the versions of a kind share. */
+    /** The name shared by all versions of a kind. */
     public record KindName(
             @Published @MaxBytes(64) String issuer,
             @Published @MaxBytes(32) String name) {}
 
-    /** A public key, as the key of a table. */
+    /** A public key used as a table key. */
     public record Point(@MaxBytes(33) Bytes publicKey) {}
 
-    /** An account in one role, whose use of the role's amount is counted. */
+    /** An account and role, used to track consumption of the role's allowance. */
     public record Mandate(
             AccountId account, @Published @MaxBytes(16) String role) {}
 
     /**
-     * A key with its lists. Both are empty, and say nothing, once the key has expired.
+     * A key with its status list and vouchers. Both are empty and meaningless once the key has expired.
      *
-     * @param key as it is now
-     * @param statusPages {@link #LIST_SIZE} bits in a row, the lowest of each byte first
-     * @param vouchers in pages
+     * @param key the key's current state
+     * @param statusPages {@link #LIST_SIZE} consecutive bits, least significant bit of each byte first
+     * @param vouchers the pages of vouchers
      */
     public record KeyStatus(IssuerKey key, List<Bytes> statusPages, List<Vouchers> vouchers) {
-        /** Whether an index, from 0 and below {@link #LIST_SIZE}, is revoked. Not for a key without lists. */
+        /** Returns whether an index (0 to {@link #LIST_SIZE}, exclusive) is revoked. Must not be called for a key without lists. */
         public boolean isRevoked(int index) {
             Bytes page = statusPages.get(index / CertificateTables.PAGE_BITS);
             return (page.get(index % CertificateTables.PAGE_BITS / 8) & (1 << (index % 8))) != 0;
@@ -193,12 +193,12 @@ public abstract class CertificateRecords extends RecordContract {
 
     /** The trust registry that a verifier needs: the kinds and the keys, each ordered by number. */
     public record Catalogue(List<Kind> kinds, List<KeyStatus> keys) {
-        /** The kind with a number. */
+        /** Looks up a kind by number. */
         public Optional<Kind> kind(int number) {
             return number < 1 || number > kinds.size() ? Optional.empty() : Optional.of(kinds.get(number - 1));
         }
 
-        /** The key with a number. */
+        /** Looks up a key by number. */
         public Optional<KeyStatus> key(int number) {
             return number < 1 || number > keys.size() ? Optional.empty() : Optional.of(keys.get(number - 1));
         }
@@ -210,7 +210,7 @@ public abstract class CertificateRecords extends RecordContract {
     /** An order registers a key that was never registered before, and returns its number. */
     public record AdmitKey(KeyTerms terms) implements Call<Integer> {}
 
-    /** The key signs nothing from now on. What it has signed stays valid. */
+    /** Retires a key so that it can no longer sign. Existing certificates remain valid. */
     public record RetireKey(int key) implements Call<Void> {}
 
     /** Permanently invalidates everything that a key has signed, regardless of date. See {@link Vouch}. */
@@ -231,13 +231,13 @@ public abstract class CertificateRecords extends RecordContract {
     /** Returns the catalogue. The proof of this query is a verifier's registry snapshot. */
     public record Everything() implements Query<Catalogue> {}
 
-    /** The kind with a number. */
+    /** Looks up a kind by number. */
     public record KindOf(int kind) implements Query<Optional<Kind>> {}
 
     /** The newest version of a kind. */
     public record LatestOf(KindName name) implements Query<Optional<Kind>> {}
 
-    /** The key with a number. */
+    /** Looks up a key by number. */
     public record KeyOf(int key) implements Query<Optional<IssuerKey>> {}
 
     /** The number under which a public key was admitted. */
@@ -262,41 +262,41 @@ public abstract class CertificateRecords extends RecordContract {
     /** A certificate was revoked. */
     public record Revoked(int key, int index) implements Event {}
 
-    /** What is wrong with a definition or the terms of a key. */
+    /** Validation errors in a definition or a key's terms. */
     public enum Flaw {
         /** The issuer is empty. */
         ISSUER,
-        /** A name is misspelled, reserved, or used twice. */
+        /** A name is malformed, reserved or duplicated. */
         NAME,
-        /** A wording is empty, or has a control character. */
+        /** A label is empty or contains a control character. */
         WORDING,
         /** There are fewer than two fields. */
         FIELDS,
         /** A derived claim has no date field, an invalid number of years or type, or is marked as identifying. */
         AGE,
-        /** The longest validity is out of bounds. */
+        /** The maximum validity period is out of range. */
         VALIDITY,
         /** The public key is not a compressed point. */
         PUBLIC_KEY,
-        /** The times are out of order, over, or after the year 9999. */
+        /** The times are out of order, already past, or after the year 9999. */
         TIMES,
         /** The address is not a plain HTTPS URL. */
         ADDRESS
     }
 
-    /** A definition, or the terms of a key, cannot be used. */
+    /** A definition or a key's terms failed validation. */
     public record Flawed(Flaw flaw) implements Reason {}
 
     /** No key has this number. */
     public record NoKey(int key) implements Reason {}
 
-    /** The public key was admitted before, under this number. */
+    /** The public key was already admitted under this number. */
     public record KnownKey(int key) implements Reason {}
 
-    /** The key has expired, and with it all its certificates. */
+    /** The key and all its certificates have expired. */
     public record KeyExpired(int key) implements Reason {}
 
-    /** Only certificates of a stolen key are vouched for. */
+    /** Vouching is allowed only for certificates signed with a stolen key. */
     public record NotStolen(int key) implements Reason {}
 
     /** The index is outside the status list. */

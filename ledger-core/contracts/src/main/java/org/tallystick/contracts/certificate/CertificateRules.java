@@ -72,7 +72,7 @@ record CertificateRules(CertificateTables tables) {
         context.requireNotOvertaken(THEFT, Bytes.utf8(terms.issuer())); // it may have been stored with the stolen key
         Point point = new Point(terms.publicKey());
         Optional<Integer> known = tables.numbers().get(context, point);
-        if (known.isPresent()) { // or a stolen key could come back under a new number
+        if (known.isPresent()) { // otherwise a stolen key could be readmitted under a new number
             throw new ContractRevert(new KnownKey(known.get()));
         }
         int number = tables.counts(context).keys() + 1;
@@ -120,7 +120,7 @@ record CertificateRules(CertificateTables tables) {
         context.emit(new Vouched(key.number(), call.fingerprints().size()));
     }
 
-    /** Fills the key's last page of vouchers, and then the next. */
+    /** Appends to the key's last voucher page, overflowing into the next. */
     private void append(CallContext context, IssuerKey key, List<Hash> fingerprints) {
         int done = 0;
         while (done < fingerprints.size()) {
@@ -179,7 +179,7 @@ record CertificateRules(CertificateTables tables) {
         context.requireApproval();
     }
 
-    /** An order of the certifiers serves too, so that revoking stays possible when the revoker's amount is used up. */
+    /** Also accepts a certifiers' order, so that revocation remains possible when the revoker's allowance is exhausted. */
     private void requireRevoker(CallContext context, IssuerKey key, int amount) throws ContractRevert {
         String issuer = key.terms().issuer();
         if (context.order().isEmpty() || !isCertifier(context, issuer)) {

@@ -21,16 +21,16 @@ import org.tallystick.contracts.certificate.CertificateRecords.Vouchers;
 import org.tallystick.model.Bytes;
 
 /**
- * The state of {@link Certificates}. Counts say which entries exist, so a proof of the catalogue cannot leave one out.
+ * The state of {@link Certificates}. The counts determine which entries exist, so a catalogue proof cannot omit any.
  *
- * @param head the number of kinds and of keys
- * @param kinds by their numbers
- * @param keys by their numbers
- * @param statusPages the pages in which a bit is set
- * @param vouchers all pages of a key but its last are full
- * @param latest the number of each kind's newest version
- * @param numbers of every public key that was ever admitted
- * @param mandates what each account has used of each role's amount
+ * @param head the number of kinds and keys
+ * @param kinds the kinds by number
+ * @param keys the keys by number
+ * @param statusPages the pages with at least one bit set
+ * @param vouchers voucher pages; all but a key's last page are full
+ * @param latest the number of each kind's latest version
+ * @param numbers the number of every public key ever admitted
+ * @param mandates the allowance used, per account and role
  */
 record CertificateTables(
         StateValue<Head> head,

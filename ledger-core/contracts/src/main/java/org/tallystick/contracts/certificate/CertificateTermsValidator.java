@@ -21,7 +21,7 @@ final class CertificateTermsValidator {
     private static final String DIGITS = "0123456789";
     private static final String IN_ADDRESS = LETTERS + DIGITS + "ABCDEFGHIJKLMNOPQRSTUVWXYZ-._:/";
 
-    /** Claims of JWT and SD-JWT VC, which a field must not replace. */
+    /** Reserved JWT and SD-JWT VC claims, which fields must not override. */
     private static final List<String> RESERVED =
             List.of("iss", "sub", "aud", "exp", "nbf", "iat", "jti", "cnf", "vct", "status");
 

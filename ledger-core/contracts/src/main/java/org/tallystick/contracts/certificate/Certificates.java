@@ -20,7 +20,7 @@ public final class Certificates extends CertificateRecords {
      */
     public static final String CERTIFIER = "certifier";
 
-    /** The role that can only make certificates invalid, and acts alone. Each revocation uses 1 of its amount. */
+    /** The role that can only invalidate certificates and needs no second approval. Each revocation uses 1 unit of its allowance. */
     public static final String REVOKER = "revoker";
 
     /** Version 1. */
@@ -57,7 +57,7 @@ public final class Certificates extends CertificateRecords {
         CertificateTermsValidator.check(definition);
     }
 
-    /** The same for {@link AdmitKey}. */
+    /** Performs the equivalent validation for {@link AdmitKey}. */
     public static void checkForm(KeyTerms terms, Instant now) throws ContractRevert {
         CertificateTermsValidator.check(terms, now);
     }

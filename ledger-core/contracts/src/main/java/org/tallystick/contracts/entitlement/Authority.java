@@ -12,19 +12,19 @@ import org.tallystick.model.Amount;
  * available to a beneficiary. They count permanently, since releasing them would let the same amount be used again.
  */
 record Authority(StateMap<Mandate, Sum> mandates) {
-    /** Checks for an issuer's order. */
+    /** Requires an issuer's order. */
     void issuer(CallContext context, String scope, Amount cents) throws ContractRevert {
         use(context, Entitlement.ISSUER, scope, cents);
         context.requireApproval();
     }
 
-    /** Checks for a payer's order. */
+    /** Requires a payer's order. */
     void payer(CallContext context, String scope, Amount cents) throws ContractRevert {
         use(context, Entitlement.PAYER, scope, cents);
         context.requireApproval();
     }
 
-    /** Checks for a clerk, who acts alone. */
+    /** Requires a clerk. No second approval is needed. */
     void clerk(CallContext context, String scope, Amount cents) throws ContractRevert {
         use(context, Entitlement.CLERK, scope, cents);
     }

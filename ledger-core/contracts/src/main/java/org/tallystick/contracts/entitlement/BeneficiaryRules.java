@@ -35,7 +35,7 @@ record BeneficiaryRules(EntitlementTables tables, CardRules cards, BookingRules 
             return;
         }
         Card phone = tables.activeCard(context, signer);
-        require(phone.medium() == Medium.PHONE, new WrongMedium()); // every shop sees the keys on paper
+        require(phone.medium() == Medium.PHONE, new WrongMedium()); // printed keys are visible to every shop
         if (deed instanceof Move move) {
             cards.move(context, signer, move.phone());
         } else if (deed instanceof ReportLost lost) {
@@ -49,7 +49,7 @@ record BeneficiaryRules(EntitlementTables tables, CardRules cards, BookingRules 
             bookings.withdraw(context, withdraw.payment(), paymentOf(context, phone, withdraw.payment()));
         } else if (deed instanceof Claim claim) {
             claims.claim(context, phone.right(), claim);
-        } else { // a Decline has done its work by using up the number of the pass
+        } else { // a Decline only needs to consume the pass number
             context.emit(new Declined(new PaymentId(signer, instruction.number())));
         }
     }

@@ -51,7 +51,7 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
                 .isPresent();
     }
 
-    /** Books a payment whose consent the caller has checked, and returns its booking. */
+    /** Books a payment and returns its booking status. The caller must have verified consent. */
     Booking open(CallContext context, PaymentId id, Sale sale, Booking booking) throws ContractRevert {
         requireAtMost(sale.amount(), tables.right(context, sale.right()).free(), new NotEnoughLeft());
         if (sale.limited()) {
@@ -74,7 +74,7 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
         return sold;
     }
 
-    /** Gives a payment whose amount is reserved its next booking. */
+    /** Moves a reserved payment to its next booking status. */
     void move(CallContext context, PaymentId id, Sale sale, Booking next) throws ContractRevert {
         if (sale.due().isPresent()) {
             tables.deadlines().remove(context, new Deadline(sale.due().get(), id));

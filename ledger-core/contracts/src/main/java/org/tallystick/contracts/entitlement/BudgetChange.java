@@ -3,14 +3,14 @@ package org.tallystick.contracts.entitlement;
 import org.tallystick.contracts.entitlement.SchemeRecords.Budget;
 import org.tallystick.model.Amount;
 
-/** What one step adds to each sum of a budget, in cents. A negative number subtracts. */
+/** Signed deltas, in cents, that one step applies to a budget's totals. */
 record BudgetChange(long granted, long reserved, long paid, long refunded) {
-    /** The issuer grants more, or less. */
+    /** The issuer raises or lowers the grant. */
     static BudgetChange grant(Amount before, Amount after) {
         return new BudgetChange(after.units() - before.units(), 0, 0, 0);
     }
 
-    /** A payment waits for delivery or a decision. */
+    /** Reserves a payment pending delivery or a decision. */
     static BudgetChange reserve(Amount cents) {
         return new BudgetChange(0, cents.units(), 0, 0);
     }
@@ -20,7 +20,7 @@ record BudgetChange(long granted, long reserved, long paid, long refunded) {
         return new BudgetChange(0, 0, cents.units(), 0);
     }
 
-    /** The payee earns what was reserved. */
+    /** Credits the reserved amount to the payee. */
     static BudgetChange payReserved(Amount cents) {
         return new BudgetChange(0, -cents.units(), cents.units(), 0);
     }

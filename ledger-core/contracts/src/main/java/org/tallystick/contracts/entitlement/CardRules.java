@@ -69,7 +69,7 @@ record CardRules(EntitlementTables tables, Authority authority) {
         load(context, call.card(), cents, call.amount());
     }
 
-    /** Checks that the sender may put an amount of a right on paper, and returns it in cents. */
+    /** Checks that the sender may load an amount from a right onto a coupon or card, and returns it in cents. */
     private Amount earmark(CallContext context, AccountId id, Quantity amount) throws ContractRevert {
         Right right = tables.right(context, id);
         Plan plan = tables.plan(context, right.scheme());
@@ -89,7 +89,7 @@ record CardRules(EntitlementTables tables, Authority authority) {
         context.emit(new PutOnPaper(card.right(), account, card.medium(), amount));
     }
 
-    /** Makes the signer a card that holds nothing yet. */
+    /** Registers the signer as a card with a zero balance. */
     private void add(CallContext context, Signed<Possession> key, Medium medium, Hash order, Optional<Pin> pin)
             throws ContractRevert {
         Possession possession = context.accept(key);
@@ -117,7 +117,7 @@ record CardRules(EntitlementTables tables, Authority authority) {
         context.emit(new Activated(scheme, right, parent, phone.signer()));
     }
 
-    /** Replaces an active phone, whose signature the caller has checked. */
+    /** Replaces an active phone. The caller must have verified its signature. */
     void move(CallContext context, AccountId old, Signed<Possession> phone) throws ContractRevert {
         AccountId right = phone.statement().right();
         Parent parent = parentWith(context, right, letter -> letter.phone().equals(Optional.of(old)))
@@ -126,10 +126,10 @@ record CardRules(EntitlementTables tables, Authority authority) {
         deactivate(context, old, CardState.MOVED);
     }
 
-    /** The letter keeps track of its one phone, so that revoking it reaches a phone that has moved. */
+    /** A letter tracks its current phone, so that revocation still applies after the phone is replaced. */
     private void bindPhone(CallContext context, LetterId id, Signed<Possession> phone) throws ContractRevert {
         Letter letter = tables.letters().get(context, id).orElseThrow();
-        // Every reader of the letter knows its key, so that key must never pay.
+        // Anyone who reads the letter knows its key, so that key must never authorise payments.
         require(!phone.signer().equals(letter.key()), new AccountInUse(phone.signer()));
         add(context, phone, Medium.PHONE, letter.order(), Optional.empty());
         Instant activated = letter.activated().orElse(context.timestamp());
@@ -137,7 +137,7 @@ record CardRules(EntitlementTables tables, Authority authority) {
         tables.letters().put(context, id, used);
     }
 
-    /** The parent of a right whose letter fits. */
+    /** Finds the parent whose letter for this right matches the predicate. */
     Optional<Parent> parentWith(StateReader state, AccountId right, Predicate<Letter> fits) {
         for (Parent parent : List.of(Parent.FIRST, Parent.SECOND)) {
             if (tables.letters()

@@ -35,7 +35,7 @@ record ClaimRules(EntitlementTables tables, Authority authority, BookingRules bo
     /** A withdrawn claim costs the beneficiary nothing, so claims are capped. An issuer can still enter bills. */
     private static final long MAX_CLAIMS = 100;
 
-    /** Books the claim of a phone whose signature the caller has checked. */
+    /** Books a claim from a phone. The caller must have verified its signature. */
     void claim(CallContext context, AccountId right, Claim claim) throws ContractRevert {
         require(tables.right(context, right).claims() < MAX_CLAIMS, new NoClaims());
         open(context, new Bill(right, claim.request()), claim.product(), claim.amount(), Basis.CLAIM);
@@ -79,7 +79,7 @@ record ClaimRules(EntitlementTables tables, Authority authority, BookingRules bo
         bookings.open(context, id, sale, basis == Basis.ORDER ? Booking.PAID : Booking.CLAIMED);
     }
 
-    /** The contract cannot see into the request, so the approval names the amount as well. */
+    /** The request is opaque to the contract, so the approval also states the amount. */
     void approve(ApproveClaim call, CallContext context) throws ContractRevert {
         PaymentId id = tables.bills().get(context, call.bill()).orElseThrow(() -> new ContractRevert(new NoPayment()));
         Payment payment = tables.payment(context, id);

@@ -33,15 +33,15 @@ public final class Entitlement extends HolderRecords {
      */
     public record Settings(int version, int lateDays) {}
 
-    /** Version 1, in which a shop has seven days to enter a sale. */
+    /** Creates version 1, which gives shops seven days to enter a sale. */
     public Entitlement() {
         this(new Settings(1, DEFAULT_LATE_DAYS));
     }
 
     /**
-     * A version with other settings.
+     * Creates a version with custom settings.
      *
-     * @throws IllegalArgumentException when they are out of bounds
+     * @throws IllegalArgumentException if a setting is out of range
      */
     public Entitlement(Settings settings) {
         super("entitlement", settings.version(), settings);

@@ -18,7 +18,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The checks and sums that the rules of {@link Entitlement} share. A check reverts the call when it fails. */
+/** Checks and calculations shared by the {@link Entitlement} rules. A failed check reverts the call. */
 final class EntitlementChecks {
     private EntitlementChecks() {}
 
@@ -37,7 +37,7 @@ final class EntitlementChecks {
         require(!amount.isZero() && amount.compareTo(open) <= 0, new NotOpen(open));
     }
 
-    /** The id of the order that makes this call; for a decision of the governors, that of its transaction. */
+    /** Returns the id of the calling order, or the transaction id for a governance decision. */
     static Hash orderOf(CallContext context) {
         return context.order().map(CallContext.ApprovedOrder::id).orElse(context.transactionId());
     }
@@ -57,7 +57,7 @@ final class EntitlementChecks {
         return cents;
     }
 
-    /** Checks that a scheme still grants rights and issues paper. */
+    /** Checks that a scheme can still grant rights and issue paper media. */
     static void requireIssuing(CallContext context, Plan plan) throws ContractRevert {
         require(plan.state() != State.CLOSED, new WrongState(plan.state()));
         Instant end = endOf(context, plan, context.timestamp());
@@ -82,7 +82,7 @@ final class EntitlementChecks {
         return now.minus(state.stoppedFor(now));
     }
 
-    /** What is left of a limit; zero if more has been used. */
+    /** Returns the unused part of a limit, or zero if it is exceeded. */
     static Amount remaining(Amount limit, Amount used) {
         return used.compareTo(limit) < 0 ? limit.minus(used) : Amount.ZERO;
     }

@@ -101,12 +101,12 @@ record EntitlementTables(
         CARD
     }
 
-    /** The sum under a key; zero at first. */
+    /** Returns the sum stored under a key, or zero if absent. */
     static <K> Amount sum(StateReader state, StateMap<K, Sum> table, K key) {
         return table.get(state, key).map(Sum::cents).orElse(Amount.ZERO);
     }
 
-    /** Gives an account its usage; reverts if it has one, unless a shop is made a shop again. */
+    /** Registers an account's usage. Reverts if it already has one, except when re-registering a shop. */
     void register(CallContext context, AccountId account, Usage usage) throws ContractRevert {
         Optional<Usage> earlier = accounts.get(context, account);
         if (earlier.isEmpty()) {
@@ -154,7 +154,7 @@ record EntitlementTables(
         return balances.get(state, payee).orElse(Balance.NONE);
     }
 
-    /** Changes the budget of a right and the totals of its scheme alike, so that these stay the sum of all rights. */
+    /** Applies a change to both a right's budget and its scheme's totals, which must equal the sum over all rights. */
     void changeBudget(CallContext context, AccountId id, BudgetChange change) throws ContractRevert {
         Right right = right(context, id);
         rights.put(context, id, right.withBudget(change.applyTo(right.budget())));
@@ -174,7 +174,7 @@ record EntitlementTables(
         }
     }
 
-    /** Writes a card, and keeps what its right has on paper equal to what all its cards hold. */
+    /** Stores a card and keeps the right's {@code onPaper} equal to the total balance of its cards. */
     void putCard(CallContext context, AccountId account, Card card) throws ContractRevert {
         Amount before = cards.get(context, account).map(Card::holds).orElse(Amount.ZERO);
         cards.put(context, account, card);
@@ -187,7 +187,7 @@ record EntitlementTables(
         }
     }
 
-    /** Undoes part of a sale for its product's limits, and for a PIN card that still works. A coupon stays spent. */
+    /** Restores part of a sale to the product's limits and to the PIN card, if still active. Coupons remain spent. */
     void restoreLimits(CallContext context, PaymentId id, Sale sale, Amount cents) throws ContractRevert {
         if (sale.basis() == Basis.CARD_AND_PIN) {
             Card card = card(context, id.source());

@@ -30,7 +30,7 @@ public abstract class HolderRecords extends PayoutRecords {
     /** Permanently blocks a coupon or PIN card of the same right, or the signing phone itself; never the other parent's phone. */
     public record ReportLost(AccountId card) implements Deed {}
 
-    /** Voids the phone's pass that has the same number as the instruction, whether or not that is signed yet. */
+    /** Voids the phone's pass with the same number as this instruction, whether or not the pass has been signed yet. */
     public record Decline() implements Deed {}
 
     /** The beneficiary has received the goods of a reservation, so the shop earns it now. */

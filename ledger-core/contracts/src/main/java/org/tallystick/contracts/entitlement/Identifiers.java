@@ -14,7 +14,7 @@ final class Identifiers {
         }
     }
 
-    /** Checks for names with one '/' between them. */
+    /** Requires a path of names separated by single slashes. */
     static void requirePath(String path) {
         int start = 0;
         for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', start)) {

@@ -15,28 +15,29 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** The records of {@link Entitlement} for payments at shops, and for bills that are paid back. */
+/** The {@link Entitlement} records for shop payments and bill reimbursements. */
 public abstract class PaymentRecords extends RightRecords {
     PaymentRecords(String id, int version, Record settings) {
         super(id, version, settings);
     }
 
-    /** What a pass allows. */
+    /** The kind of payment that a pass authorises. */
     public enum Mode {
-        /** Exactly its amount, at one shop, now. For a phone or a PIN card. */
+        /** An immediate payment of the exact amount at one shop. Used by phones and PIN cards. */
         EXACT,
-        /** The same, and the shop earns the amount only with the goods. For a phone. */
+        /** Like {@link #EXACT}, but the shop is credited only on delivery. Used by phones. */
         RESERVATION,
-        /** At most its amount, also for a sale of the last days. For a coupon, or a phone without connection. */
+        /** A payment up to the amount, which may be for a sale in the last few days. Used by coupons and offline phones. */
         UP_TO
     }
 
     /**
-     * A card's consent to one payment.
+     * A card's authorisation of a single payment.
      *
-     * @param submitter the shop; only with {@link Mode#UP_TO} it may be empty, for any shop that takes part
-     * @param product what is bought, or {@link Product#ANY}
-     * @param validUntil at most 15 minutes ahead; for a phone with {@link Mode#UP_TO} the late days more, and for a coupon any
+     * @param submitter the shop; may be empty, meaning any participating shop, only with {@link Mode#UP_TO}
+     * @param product the purchased product, or {@link Product#ANY}
+     * @param validUntil at most 15 minutes ahead, plus the late-entry period for a phone with {@link Mode#UP_TO}; unlimited for
+     *     a coupon
      */
     public record Pass(
             Mode mode, Optional<AccountId> submitter, Product product, Quantity amount, long number, Instant validUntil)
@@ -55,7 +56,7 @@ public abstract class PaymentRecords extends RightRecords {
         }
     }
 
-    /** The card that paid and the number of its pass; for a bill, the right and the number of its claim. */
+    /** Identifies a payment by card and pass number or, for a bill, by right and claim number. */
     public record PaymentId(AccountId source, long number) {}
 
     /** How a payment was authorised. Set by the contract, never by the caller. */
@@ -82,7 +83,7 @@ public abstract class PaymentRecords extends RightRecords {
         HELD,
         /** Reserved until the town has decided on the beneficiary's bill. */
         CLAIMED,
-        /** The payee has earned it. */
+        /** Credited to the payee. */
         PAID,
         /** The amount has returned to the beneficiary. */
         CANCELLED
@@ -110,7 +111,7 @@ public abstract class PaymentRecords extends RightRecords {
             LocalDate day,
             Optional<Instant> due,
             boolean limited) {
-        /** Whether it pays back a bill. */
+        /** Whether this payment reimburses a bill. */
         public boolean isBill() {
             return basis == Basis.CLAIM || basis == Basis.ORDER;
         }
@@ -132,13 +133,13 @@ public abstract class PaymentRecords extends RightRecords {
             @Unit(CENTS) Amount refunded,
             @Unit(CENTS) Amount uncovered) {}
 
-    /** The key of a reservation, in the order in which they become due. */
+    /** Index key that sorts reservations by due time. */
     public record Deadline(Instant at, PaymentId payment) {}
 
     /**
-     * The id of a claim. A right takes each once.
+     * The id of a claim, usable once per right.
      *
-     * @param request a hash over a random salt of 32 bytes and all of the request: expense, date, amount and the bill's bytes
+     * @param request a hash of a random 32-byte salt and the entire request: expense, date, amount and the bill's bytes
      */
     public record Bill(AccountId right, Hash request) {}
 
@@ -146,10 +147,10 @@ public abstract class PaymentRecords extends RightRecords {
     public sealed interface Chore extends Call<Void> permits Confirm, PayoutRecords.Offset {}
 
     /**
-     * A shop books a sale. Sent again, it reverts with {@link AlreadyBooked}.
+     * Books a shop's sale. A duplicate reverts with {@link AlreadyBooked}.
      *
-     * @param pin for a PIN card, and for nothing else
-     * @param soldAt only with {@link Mode#UP_TO}: the time of a sale that was made offline or on paper
+     * @param pin present only for a PIN card, which requires it
+     * @param soldAt the time of an offline or paper sale; allowed only with {@link Mode#UP_TO}
      */
     public record Pay(
             Signed<Pass> pass,
@@ -158,37 +159,37 @@ public abstract class PaymentRecords extends RightRecords {
             Quantity amount,
             Optional<Instant> soldAt)
             implements Call<Booking> {
-        /** The sale that a phone's or coupon's pass describes, now. */
+        /** Creates an immediate sale from a phone's or coupon's pass. */
         public static Pay of(Signed<Pass> pass) {
             Pass terms = pass.statement();
             return new Pay(pass, Optional.empty(), terms.product(), terms.amount(), Optional.empty());
         }
 
-        /** The id that the payment gets. */
+        /** Returns the id that the payment will have. */
         public PaymentId id() {
             return new PaymentId(pass.signer(), pass.statement().number());
         }
     }
 
     /**
-     * A clerk or issuer releases a held payment, or an issuer confirms a reservation. After 14 days any account confirms a
-     * reservation. A payment to a shop that is suspended or no longer takes part is cancelled instead.
+     * Releases a held payment (clerk or issuer) or confirms a reservation (issuer, or any account after 14 days). If the shop
+     * is suspended or no longer participates, the payment is cancelled instead.
      */
     public record Confirm(PaymentId payment) implements Call<Void>, Chore {}
 
-    /** The shop or an issuer cancels what is not paid yet; a clerk only a held payment or a claim. */
+    /** Cancels a pending payment. Sent by the shop or an issuer; a clerk may cancel only held payments and claims. */
     public record Cancel(PaymentId payment) implements Call<Void> {}
 
-    /** A clerk or issuer approves the claim with exactly this request and amount. */
+    /** Approves the claim that exactly matches this request and amount. Requires a clerk or issuer. */
     public record ApproveClaim(Bill bill, Quantity amount) implements Call<Void> {}
 
-    /** An issuer enters and approves a bill, for a person without a phone. */
+    /** Enters and approves a bill for a person without a phone. Requires an issuer. */
     public record EnterBill(Bill bill, Product product, Quantity amount) implements Call<Void> {}
 
     /** A payment. */
     public record PaymentOf(PaymentId payment) implements Query<Optional<Payment>> {}
 
-    /** The payment of a claim. */
+    /** Looks up the payment for a claim. */
     public record ClaimOf(Bill bill) implements Query<Optional<PaymentId>> {}
 
     /** The card data that a point of sale may see: no balance, and for a coupon its printed value. */
@@ -197,35 +198,35 @@ public abstract class PaymentRecords extends RightRecords {
     /** Checks whether a shop can charge a card. Reverts as {@link Pay} would, except for checks that depend on the amount. */
     public record ScanOf(AccountId card, AccountId shop, Instant now) implements Query<AtTill> {}
 
-    /** For a keeper: at most 100 reservations whose 14 days are over, and 100 payees with counter-claims to offset. */
+    /** Lists keeper tasks: up to 100 reservations past their 14-day term, and up to 100 payees with counter-claims to offset. */
     public record Due(Instant now) implements Query<List<Chore>> {}
 
-    /** A payment was made, or has another booking. */
+    /** A payment was made, or its booking status changed. */
     public record Booked(PaymentId payment, AccountId payee, Quantity amount, Basis basis, Booking booking)
             implements Event {}
 
-    /** The pass does not fit its card or this sale, or is valid for too long. */
+    /** The pass does not match its card or this sale, or its validity period is too long. */
     public record WrongPass() implements Reason {}
 
-    /** The pass is for another amount, or for less. */
+    /** The amount differs from or exceeds the amount that the pass authorises. */
     public record OtherAmount(Quantity agreed) implements Reason {}
 
     /** The card's PIN key has not signed this pass. */
     public record PinNeeded() implements Reason {}
 
-    /** The PIN card would exceed its limit for a day. */
+    /** The PIN card's daily limit would be exceeded. */
     public record DailyLimit() implements Reason {}
 
-    /** The sale was too long ago, or is dated ahead. */
+    /** The sale is too old or is dated in the future. */
     public record TooLate(int days) implements Reason {}
 
-    /** The same right has just paid. */
+    /** The previous payment from this right was too recent. */
     public record TooSoon() implements Reason {}
 
-    /** The limit of a product for one person would be exceeded. */
+    /** The product's per-person limit would be exceeded. */
     public record LimitReached() implements Reason {}
 
-    /** The limit of a product for all people would be exceeded. */
+    /** The product's overall limit would be exceeded. */
     public record SoldOut() implements Reason {}
 
     /** There is no such payment or claim. */

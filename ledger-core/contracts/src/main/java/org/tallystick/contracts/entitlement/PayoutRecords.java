@@ -12,19 +12,19 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** The records of {@link Entitlement} for cash: what payees are owed and owe, and what the bank has done. */
+/** The {@link Entitlement} records for payouts: payees' balances and debts, and bank transactions. */
 public abstract class PayoutRecords extends PaymentRecords {
     PayoutRecords(String id, int version, Record settings) {
         super(id, version, settings);
     }
 
     /**
-     * The account of a payee in a scheme.
+     * A payee's balance in a scheme.
      *
-     * @param owed its earnings that are in no payout
-     * @param debt the sum of the counter-claims on it
-     * @param paidOut the sum of its payouts, without those that were rejected or returned
-     * @param repaid what it has transferred back
+     * @param owed earnings not yet included in a payout
+     * @param debt the total of counter-claims against the payee
+     * @param paidOut the total of its payouts, excluding rejected and returned ones
+     * @param repaid the amount it has transferred back
      */
     public record Balance(
             @Unit(CENTS) Amount owed,
@@ -48,38 +48,38 @@ public abstract class PayoutRecords extends PaymentRecords {
         }
     }
 
-    /** The key of a counter-claim. Those of the oldest sales are covered first. */
+    /** The key of a counter-claim. Counter-claims for the oldest sales are offset first. */
     public record CounterClaimId(Payee payee, long serial) {}
 
-    /** The key of a town's period of payouts, which count from 1. */
+    /** The key of a town's payout period. Periods are numbered from 1. */
     public record PeriodId(Town town, long period) {}
 
-    /** The payouts that go into one payment file: their number and sum, and when no more could join. */
+    /** The batch of payouts for one payment file: count, total and closing time. */
     public record Period(long payouts, @Unit(CENTS) Amount total, Optional<Instant> closed) {
         static final Period NEW = new Period(0, Amount.ZERO, Optional.empty());
     }
 
-    /** The key of a payout. A payee has at most one in a period. */
+    /** The key of a payout. A payee has at most one per period. */
     public record PayoutId(long period, Payee payee) {}
 
     /** The bank status of a payout. */
     public enum Settlement {
         /** It is not on a bank statement yet. */
         ORDERED,
-        /** It has left the town's account. */
+        /** Debited from the town's account. */
         DEBITED,
-        /** It has come back after a debit, and is owed again. */
+        /** Returned after being debited. The amount is owed again. */
         RETURNED,
-        /** It never left, and is owed again. */
+        /** Rejected without being debited. The amount is owed again. */
         REJECTED
     }
 
     /**
      * A transfer to a payee.
      *
-     * @param bankAccount a salted commitment to the name and number of the account that gets it
-     * @param order the id of the order that ordered it
-     * @param entry the mark of the bank's entry for the last settlement
+     * @param bankAccount a salted commitment to the receiving account's name and number
+     * @param order the id of the authorising order
+     * @param entry the identifier of the bank entry for the last settlement
      */
     public record Payout(
             @Unit(CENTS) Amount amount, Hash bankAccount, Hash order, Settlement settlement, Optional<Hash> entry) {}
@@ -94,10 +94,10 @@ public abstract class PayoutRecords extends PaymentRecords {
     @AlwaysPossible
     public record Refund(PaymentId payment, Quantity amount) implements Call<Void> {}
 
-    /** Any account lets a payee's earnings cover up to four more counter-claims. A keeper does it when it is needed. */
+    /** Offsets up to four more counter-claims against a payee's earnings. Open to any account; a keeper sends it when needed. */
     public record Offset(Payee payee) implements Call<Void>, Chore {}
 
-    /** A payer books money that a payee has transferred for its counter-claims. */
+    /** Books a payee's repayment of counter-claims. Requires a payer. */
     public record Repay(Payee payee, @Unit(CENTS) Amount amount, Hash entry) implements Call<Void> {}
 
     /** An issuer writes off part of a counter-claim. The beneficiary is credited from the scheme's budget. */
@@ -106,26 +106,26 @@ public abstract class PayoutRecords extends PaymentRecords {
     /** A payer adds a payout to the open period. Reverts for a suspended shop or a blocked right. */
     public record PayOut(PayoutId payout, @Unit(CENTS) Amount amount, Hash bankAccount) implements Call<Void> {}
 
-    /** A payer of the whole town closes the open period, unless its payouts sum to more than was approved. */
+    /** Closes the open period, unless its payouts exceed the approved total. Requires a payer with town-wide scope. */
     public record ClosePeriod(
             Town town, long period, @Unit(CENTS) Amount total) implements Call<Void> {}
 
-    /** A clerk notes that the bank has debited a payout of a closed period. It makes nothing owed. */
+    /** Records that the bank debited a payout in a closed period. Requires a clerk, and never creates a debt. */
     public record NoteDebit(PayoutId payout, Hash entry) implements Call<Void> {}
 
     /**
-     * A payer books a debit by hand, a return after a debit, or a rejection instead of one. A debit after a rejection is taken
-     * from what the payee is owed, and reverts with {@link NotOpen} while that is less.
+     * Manually books a debit, a return after a debit, or a rejection instead of a debit. Requires a payer. A debit after a
+     * rejection is deducted from the amount owed to the payee, and reverts with {@link NotOpen} if that amount is insufficient.
      */
     public record Settle(PayoutId payout, Settlement settlement, Hash entry) implements Call<Void> {}
 
-    /** The account of a payee. */
+    /** Queries a payee's balance. */
     public record BalanceOf(Payee payee) implements Query<Balance> {}
 
-    /** The number of the period that takes a town's payouts now. */
+    /** Queries the number of a town's open payout period. */
     public record OpenPeriodOf(Town town) implements Query<Long> {}
 
-    /** A period; empty while it is open and has no payouts. */
+    /** Queries a period. Empty while the period is open and has no payouts. */
     public record PeriodOf(Town town, long period) implements Query<Optional<Period>> {}
 
     /** A payout. */
@@ -151,7 +151,7 @@ public abstract class PayoutRecords extends PaymentRecords {
     /** A payout was ordered or settled. */
     public record PaidOut(PayoutId id, Payout payout) implements Event {}
 
-    /** The payouts of a period can go to the bank. */
+    /** A period was closed, so its payouts can be sent to the bank. */
     public record PeriodClosed(
             Town town,
             long period,
@@ -161,10 +161,10 @@ public abstract class PayoutRecords extends PaymentRecords {
     /** The refund, repayment, write-off or payout is zero, or exceeds the open amount. */
     public record NotOpen(@Unit(CENTS) Amount open) implements Reason {}
 
-    /** The period is not the open one, or for a settlement not a closed one. */
+    /** The period is not open or, for a settlement, not closed. */
     public record WrongPeriod(long open) implements Reason {}
 
-    /** The payouts of the period sum to more than the order says. */
+    /** The period's payouts exceed the total in the order. */
     public record AboveTotal(@Unit(CENTS) Amount total) implements Reason {}
 
     /** There is no such payout. */
@@ -173,6 +173,6 @@ public abstract class PayoutRecords extends PaymentRecords {
     /** The payout already exists, or its status does not allow this transition. */
     public record WrongSettlement(Settlement settlement) implements Reason {}
 
-    /** The bank's entry has settled something already. */
+    /** The bank entry has already been used. */
     public record EntryUsed() implements Reason {}
 }

@@ -78,7 +78,7 @@ record PayoutRules(EntitlementTables tables, Authority authority, RefundRules re
                 new Balance(old.owed().minus(cents), old.debt(), old.paidOut().plus(cents), old.repaid()));
     }
 
-    /** The total is a ceiling, so that one payout that has reverted does not hold up all others. */
+    /** The total is an upper bound, so that one reverted payout does not block the others. */
     void closePeriod(ClosePeriod call, CallContext context) throws ContractRevert {
         authority.payer(context, call.town().name(), Amount.ZERO);
         PeriodId id = requireOpen(context, call.town(), call.period());
@@ -94,7 +94,7 @@ record PayoutRules(EntitlementTables tables, Authority authority, RefundRules re
         advance(context, call.payout(), Settlement.DEBITED, call.entry());
     }
 
-    /** A return does not count towards the payer's amount, since paying it out again does. */
+    /** A return does not count against the payer's allowance, because the repeated payout does. */
     void settle(Settle call, CallContext context) throws ContractRevert {
         authority.payer(context, call.payout().payee().scheme().name(), Amount.ZERO);
         Optional<Payout> rejected = tables.payouts()
@@ -107,7 +107,10 @@ record PayoutRules(EntitlementTables tables, Authority authority, RefundRules re
         }
     }
 
-    /** The bank has paid what was booked as rejected. That comes out of the payee's earnings, and counts as paying them out. */
+    /**
+     * Handles a payout that the bank paid after it was booked as rejected: deducts it from the payee's earnings and counts it
+     * as paid out.
+     */
     private void debitAfterAll(CallContext context, Settle call, Payout payout) throws ContractRevert {
         Payee payee = call.payout().payee();
         Amount cents = payout.amount();
@@ -169,7 +172,7 @@ record PayoutRules(EntitlementTables tables, Authority authority, RefundRules re
         tables.entries().put(context, id, payee);
     }
 
-    /** The period after the last one that the town has closed; 1 at first. */
+    /** Returns the period after the town's last closed one, initially 1. */
     long openPeriod(StateReader state, Town town) {
         return tables.periods()
                 .entries(state)

@@ -192,7 +192,7 @@ record PointOfSaleRules(EntitlementTables tables, BookingRules bookings, int lat
         return pause.compareTo(rules.review()) < 0;
     }
 
-    /** Frees the amount from the paper that holds it, so that the payment can take it from the right. */
+    /** Releases the amount from the coupon or card, so that the payment can debit it from the right. */
     private void takeFromPaper(CallContext context, AccountId account, Card card, Amount cents) throws ContractRevert {
         if (card.medium() == Medium.PHONE) {
             return;

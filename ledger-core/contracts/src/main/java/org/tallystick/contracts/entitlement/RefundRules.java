@@ -43,7 +43,7 @@ record RefundRules(EntitlementTables tables, Authority authority) {
         Amount cents = inCents(tables.plan(context, sale.scheme()), call.amount());
         Payee payee = sale.earner();
         if (!sale.isBill() && context.sender().equals(sale.payee())) {
-            // Else a suspended shop could pass its frozen earnings to a friend's right.
+            // Otherwise a suspended shop could move its frozen earnings to an accomplice's right.
             require(!tables.isSuspended(context, payee), new Suspended());
         } else {
             authority.issuer(context, sale.scheme().name(), cents);
@@ -99,7 +99,7 @@ record RefundRules(EntitlementTables tables, Authority authority) {
                 balance.with(balance.owed(), balance.debt().minus(cents)));
     }
 
-    /** Writes a payee's new balance, after its earnings have covered some counter-claims. Every balance is written here. */
+    /** Offsets some counter-claims against a payee's earnings and stores the balance. All balance writes go through here. */
     void cover(CallContext context, Payee payee, Balance changed) throws ContractRevert {
         Balance balance = changed;
         for (int i = 0; i < MAX_COVERED && canCover(balance); i++) {

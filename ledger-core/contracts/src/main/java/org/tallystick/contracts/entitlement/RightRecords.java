@@ -18,9 +18,9 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 
 /**
- * The records of {@link Entitlement} for rights, and for the letters and cards that give access to them.
+ * The {@link Entitlement} records for rights, and for the letters and cards that give access to them.
  *
- * <p>The id of a right is a pseudonym for one person in one scheme. It has the form of an account, and no keys.
+ * <p>A right's id is a pseudonym for one person in one scheme. It has the format of an account id, but no keys.
  */
 public abstract class RightRecords extends SchemeRecords {
     RightRecords(String id, int version, Record settings) {
@@ -28,11 +28,11 @@ public abstract class RightRecords extends SchemeRecords {
     }
 
     /**
-     * A person's right.
+     * A person's entitlement in a scheme.
      *
-     * @param onPaper the part of what is left that open coupons and PIN cards hold; only they can spend it
-     * @param lastPayment the block time of its last exact payment
-     * @param claims the number of its last claim
+     * @param onPaper the part of the remaining balance loaded onto active coupons and PIN cards, which only they can spend
+     * @param lastPayment the block time of the last exact payment
+     * @param claims the last claim number
      */
     public record Right(
             Scheme scheme,
@@ -67,7 +67,7 @@ public abstract class RightRecords extends SchemeRecords {
         }
     }
 
-    /** The two people who can each have a phone for a right. An adult is the first. */
+    /** The two people who can each link a phone to a right. An adult beneficiary uses the first slot. */
     public enum Parent {
         /** The first. */
         FIRST,
@@ -88,25 +88,25 @@ public abstract class RightRecords extends SchemeRecords {
      */
     public record Letter(AccountId key, Hash order, Optional<AccountId> phone, Optional<Instant> activated) {}
 
-    /** Where the key of a card is. */
+    /** The medium that stores a card's key. */
     public enum Medium {
         /** In a beneficiary's phone. */
         PHONE,
-        /** Printed on a card, which pays only with a {@link PaymentRecords.PinCheck}. */
+        /** Printed on a card. Payments require a {@link PaymentRecords.PinCheck}. */
         CARD,
-        /** Printed on a coupon, which pays once. */
+        /** Printed on a single-use coupon. */
         COUPON
     }
 
-    /** Whether a card can pay. Only an active one ever changes. */
+    /** A card's status. Every state other than active is final. */
     public enum CardState {
         /** The card can pay. */
         ACTIVE,
-        /** It was blocked, or its letter was replaced. */
+        /** The card was blocked, or its letter was replaced. */
         BLOCKED,
-        /** A coupon has paid. */
+        /** The coupon was redeemed. */
         SPENT,
-        /** A phone has moved to another key. */
+        /** The phone's key was replaced. */
         MOVED
     }
 
@@ -123,18 +123,18 @@ public abstract class RightRecords extends SchemeRecords {
             @Unit(CENTS) Amount daily,
             LocalDate day,
             @Unit(CENTS) Amount spent) {
-        /** What the card has paid on the present day. */
+        /** Returns the amount spent with the card today. */
         public Amount spentOn(LocalDate today) {
             return day.equals(today) ? spent : Amount.ZERO;
         }
     }
 
     /**
-     * A key that pays from one right.
+     * A key that can spend from one right.
      *
-     * @param order the id of the order that issued the paper, or the letter from which the phone has its access
-     * @param holds what paper can still pay; zero for a phone
-     * @param pin only for the medium {@link Medium#CARD}
+     * @param order the id of the order that issued the coupon or card, or the letter that activated the phone
+     * @param holds the remaining balance of a coupon or card; zero for a phone
+     * @param pin present only for {@link Medium#CARD}
      */
     public record Card(
             AccountId right,
@@ -143,7 +143,7 @@ public abstract class RightRecords extends SchemeRecords {
             CardState state,
             @Unit(CENTS) Amount holds,
             Optional<Pin> pin) {
-        /** Whether it can pay. */
+        /** Whether the card can be used for payments. */
         public boolean isActive() {
             return state == CardState.ACTIVE;
         }
@@ -157,7 +157,7 @@ public abstract class RightRecords extends SchemeRecords {
         }
     }
 
-    /** A new key agrees to become a card of a right. Its number must differ from those of the card's passes. */
+    /** Proof of possession for a key being registered as a right's card. Its number must differ from the card's pass numbers. */
     public record Possession(AccountId right, Medium medium, long number, Instant validUntil) implements Statement {
         @Override
         public Optional<AccountId> submitter() {
@@ -167,11 +167,11 @@ public abstract class RightRecords extends SchemeRecords {
 
     /** The reason for a grant's amount. The list is fixed, since a ground stays on the ledger permanently. */
     public enum Ground {
-        /** The decision that granted it. */
+        /** The original grant decision. */
         DECISION,
-        /** The office has made a mistake. */
+        /** An administrative error. */
         MISTAKE,
-        /** The circumstances have changed. */
+        /** A change in circumstances. */
         REVIEW,
         /** The beneficiary has objected. */
         OBJECTION
@@ -188,17 +188,17 @@ public abstract class RightRecords extends SchemeRecords {
             Quantity amount,
             @MaxItems(2) List<AccountId> letters) implements Call<Void> {}
 
-    /** An issuer raises or lowers a grant, never below what is spent, reserved or on paper. */
+    /** Raises or lowers a grant, but not below the amount spent, reserved or loaded onto paper media. Requires an issuer. */
     public record Correct(AccountId right, Quantity granted, Ground ground) implements Call<Void> {}
 
-    /** A clerk or issuer stops a right's payments, claims and payouts. */
+    /** Blocks a right's payments, claims and payouts. Requires a clerk or issuer. */
     @AlwaysPossible
     public record BlockRight(AccountId right) implements Call<Void> {}
 
-    /** An issuer ends the block of a right, unless it was blocked after the order was prepared. */
+    /** Unblocks a right, unless it was blocked after the order was prepared. Requires an issuer. */
     public record UnblockRight(AccountId right) implements Call<Void> {}
 
-    /** An issuer gives a parent a new letter. That parent's earlier letter and phone stop working. */
+    /** Issues a new letter to a parent, invalidating that parent's previous letter and phone. Requires an issuer. */
     public record IssueLetter(AccountId right, Parent parent, AccountId key) implements Call<Void> {}
 
     /** A clerk or issuer revokes a parent's letter and phone, even if the phone has moved to another key. */
@@ -214,7 +214,7 @@ public abstract class RightRecords extends SchemeRecords {
      */
     public record ReleaseRight(AccountId right, long claims) implements Call<Void> {}
 
-    /** An issuer puts part of a right on a coupon. What its one payment leaves goes back to the right. */
+    /** Loads part of a right onto a single-use coupon. Any unspent remainder returns to the right. Requires an issuer. */
     public record IssueCoupon(Signed<Possession> key, Quantity value) implements Call<Void> {}
 
     /**
@@ -226,7 +226,7 @@ public abstract class RightRecords extends SchemeRecords {
     public record IssueCard(Signed<Possession> key, Quantity value, Quantity daily, AccountId pinKey)
             implements Call<Void> {}
 
-    /** An issuer puts more of its right on a PIN card. */
+    /** Tops up a PIN card from its right. Requires an issuer. */
     public record TopUp(AccountId card, Quantity amount) implements Call<Void> {}
 
     /** A clerk or issuer permanently blocks a card. Its balance returns to the right. */
@@ -249,7 +249,7 @@ public abstract class RightRecords extends SchemeRecords {
     /** A right was blocked or unblocked. */
     public record BlockSet(AccountId right, boolean blocked) implements Event {}
 
-    /** A parent has got a letter after the issue of the right. */
+    /** A letter was issued to a parent for an existing right. */
     public record LetterIssued(AccountId right, Parent parent) implements Event {}
 
     /** A parent's letter was revoked. */
@@ -258,13 +258,13 @@ public abstract class RightRecords extends SchemeRecords {
     /** A letter has activated a phone. */
     public record Activated(Scheme scheme, AccountId right, Parent parent, AccountId card) implements Event {}
 
-    /** A coupon or PIN card was issued, or holds more. */
+    /** A coupon or PIN card was issued or topped up. */
     public record PutOnPaper(AccountId right, AccountId card, Medium medium, Quantity amount) implements Event {}
 
-    /** A card was blocked, or has moved to another key. */
+    /** A card was blocked, or its key was replaced. */
     public record CardEnded(AccountId right, AccountId card, CardState state) implements Event {}
 
-    /** The right exists already. */
+    /** The right already exists. */
     public record AlreadyIssued(AccountId right) implements Reason {}
 
     /** There is no such right or card. */
@@ -273,24 +273,24 @@ public abstract class RightRecords extends SchemeRecords {
     /** The right is blocked. */
     public record Blocked() implements Reason {}
 
-    /** The right's present family still has paper, a reservation, or money of a bill. */
+    /** The right's current family still has a balance on paper media, a reservation or an outstanding reimbursement. */
     public record MoneyUnderWay() implements Reason {}
 
     /** The card is not active. */
     public record CardUnusable(CardState state) implements Reason {}
 
-    /** The card has another medium than this needs, or its PIN key is its own. */
+    /** The card's medium is wrong for this call, or its PIN key equals its card key. */
     public record WrongMedium() implements Reason {}
 
-    /** The letter is unknown, used or replaced; or both parents would get the same. */
+    /** The letter is unknown, used or replaced, or both parents would get the same letter. */
     public record WrongLetter() implements Reason {}
 
-    /** One right would be worth more than the terms allow. */
+    /** The per-right maximum in the terms would be exceeded. */
     public record AboveMaximum(Quantity each) implements Reason {}
 
     /** The right or card has insufficient funds. The balance is omitted, since a shop reads this. */
     public record NotEnoughLeft() implements Reason {}
 
-    /** The amount is below the smallest one. */
+    /** The amount is below the minimum. */
     public record TooSmall(Quantity smallest) implements Reason {}
 }

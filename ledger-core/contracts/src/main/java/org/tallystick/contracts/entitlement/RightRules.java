@@ -55,7 +55,7 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         Amount cents = inCents(plan, call.amount());
         authority.issuer(context, call.scheme().name(), cents);
         require(tables.rights().get(context, call.right()).isEmpty(), new AlreadyIssued(call.right()));
-        // An empty right would not fix the terms, and its letters would not count towards the issuer's amount.
+        // A zero-value right would not lock the terms, and its letters would not count against the issuer's allowance.
         spendableCents(plan, call.amount());
         tables.register(context, call.right(), EntitlementTables.Usage.RIGHT);
         Right right = new Right(call.scheme(), Budget.NONE, Amount.ZERO, false, Instant.EPOCH, 0);
@@ -114,7 +114,7 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         }
     }
 
-    /** The whole grant counts towards the issuer's amount, since refunds can bring all of it back within the letter's reach. */
+    /** The full grant counts against the issuer's allowance, since refunds can make all of it spendable through the letter again. */
     void issueLetter(IssueLetter call, CallContext context) throws ContractRevert {
         Right right = tables.right(context, call.right());
         authority.issuer(context, right.scheme().name(), right.budget().granted());
@@ -161,7 +161,7 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         context.noteAct(RELEASE, call.right().hash().toBytes());
     }
 
-    /** An order from before a release was meant for the former family, which has the letter, the paper or the bill. */
+    /** An order that predates a release was intended for the previous family, which has the letter, paper medium or bill. */
     static void requireSameFamily(CallContext context, AccountId right) throws ContractRevert {
         context.requireNotOvertaken(RELEASE, right.hash().toBytes());
     }

@@ -30,7 +30,7 @@ public abstract class SchemeRecords extends RecordContract {
     public enum Measure {
         /** Cents. */
         MONEY,
-        /** Uses, each of which has the same price. */
+        /** A number of uses at a fixed unit price. */
         USES
     }
 
@@ -38,12 +38,12 @@ public abstract class SchemeRecords extends RecordContract {
     public record Quantity(
             Measure measure,
             @Unit("measure: MONEY=EUR/100, USES=uses") Amount units) {
-        /** An amount of money, at least 0. */
+        /** Creates a non-negative amount of money. */
         public static Quantity cents(long cents) {
             return new Quantity(Measure.MONEY, Amount.of(cents));
         }
 
-        /** A number of uses, at least 0. */
+        /** Creates a non-negative number of uses. */
         public static Quantity uses(long uses) {
             return new Quantity(Measure.USES, Amount.of(uses));
         }
@@ -67,16 +67,16 @@ public abstract class SchemeRecords extends RecordContract {
             Identifiers.requirePath(name);
         }
 
-        /** The town that runs it. */
+        /** Returns the town that runs the scheme. */
         public Town town() {
             int slash = name.indexOf('/');
             return new Town(slash < 0 ? name : name.substring(0, slash));
         }
     }
 
-    /** A kind of goods, as a code. */
+    /** A product category code. */
     public record Product(@MaxBytes(32) String name) {
-        /** No kind in particular. */
+        /** No specific category. */
         public static final Product ANY = new Product("");
 
         /** Accepts only the empty name or a valid {@link Town} name. */
@@ -107,12 +107,15 @@ public abstract class SchemeRecords extends RecordContract {
         private static final Duration DEFAULT_PAUSE = Duration.ofSeconds(5);
         private static final Duration DEFAULT_REVIEW = Duration.ofSeconds(15);
 
-        /** Money, from 2 cents, without claims. A second payment reverts within 5 s, and is held within 15 s. */
+        /**
+         * Returns rules for money: minimum 2 cents, no claims. A repeat payment reverts within 5 s and is held for review
+         * within 15 s.
+         */
         public static Rules money() {
             return new Rules(Measure.MONEY, Amount.of(1), Amount.of(2), false, DEFAULT_PAUSE, DEFAULT_REVIEW);
         }
 
-        /** The same for uses at a price in cents. */
+        /** Like {@link #money()}, but for uses at the given price in cents. */
         public static Rules uses(long price) {
             return new Rules(Measure.USES, Amount.of(price), Amount.of(price), false, DEFAULT_PAUSE, DEFAULT_REVIEW);
         }
@@ -122,7 +125,7 @@ public abstract class SchemeRecords extends RecordContract {
             return new Rules(measure, price, smallest, true, pause, review);
         }
 
-        /** These rules with other times between payments; zero switches one off. */
+        /** Returns a copy with different minimum intervals between payments. Zero disables an interval. */
         public Rules withPauses(Duration pause, Duration review) {
             return new Rules(measure, price, smallest, claims, pause, review);
         }
@@ -150,7 +153,7 @@ public abstract class SchemeRecords extends RecordContract {
 
     /** The states of a scheme. */
     public enum State {
-        /** Rights are issued; payments are not possible yet. */
+        /** Rights can be issued, but payments are not possible yet. */
         WAITING,
         /** Payments are accepted. */
         ACTIVE,
@@ -212,21 +215,21 @@ public abstract class SchemeRecords extends RecordContract {
     public record Limits(
             @Unit(CENTS) Amount all, @Unit(CENTS) Amount each) {}
 
-    /** The key of a product's sales: to one right, or without a right to all. */
+    /** The key of a product's sales total: for one right, or overall if the right is absent. */
     public record Sold(Scheme scheme, Product product, Optional<AccountId> right) {}
 
     /** A sum in cents. */
     public record Sum(@Unit(CENTS) Amount cents) {}
 
-    /** The key of a shop in all schemes of a town. */
+    /** The key of a shop across all of a town's schemes. */
     public record ShopId(Town town, AccountId shop) {}
 
-    /** A shop in a town: the town's sanction, and the number of its last sale. */
+    /** A shop's town-wide state: whether it is suspended, and its last sale number. */
     public record Shop(boolean suspended, long sales) {
         static final Shop NEW = new Shop(false, 0);
     }
 
-    /** Who earns in a scheme: a shop's account, or for bills the id of a right. */
+    /** A payment recipient in a scheme: a shop's account or, for bills, a right's id. */
     public record Payee(Scheme scheme, AccountId account) {}
 
     /** A shop's latest participation request for a scheme. */
@@ -240,9 +243,9 @@ public abstract class SchemeRecords extends RecordContract {
     }
 
     /**
-     * A shop in a scheme. Only the shop writes the wish, and only the town the rest.
+     * A shop's participation in a scheme. Only the shop sets {@code wish}, and only the town sets the other fields.
      *
-     * @param products those that it may sell; empty for all
+     * @param products the products that the shop may sell; empty for all
      */
     public record Admission(
             Wish wish, boolean admitted, @MaxItems(16) List<Product> products) {
@@ -254,7 +257,7 @@ public abstract class SchemeRecords extends RecordContract {
         }
     }
 
-    /** The key of what an account has used of a role's amount. */
+    /** The key under which an account's consumption of a role's allowance is tracked. */
     public record Mandate(AccountId account, @MaxBytes(32) String role) {}
 
     /**
@@ -264,39 +267,40 @@ public abstract class SchemeRecords extends RecordContract {
     public record SetScheme(Scheme scheme, Terms terms) implements Call<Void> {}
 
     /**
-     * An issuer starts, pauses, resumes or closes a scheme. None waits again, and a closed one stays closed. An order resumes no
-     * scheme that was paused after it was prepared, and closes none that was resumed or got new terms since.
+     * Starts, pauses, resumes or closes a scheme. Requires an issuer. A scheme cannot return to waiting, and closing is final.
+     * An order cannot resume a scheme that was paused after the order was prepared, or close one that has since been resumed or
+     * given new terms.
      */
     public record SetState(Scheme scheme, State state) implements Call<Void> {}
 
-    /** A clerk or issuer pauses an active scheme. */
+    /** Pauses an active scheme. Requires a clerk or issuer. */
     @AlwaysPossible
     public record Pause(Scheme scheme) implements Call<Void> {}
 
-    /** An issuer limits the sales of a product. They are counted from its first limit on. */
+    /** Limits a product's sales, which are counted from when its first limit is set. Requires an issuer. */
     public record SetLimits(Scheme scheme, Product product, Limits limits) implements Call<Void> {}
 
-    /** The sender asks to take part as a shop, or takes back its {@link Leave}. */
+    /** Applies for the sender to participate as a shop, or reverses its {@link Leave}. */
     public record Join(Scheme scheme) implements Call<Void> {}
 
-    /** The sender's shop stops taking part. It is still paid what it has earned. */
+    /** Withdraws the sender's shop from the scheme. Its earnings are still paid out. */
     public record Leave(Scheme scheme) implements Call<Void> {}
 
     /**
-     * An issuer admits a shop for some products, or with none for all. Reverts if a dismissal or another admission came after
-     * the order was prepared.
+     * Admits a shop for the given products, or for all if the list is empty. Requires an issuer. Reverts if the shop was
+     * dismissed or admitted after the order was prepared.
      */
     public record Admit(
             Scheme scheme, AccountId shop, @MaxItems(16) List<Product> products) implements Call<Void> {}
 
-    /** An issuer ends a shop's admission to one scheme. It is still paid what it has earned. */
+    /** Removes a shop from one scheme. Its earnings are still paid out. Requires an issuer. */
     public record Dismiss(Scheme scheme, AccountId shop) implements Call<Void> {}
 
-    /** A clerk or issuer of the whole town stops a shop's sales, refunds and payouts in all schemes. */
+    /** Suspends a shop's sales, refunds and payouts in all schemes. Requires a clerk or issuer with town-wide scope. */
     @AlwaysPossible
     public record Suspend(Town town, AccountId shop) implements Call<Void> {}
 
-    /** An issuer of the whole town ends a suspension, unless one came after the order was prepared. */
+    /** Lifts a suspension, unless one was imposed after the order was prepared. Requires an issuer with town-wide scope. */
     public record Reinstate(Town town, AccountId shop) implements Call<Void> {}
 
     /** State, terms and totals of a scheme. */
@@ -305,19 +309,19 @@ public abstract class SchemeRecords extends RecordContract {
     /** Returns the total that a scheme's beneficiaries can still spend, excluding expired amounts. */
     public record Spendable(Scheme scheme, Instant now) implements Query<Sum> {}
 
-    /** A shop in a town. */
+    /** Queries a shop's town-wide state. */
     public record ShopOf(Town town, AccountId shop) implements Query<Shop> {}
 
-    /** A shop in a scheme. */
+    /** Queries a shop's participation in a scheme. */
     public record AdmissionOf(Scheme scheme, AccountId shop) implements Query<Admission> {}
 
-    /** What an account has used of a role's amount, in all scopes and years. */
+    /** Queries how much of a role's allowance an account has used, across all scopes and years. */
     public record UsedOf(Mandate mandate) implements Query<Sum> {}
 
     /** A scheme was created, or its terms or state changed. */
     public record SchemeSet(Scheme scheme, State state, Terms terms) implements Event {}
 
-    /** A shop's wish or admission has changed. */
+    /** A shop's application or admission changed. */
     public record AdmissionSet(Scheme scheme, AccountId shop, Admission admission) implements Event {}
 
     /** A shop was suspended or reinstated. */
@@ -326,16 +330,16 @@ public abstract class SchemeRecords extends RecordContract {
     /** There is no such scheme. */
     public record NoScheme() implements Reason {}
 
-    /** The scheme is not in a state for this. */
+    /** The scheme's state does not allow this call. */
     public record WrongState(State state) implements Reason {}
 
-    /** The terms are outside the bounds that {@link Terms} and {@link Rules} state. */
+    /** The terms violate the limits documented in {@link Terms} and {@link Rules}. */
     public record ImpossibleTerms() implements Reason {}
 
-    /** The terms would take something from the rights that are granted. */
+    /** The new terms would reduce rights that are already granted. */
     public record TermsFixed() implements Reason {}
 
-    /** It is too early or too late. */
+    /** The time is outside the permitted period. */
     public record OutsideTerm(Instant from, Instant until) implements Reason {}
 
     /** The scheme uses another unit. */
@@ -344,12 +348,12 @@ public abstract class SchemeRecords extends RecordContract {
     /** The budget of the scheme would be exceeded. */
     public record OverBudget(@Unit(CENTS) Amount room) implements Reason {}
 
-    /** The shop does not take part, or not with this product. */
+    /** The shop does not participate, or is not admitted for this product. */
     public record NotAdmitted() implements Reason {}
 
     /** The shop is suspended. */
     public record Suspended() implements Reason {}
 
-    /** The account is a shop, a right or a card already, and never becomes another. */
+    /** The account is already registered as a shop, right or card, and cannot be reused. */
     public record AccountInUse(AccountId account) implements Reason {}
 }

@@ -1,2 +1,2 @@
-/** Budgets and numbers of uses that a town grants to people for a purpose, and that shops are paid for. */
+/** Earmarked budgets and usage allowances that a town grants to residents and reimburses shops for. */
 package org.tallystick.contracts.entitlement;

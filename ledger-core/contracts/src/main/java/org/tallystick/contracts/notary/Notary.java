@@ -49,10 +49,10 @@ public final class Notary extends RecordContract {
             Hash root, Optional<Hash> follows, long number, Instant validUntil, Optional<AccountId> submitter)
             implements Statement {}
 
-    /** The entry of a root and a signer. */
+    /** Looks up an entry by root and signer. */
     public record NotarizationOf(SignedRoot entry) implements Query<Optional<Notarization>> {}
 
-    /** The roots that name an entry as their earlier version: the first {@link #MAX_LISTED} above {@code after}. */
+    /** Lists the roots that declare an entry as their predecessor: the first {@link #MAX_LISTED} greater than {@code after}. */
     public record LaterVersions(Hash root, AccountId signer, Optional<Hash> after) implements Query<List<Hash>> {}
 
     /** A root was recorded. */
@@ -62,23 +62,23 @@ public final class Notary extends RecordContract {
     public record SignedRoot(Hash root, Optional<AccountId> signer) {}
 
     /**
-     * An entry.
+     * A notarisation entry.
      *
-     * @param time of the block that recorded it
-     * @param height of that block
-     * @param version 1, or one more than that of the entry that it follows
+     * @param time the time of the block that recorded it
+     * @param height the height of that block
+     * @param version 1, or the predecessor's version plus one
      */
     public record Notarization(Instant time, long height, long version, Optional<Hash> follows) {}
 
     /** The key of a link between two versions. */
     public record Succession(AccountId signer, Hash earlier, Hash later) {}
 
-    /** The signer has no entry with the root that was named as the earlier version. */
+    /** The signer has no entry for the root given as the predecessor. */
     @Label(in = "en", value = "Only the signer of the earlier version can add a later one.")
     @Label(in = "nl", value = "Alleen de ondertekenaar van de eerdere versie kan een latere toevoegen.")
     public record NoEarlierVersion() implements Reason {}
 
-    /** The signer has recorded this root before, with another earlier version or without one. */
+    /** The signer has already recorded this root with a different predecessor, or with none. */
     @Label(in = "en", value = "This root is recorded already, with another history.")
     @Label(in = "nl", value = "Deze vingerafdruk is al vastgelegd, met een andere voorgeschiedenis.")
     public record RecordedOtherwise() implements Reason {}

@@ -41,7 +41,7 @@ import org.tallystick.model.Bytes;
 
 /** Rules for distributed key generation, which needs all trustees, and for the threshold endorsement that finalizes the election. */
 record CeremonyRules(PollTables tables) {
-    /** From the last certificate on. Before it nothing is at stake, so an absent trustee uses up no attempt. */
+    /** Measured from the last certificate. Nothing is at stake before then, so an absent trustee does not consume an attempt. */
     private static final int ATTEMPT_TIMEOUT_MINUTES = 60;
 
     void certify(Certify call, CallContext context) throws ContractRevert {
@@ -99,7 +99,7 @@ record CeremonyRules(PollTables tables) {
         endAttempt(context, head, Optional.of(call.trustee()), List.of(call.against()));
     }
 
-    /** Ends an attempt whose time is up, naming the trustees that the first incomplete step waits for. */
+    /** Aborts a timed-out attempt and reports the trustees missing from the first incomplete step. */
     void timeOut(CallContext context, Head head) throws ContractRevert {
         Terms terms = tables.termsOf(context, head.poll());
         List<Integer> silent = List.of();
@@ -154,7 +154,7 @@ record CeremonyRules(PollTables tables) {
         tables.enter(context, head.after(chain), Phase.OPEN, terms.closes());
     }
 
-    /** The head, if the sender may act for a trustee in this attempt now. */
+    /** Checks that the sender may currently act for the trustee in this attempt, and returns the head. */
     private Head requireActiveAttempt(CallContext context, String poll, int attempt, int trustee)
             throws ContractRevert {
         Head head = tables.head(context, poll, Phase.CEREMONY);
@@ -188,7 +188,7 @@ record CeremonyRules(PollTables tables) {
         tables.post(context, head, step, new Message(trustee, body, List.of()));
     }
 
-    /** What each trustee has sent for a step; reverts until all have. */
+    /** Returns every trustee's message for a step. Reverts if any is missing. */
     private List<Bytes> ofAll(CallContext context, Head head, Terms terms, Step step) throws ContractRevert {
         List<Bytes> bodies = tables.bodies(context, head, step);
         require(bodies.size() == terms.trustees().size(), new Awaiting(step));

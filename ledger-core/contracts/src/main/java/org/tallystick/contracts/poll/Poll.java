@@ -21,7 +21,7 @@ public final class Poll extends PollRecords {
      */
     public static final String ORGANISER = "organiser";
 
-    /** The role of an office that consents for its own organisation, which is the scope. A governor needs no role for that. */
+    /** The role that lets an office consent for its organisation (the role's scope). Governors do not need it. */
     public static final String TRUSTEE = "trustee";
 
     private final PollTables tables = new PollTables( // the order of the tables is part of the encoding
@@ -88,12 +88,12 @@ public final class Poll extends PollRecords {
         query(Due.class, (due, state) -> tables.due(state, due.now()));
     }
 
-    /** The table {@code heads}, for the proof of a head alone. Other rows are proved by their queries. */
+    /** Returns the {@code heads} table, for proving only a head. Other rows are proved through their queries. */
     public StateMap<PollId, Head> heads() {
         return tables.heads();
     }
 
-    /** The hash by which a head and a {@link Consent} name terms. */
+    /** Returns the hash that identifies the terms in a head and in a {@link Consent}. */
     public Hash hashOf(Terms terms) {
         return tables.hashOf(terms);
     }
@@ -106,7 +106,7 @@ public final class Poll extends PollRecords {
         PollTermsValidator.check(terms, now);
     }
 
-    /** Whether every call of a poll stays within these limits for a transaction, as {@link Propose} demands. */
+    /** Returns whether all of a poll's calls fit within the given transaction limits, as {@link Propose} requires. */
     public static boolean fits(Terms terms, Parameters limits) {
         return new PollCosts(terms).fit(limits);
     }

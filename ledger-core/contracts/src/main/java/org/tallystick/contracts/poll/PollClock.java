@@ -28,7 +28,7 @@ final class PollClock {
                 : deadline.at().plusMillis(state.stoppedFor(now).toMillis() - deadline.stoppedMs());
     }
 
-    /** Reverts once the deadline has passed; else gives the head with its deadline as of this block. */
+    /** Returns the head with its deadline as of this block. Reverts if the deadline has passed. */
     static Head inTime(CallContext context, Head head) throws ContractRevert {
         Instant end = deadline(context, head, context.timestamp());
         require(context.timestamp().isBefore(end), new TooLate(end));

@@ -13,12 +13,12 @@ import org.tallystick.contracts.poll.internal.Election;
 import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Parameters;
 
-/** Upper bounds on what the calls of a poll take, so that no poll opens whose ballots or count the ledger cannot execute. */
+/** Upper bounds on the cost of a poll's calls. Prevents opening a poll whose ballots or tally the ledger could not execute. */
 record PollCosts(Terms terms) {
-    /** For the rows that a call reads and writes, and the few group operations that every call has. */
+    /** Base cost of a call: row reads and writes, plus a few group operations. */
     private static final int UNITS_PER_CALL = 30_000;
 
-    /** For the signatures and the other fields of a transaction. */
+    /** Allowance for a transaction's signatures and other fields. */
     private static final int TRANSACTION_OVERHEAD_BYTES = 2_048;
 
     private static final int UNITS_PER_VOTER_ROW = 60;
@@ -39,12 +39,12 @@ record PollCosts(Terms terms) {
                 + terms.questions().size() * (2L * DECODE_UNITS + 2 * ENCODE_UNITS + 6 * COMPUTED_TERM_UNITS);
     }
 
-    /** For each choice it decodes alpha and factor twice: for their own proof, and for the one over all choices. */
+    /** Decodes each choice's alpha and factor twice: for the per-choice proof and for the combined proof. */
     private long decryptionUnits() {
         return choices() * (4 * DECODE_UNITS + 2 * COMBINE_UNITS + 6 * TERM_UNITS + ENCODE_UNITS + 12 * SCALAR_UNITS);
     }
 
-    /** For each choice it decodes and multiplies a factor of each trustee, and the count. */
+    /** For each choice, decodes and multiplies one factor per trustee, plus the count. */
     private long announcementUnits() {
         long points = terms.threshold() + 1L;
         return choices() * (points * (DECODE_UNITS + TERM_UNITS + 5 * SCALAR_UNITS) + 2 * COMBINE_UNITS + ENCODE_UNITS);
@@ -54,7 +54,7 @@ record PollCosts(Terms terms) {
         return batchSize() * (DECODE_UNITS + UNITS_PER_VOTER_ROW);
     }
 
-    /** The last verification key: it decodes every commitment, and the first of each trustee once more. */
+    /** Cost of the last verification key, which decodes every commitment, and each trustee's first commitment again. */
     private long ceremonyUnits() {
         return (terms.trustees().size() + 1L) * (terms.threshold() + 1) * (DECODE_UNITS + ADD_UNITS + TERM_UNITS);
     }

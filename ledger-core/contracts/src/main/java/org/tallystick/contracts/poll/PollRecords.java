@@ -20,15 +20,15 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** The records of {@link Poll} for organisers, voters and auditors; it inherits them, so write {@code Poll.Cast}. */
+/** The records for organisers, voters and auditors. {@link Poll} inherits them, so refer to them as in {@code Poll.Cast}. */
 public abstract class PollRecords extends TrusteeRecords {
-    /** The minimum turnout that an organiser should be offered. */
+    /** The default minimum turnout to suggest to organisers. */
     public static final int DEFAULT_MIN_TURNOUT = 20;
 
     /** The maximum number of credentials in a poll. */
     public static final int MAX_CREDENTIALS = 100_000;
 
-    /** The credentials in each batch of a list but the last. */
+    /** The number of credentials in every batch except the last. */
     public static final int BATCH_SIZE = 200;
 
     /** The maximum size of a ballot, in bytes. */
@@ -74,7 +74,7 @@ public abstract class PollRecords extends TrusteeRecords {
      */
     public record CredentialList(int size, Hash hash, Hash firstLink) {}
 
-    /** Public credentials of 32 bytes, ascending, and the link of the next batch: all zeros after the last. */
+    /** A batch of 32-byte public credentials in ascending order, with a hash link to the next batch (all zeros in the last). */
     public record Batch(@MaxItems(BATCH_SIZE) List<@MaxBytes(32) Bytes> credentials, Hash next) {
         /** Splits a sorted list into hash-linked batches, each of which commits to all later ones. */
         public static List<Batch> chain(List<Bytes> sorted) {
@@ -90,7 +90,7 @@ public abstract class PollRecords extends TrusteeRecords {
             return batches;
         }
 
-        /** SHA-256 of the credentials, each after its length in two bytes, and then {@link #next}. */
+        /** Returns the SHA-256 of the credentials, each with a two-byte length prefix, followed by {@link #next}. */
         public Hash link() {
             CanonicalWriter out = new CanonicalWriter(BATCH_SIZE * 34 + 32);
             for (Bytes credential : credentials) {
@@ -129,7 +129,7 @@ public abstract class PollRecords extends TrusteeRecords {
             @Published @MaxItems(MAX_TRUSTEES) List<@MaxBytes(64) String> trustees,
             int threshold,
             CredentialList credentials) {
-        /** The questions as the protocol has them. */
+        /** Returns the questions in their protocol representation. */
         public List<Question> protocolQuestions() {
             List<Question> asked = new ArrayList<>();
             for (QuestionTerms question : questions) {
@@ -140,7 +140,7 @@ public abstract class PollRecords extends TrusteeRecords {
             return asked;
         }
 
-        /** The result of each question, with its winners, from a count for each choice in the order of a ballot. */
+        /** Computes each question's result and winners from per-choice counts in ballot order. */
         public List<QuestionResult> resultsOf(List<Integer> counts) {
             return QuestionResults.of(this, counts);
         }
@@ -168,7 +168,7 @@ public abstract class PollRecords extends TrusteeRecords {
             @MaxBytes(MAX_ID) String poll,
             @MaxBytes(MAX_BALLOT) Bytes ballot) implements Call<Integer> {}
 
-    /** Ends the phase, or the attempt at a key, whose {@linkplain Head#deadline deadline} has passed. Any account may send it. */
+    /** Ends a phase or key generation attempt whose {@linkplain Head#deadline deadline} has passed. Any account may send it. */
     public record Close(@MaxBytes(MAX_ID) String poll) implements Call<Void> {}
 
     /** The head of a poll; empty if there is no such poll. */
@@ -180,7 +180,7 @@ public abstract class PollRecords extends TrusteeRecords {
     /** Returns the election; empty until it is finalized. */
     public record ElectionOf(@MaxBytes(MAX_ID) String poll) implements Query<Optional<FixedElection>> {}
 
-    /** Head, terms and election together: one proof has all three rows. */
+    /** Queries the head, terms and election together, so that one proof covers all three rows. */
     public record OverviewOf(@MaxBytes(MAX_ID) String poll) implements Query<Overview> {}
 
     /** The result of {@link OverviewOf}. */
@@ -189,17 +189,17 @@ public abstract class PollRecords extends TrusteeRecords {
     /** Returns the current phase's deadline, extended by all emergency stops up to a time not before the last block's. */
     public record DeadlineOf(@MaxBytes(MAX_ID) String poll, Instant now) implements Query<Instant> {}
 
-    /** The batch of the list with a number, from 1; empty until it is sent. */
+    /** Looks up a credential batch by number (1-based). Empty until it is submitted. */
     public record BatchOf(@MaxBytes(MAX_ID) String poll, int number) implements Query<Optional<Batch>> {}
 
     /** The row of a credential; empty if it is not listed. */
     public record VoterOf(
             @MaxBytes(MAX_ID) String poll, @MaxBytes(32) Bytes credential) implements Query<Optional<Voter>> {}
 
-    /** The ballot with a number, from 1; empty until it is cast. */
+    /** Looks up a ballot by number (1-based). Empty until it is cast. */
     public record BallotOf(@MaxBytes(MAX_ID) String poll, int number) implements Query<Optional<Bytes>> {}
 
-    /** Up to {@link #MAX_PAGE} ballots, in their order, that follow the first {@code after}. */
+    /** Lists up to {@link #MAX_PAGE} ballots in order, skipping the first {@code after}. */
     public record BallotsOf(@MaxBytes(MAX_ID) String poll, int after) implements Query<List<Bytes>> {}
 
     /** Returns the encrypted tally so far, as alpha and beta of each choice; empty until the election is finalized. */
@@ -208,15 +208,15 @@ public abstract class PollRecords extends TrusteeRecords {
     /** Up to {@link #MAX_PAGE} heads in id order, after an id; pass the empty id for the first page. */
     public record AllPolls(@MaxBytes(MAX_ID) String after) implements Query<List<Head>> {}
 
-    /** The same for the polls that are not {@linkplain Phase#isOver over}. */
+    /** Lists a page of heads of the polls that are not {@linkplain Phase#isOver over}. */
     public record Unfinished(@MaxBytes(MAX_ID) String after) implements Query<List<Head>> {}
 
-    /** For a keeper: the polls whose deadline has passed. */
+    /** Lists the polls whose deadline has passed, for a keeper to close. */
     public record Due(Instant now) implements Query<List<Close>> {}
 
     /** The phase of a poll. A poll never returns to an earlier phase. */
     public enum Phase {
-        /** The trustees' organisations are asked to consent. */
+        /** Awaiting consent from the trustees' organisations. */
         PROPOSED,
         /** The trustees generate the key. */
         CEREMONY,
@@ -232,7 +232,7 @@ public abstract class PollRecords extends TrusteeRecords {
         VOID,
         /** Withdrawn before the first ballot. */
         WITHDRAWN,
-        /** It did not open in time, had no key after all attempts, or had no result 30 days after the close. */
+        /** The poll did not open in time, exhausted its key generation attempts, or had no result 30 days after closing. */
         FAILED;
 
         /** Whether the election has yet to be finalized. */
@@ -254,7 +254,7 @@ public abstract class PollRecords extends TrusteeRecords {
      */
     public record Deadline(Instant at, long stoppedMs) {}
 
-    /** The last event of the Belenios record: its height, from 0, and its hash. */
+    /** The zero-based height and hash of the last event in the Belenios record. */
     public record LastEvent(int height, Hash hash) {}
 
     /** A question's blank votes, the votes per option, and the indexes of the winners within its budget, best first. */
@@ -343,7 +343,7 @@ public abstract class PollRecords extends TrusteeRecords {
     public record VoterId(
             @MaxBytes(MAX_ID) String poll, @MaxBytes(32) Bytes credential) {}
 
-    /** A ballot that counts: its number, the SHA-256 of its JSON, and the time of its block. */
+    /** A counted ballot: its number, the SHA-256 of its JSON, and its block time. */
     public record Vote(int number, Hash tracker, Instant at) {}
 
     /** The row of a listed credential. */
@@ -352,15 +352,15 @@ public abstract class PollRecords extends TrusteeRecords {
     /** A poll has entered a phase. */
     public record PhaseEntered(@MaxBytes(MAX_ID) String poll, Phase phase) implements Event {}
 
-    /** What is wrong with terms. */
+    /** Validation errors in a poll's terms. */
     public enum TermsFlaw {
         /** See {@link Terms#poll}. */
         ID,
         /** A text is empty or has a control character. */
         TEXT,
-        /** Options are out of order, missing, or twice in a question. */
+        /** Options are out of order, missing, or duplicated within a question. */
         OPTIONS,
-        /** Not {@code 0 <= min <= max <= options} with {@code max >= 1}. */
+        /** The limits violate {@code 0 <= min <= max <= options} or {@code max >= 1}. */
         LIMITS,
         /** A budget of zero, a cost above the budget, or a cost without a budget. */
         BUDGET,
@@ -370,29 +370,29 @@ public abstract class PollRecords extends TrusteeRecords {
         TURNOUT,
         /** See {@link Terms#trustees} and {@link Terms#threshold}. */
         TRUSTEES,
-        /** A call of the poll would exceed the ledger's limits for a transaction. */
+        /** One of the poll's calls would exceed the ledger's transaction limits. */
         TOO_LARGE
     }
 
-    /** The terms cannot be used. */
+    /** The terms failed validation. */
     public record FlawedTerms(TermsFlaw flaw) implements Reason {}
 
     /** No poll has this id. */
     public record UnknownPoll() implements Reason {}
 
-    /** A poll has or had this id. */
+    /** The poll id has already been used. */
     public record KnownPoll() implements Reason {}
 
     /** The call is not possible in this phase. */
     public record WrongPhase(Phase phase) implements Reason {}
 
-    /** Voting, or the close, is possible only from this time on. */
+    /** Voting or closing is not allowed before this time. */
     public record TooEarly(Instant from) implements Reason {}
 
-    /** The time for this call is over. */
+    /** The deadline for this call has passed. */
     public record TooLate(Instant since) implements Reason {}
 
-    /** This is not the next batch of the list that the terms fix. */
+    /** This is not the next batch of the list that the terms commit to. */
     public record WrongBatch(int listed) implements Reason {}
 
     /** Not all credentials are on the ledger. */
@@ -401,9 +401,9 @@ public abstract class PollRecords extends TrusteeRecords {
     /** The ballot's credential is not on the list. */
     public record NotListed() implements Reason {}
 
-    /** The credential has cast another ballot; the first is final. */
+    /** The credential was already used for a different ballot. The first ballot is final. */
     public record AlreadyUsed() implements Reason {}
 
-    /** A message fails a check of the protocol. */
+    /** A message failed a protocol check. */
     public record Invalid(PollFault fault) implements Reason {}
 }

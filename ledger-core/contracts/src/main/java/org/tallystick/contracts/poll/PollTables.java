@@ -35,19 +35,20 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The state of {@link Poll}. A head's counts say which rows exist, so a missing row is an error and never an empty one.
+ * The state of {@link Poll}. A head's counts determine which rows exist, so a missing row is an error rather than an empty
+ * value.
  *
- * @param heads by a poll's id, like the next two
- * @param terms never change
- * @param elections never change
- * @param voters a row for each listed credential
- * @param ballots by their numbers, from 1
- * @param batches by their numbers, from 1
+ * @param heads the heads by poll id
+ * @param terms the immutable terms by poll id
+ * @param elections the immutable elections by poll id
+ * @param voters one row per listed credential
+ * @param ballots the ballots by number, starting at 1
+ * @param batches the batches by number, starting at 1
  * @param tallies the sum of each poll's ballots
- * @param seats by the numbers of the trustees who have consented
- * @param messages of all attempts
- * @param unfinished the polls that are not over
- * @param mandates how many polls each account has proposed
+ * @param seats the consents by trustee number
+ * @param messages the trustees' messages from all attempts
+ * @param unfinished the polls still in progress
+ * @param mandates the number of polls that each account has proposed
  */
 record PollTables(
         StateMap<PollId, Head> heads,
@@ -65,14 +66,14 @@ record PollTables(
         return heads.get(state, new PollId(poll)).orElseThrow(() -> new ContractRevert(new UnknownPoll()));
     }
 
-    /** The head of a poll that must be in a phase. */
+    /** Returns a poll's head. Reverts unless the poll is in the given phase. */
     Head head(StateReader state, String poll, Phase phase) throws ContractRevert {
         Head head = head(state, poll);
         require(head.phase() == phase, new WrongPhase(head.phase()));
         return head;
     }
 
-    /** The id, once the poll is known to exist. */
+    /** Checks that the poll exists and returns its id. */
     String known(StateReader state, String poll) throws ContractRevert {
         return head(state, poll).poll();
     }
@@ -89,7 +90,7 @@ record PollTables(
         heads.put(context, new PollId(head.poll()), head);
     }
 
-    /** Stores a head in its next phase, which is to last until a time. */
+    /** Moves a poll to its next phase with the given deadline. */
     void enter(CallContext context, Head head, Phase phase, Instant until) {
         put(context, head.in(phase, PollClock.until(context, until)));
         if (phase.isOver()) {
@@ -100,7 +101,7 @@ record PollTables(
         context.emit(new PhaseEntered(head.poll(), phase));
     }
 
-    /** Stores a head in its last phase; the deadline then says when that began. */
+    /** Moves a poll to its final phase. The deadline field then records when that phase started. */
     void finish(CallContext context, Head head, Phase phase) {
         enter(context, head, phase, context.timestamp());
     }
@@ -146,7 +147,7 @@ record PollTables(
         return sent;
     }
 
-    /** What has been sent for a step of the latest attempt, in the order of the trustees. */
+    /** Returns the messages for a step of the latest attempt, in trustee order. */
     List<Bytes> bodies(StateReader state, Head head, Step step) {
         return sent(state, head.poll(), head.attempt(), step).stream()
                 .map(Message::body)

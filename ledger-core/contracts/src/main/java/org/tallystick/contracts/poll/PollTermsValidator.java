@@ -62,14 +62,14 @@ final class PollTermsValidator {
         require(options.stream().allMatch(option -> option.cost().compareTo(budget) <= 0), TermsFlaw.BUDGET);
     }
 
-    /** A minority must not decrypt, and no single trustee must be needed for it. */
+    /** A minority must not be able to decrypt, and decryption must not depend on any single trustee. */
     private static void checkTrustees(List<String> trustees, int threshold) throws ContractRevert {
         require(trustees.size() <= Poll.MAX_TRUSTEES && areDistinct(trustees), TermsFlaw.TRUSTEES);
         require(trustees.stream().allMatch(PollTermsValidator::isOrganisation), TermsFlaw.TRUSTEES);
         require(threshold > trustees.size() / 2 && threshold < trustees.size(), TermsFlaw.TRUSTEES);
     }
 
-    /** A role covers all scopes below its own, so with '/' one office could consent as any number of trustees. */
+    /** A role covers all its sub-scopes, so allowing '/' would let one office consent as any number of trustees. */
     private static boolean isOrganisation(String name) {
         return isText(name) && name.indexOf('/') < 0;
     }

@@ -80,7 +80,7 @@ record ProposalRules(PollTables tables) {
         Numbered seatKey = new Numbered(call.poll(), trustee);
         if (!tables.seats().get(context, seatKey).equals(Optional.of(seat))) {
             context.requireNotOvertaken(
-                    CONSENT, tables.seats().stateKey(seatKey)); // or a replaced service would come back
+                    CONSENT, tables.seats().stateKey(seatKey)); // otherwise a replaced service could be reinstated
             context.noteAct(CONSENT, tables.seats().stateKey(seatKey));
         }
         tables.seats().put(context, seatKey, seat);
@@ -121,7 +121,7 @@ record ProposalRules(PollTables tables) {
         return head;
     }
 
-    /** The parameters as the governors have last decided them. */
+    /** Returns the most recently approved governance parameters. */
     private static Parameters limits(CallContext context) throws ContractRevert {
         GovernanceStatus status = context.query(new GovernanceContract.Status());
         return status.scheduled()
@@ -135,7 +135,7 @@ record ProposalRules(PollTables tables) {
         context.requireApproval();
     }
 
-    /** Checks for the organisation's own governor or office. The governors' common account is neither. */
+    /** Requires the organisation's own governor or office. The governors' joint account does not qualify. */
     private static void requireDecision(CallContext context, String organisation) throws ContractRevert {
         if (context.order().isPresent()) {
             context.requireRole(Poll.TRUSTEE, organisation, Amount.ZERO);

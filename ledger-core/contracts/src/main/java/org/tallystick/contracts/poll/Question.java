@@ -17,7 +17,7 @@ public record Question(String text, List<String> options, int min, int max, bool
         options = List.copyOf(options);
     }
 
-    /** How many counts the question has: one for each option, and one for blank votes if they are allowed. */
+    /** Returns the number of choices: one per option, plus one if blank votes are allowed. */
     public int choices() {
         return options.size() + (blank ? 1 : 0);
     }

@@ -9,11 +9,11 @@ import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
 import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.model.Amount;
 
-/** Turns checked counts into the result of each question. */
+/** Converts verified counts into per-question results. */
 final class QuestionResults {
     private QuestionResults() {}
 
-    /** From a count for each choice, in the order of a ballot. */
+    /** Computes the results from per-choice counts in ballot order. */
     static List<QuestionResult> of(Terms terms, List<Integer> counts) {
         List<QuestionResult> results = new ArrayList<>();
         int next = 0;

@@ -14,8 +14,8 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
- * The records of {@link Poll} that concern trustees; it inherits them, so write {@code Poll.Consent}. Trustees are numbered from
- * 1 in the order of the terms, and so are the attempts at a key.
+ * The records for trustees. {@link Poll} inherits them, so refer to them as in {@code Poll.Consent}. Trustees are numbered from
+ * 1 in the order listed in the terms. Key generation attempts are also numbered from 1.
  */
 public abstract class TrusteeRecords extends RecordContract {
     /** The maximum length of a poll id, in bytes. */
@@ -36,7 +36,7 @@ public abstract class TrusteeRecords extends RecordContract {
     /** The maximum size of an encrypted share, in bytes. */
     public static final int MAX_SHARE = 512;
 
-    private static final int MAX_CHOICES = MAX_OPTIONS + MAX_QUESTIONS; // each question can have a blank
+    private static final int MAX_CHOICES = MAX_OPTIONS + MAX_QUESTIONS; // each question can add a blank choice
     private static final int MAX_KEY_MESSAGE = 512;
     private static final int MAX_DECRYPTION = MAX_CHOICES * 96 + 64;
 
@@ -48,8 +48,8 @@ public abstract class TrusteeRecords extends RecordContract {
      * An organisation agrees to be a trustee under exactly these terms. Sent by its governor, or by an order of its office with the
      * role {@link Poll#TRUSTEE}. Until the election is fixed, another consent replaces the account.
      *
-     * @param poll its id
-     * @param terms the hash that the head has
+     * @param poll the poll id
+     * @param terms the hash of the terms, as stored in the head
      * @param organisation one of the terms' trustees
      * @param service the account of the trustee's service
      */
@@ -66,7 +66,7 @@ public abstract class TrusteeRecords extends RecordContract {
             int trustee,
             @MaxBytes(MAX_KEY_MESSAGE) Bytes certificate) implements Call<Void> {}
 
-    /** Second step, after all certificates: the hash of the commitments that {@link Deal} will show. */
+    /** Second step, after all certificates: the hash of the commitments that {@link Deal} will reveal. */
     public record Commit(@MaxBytes(MAX_ID) String poll, int attempt, int trustee, Hash promise) implements Call<Void> {}
 
     /** Third step, after all hashes: the signed commitments to a polynomial, and an encrypted share for each trustee. */
@@ -95,17 +95,20 @@ public abstract class TrusteeRecords extends RecordContract {
      */
     public record Endorse(@MaxBytes(MAX_ID) String poll, int trustee, Hash credentials) implements Call<Void> {}
 
-    /** A trustee's partial decryption of the closed tally, with the proof that it is right; once. Only its service may send it. */
+    /**
+     * Submits a trustee's partial decryption of the closed tally with a proof of correctness. Allowed once, and only from the
+     * trustee's service.
+     */
     public record Decrypt(
             @MaxBytes(MAX_ID) String poll,
             int trustee,
             @MaxBytes(MAX_DECRYPTION) Bytes decryption) implements Call<Void> {}
 
     /**
-     * States the result. Any account may send it.
+     * Announces the result. Any account may send it.
      *
-     * @param poll its id
-     * @param trustees exactly a threshold, ascending, whose decryptions give the counts
+     * @param poll the poll id
+     * @param trustees the trustees whose decryptions yield the counts: exactly the threshold number, in ascending order
      * @param counts for each question the blank votes, if it allows them, and then the votes of each option
      */
     public record Announce(
@@ -114,13 +117,13 @@ public abstract class TrusteeRecords extends RecordContract {
             @MaxItems(MAX_CHOICES) List<Integer> counts)
             implements Call<Void> {}
 
-    /** The consents that were given, in the order of the trustees. */
+    /** Lists the consents given so far, in trustee order. */
     public record SeatsOf(@MaxBytes(MAX_ID) String poll) implements Query<List<Seat>> {}
 
-    /** What the trustees have sent for one step of an attempt, in their order. The head names the latest attempt. */
+    /** Lists the messages for one step of an attempt, in trustee order. The head identifies the latest attempt. */
     public record MessagesOf(@MaxBytes(MAX_ID) String poll, int attempt, Step step) implements Query<List<Message>> {}
 
-    /** The consent of a trustee's organisation: who decided, and which account acts. */
+    /** The consent of a trustee's organisation, with the approving account and the service account. */
     public record Seat(int trustee, String organisation, AccountId decidedBy, AccountId service) {}
 
     /** The protocol steps of a trustee, in order. */
@@ -160,18 +163,18 @@ public abstract class TrusteeRecords extends RecordContract {
     /** The poll has no such trustee, or the sender does not act for it. */
     public record NotATrustee() implements Reason {}
 
-    /** The hash is not that of the poll's terms, or of the list that they name. */
+    /** The hash does not match the poll's terms or the list that they reference. */
     public record OtherTerms() implements Reason {}
 
-    /** The call is for another attempt than the present one. */
+    /** The call is not for the current attempt. */
     public record OtherAttempt(int attempt) implements Reason {}
 
     /** A message that this call needs is missing. */
     public record Awaiting(Step step) implements Reason {}
 
-    /** The trustee has taken this step before. */
+    /** The trustee has already completed this step. */
     public record AlreadySent(Step step) implements Reason {}
 
-    /** The commitments are not those whose hash the trustee has sent. */
+    /** The commitments do not match the hash that the trustee submitted. */
     public record BrokenPromise() implements Reason {}
 }

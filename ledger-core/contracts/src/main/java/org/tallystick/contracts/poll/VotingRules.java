@@ -42,7 +42,7 @@ import org.tallystick.model.Bytes;
 
 /** Rules from the first ballot to the result. Any account may send these calls, except a decryption. */
 record VotingRules(PollTables tables, CeremonyRules ceremony) {
-    /** Afterwards the poll fails, so that trustees need not keep their seeds for ever. */
+    /** The poll fails after this many days, so that trustees need not retain their seeds indefinitely. */
     private static final int DAYS_TO_COUNT = 30;
 
     int cast(Cast call, CallContext context) throws ContractRevert {
@@ -106,7 +106,7 @@ record VotingRules(PollTables tables, CeremonyRules ceremony) {
         }
     }
 
-    /** All decryptions are kept, and only those of the announcement enter the record. */
+    /** All decryptions are stored, but only those used in the announcement are added to the record. */
     void decrypt(Decrypt call, CallContext context) throws ContractRevert {
         Head head = tables.head(context, call.poll(), Phase.CLOSED);
         ceremony.requireService(context, call.poll(), call.trustee());

@@ -42,7 +42,7 @@ abstract class WorkFixture extends PartiesFixture {
         begin(draft -> {});
     }
 
-    /** Goes on under a new agreement with other terms. */
+    /** Switches to a new agreement with modified terms. */
     void begin(Consumer<DraftTerms> change) throws ContractRevert {
         terms = draft().with(change);
         agreement = agree(terms);

@@ -113,7 +113,7 @@ final class AnchorCommands {
         return lookup.orElseThrow();
     }
 
-    /** The history in a file that has an anchor, or is a signed checkpoint. */
+    /** Reads the history head from a file containing an anchor or a signed checkpoint. */
     static HistoryHead historyIn(Path file) throws IOException {
         Bytes kept = read(file);
         try {

@@ -88,7 +88,7 @@ final class AnchoringCommand implements Remote {
         return isContractActive(node) ? Optional.empty() : Optional.of(CodePackager.of(new Anchors()));
     }
 
-    /** The calls that admit the service's account to the organisation of the node's own, and grant its role. */
+    /** Returns the calls that add the service account to the node account's organisation and grant its role. */
     static List<Call<?>> mandate(RunningNode node) {
         Ledger ledger = node.ledger();
         AnchorService service = serviceOf(node);

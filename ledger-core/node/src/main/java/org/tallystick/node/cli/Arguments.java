@@ -12,9 +12,9 @@ final class Arguments {
     private Arguments() {}
 
     /**
-     * Throws unless the text is what the caller wrote in UTF-8.
+     * Throws unless the text matches the caller's UTF-8 input.
      *
-     * @param what names the text in the message, which does not repeat it: a variable can hold a password
+     * @param what describes the text in the error message; the text itself is omitted because a variable may contain a password
      */
     static void requireIntact(String what, String text) {
         requireIntact(what, text, System.getProperty("sun.jnu.encoding", "UTF-8"));

@@ -50,7 +50,7 @@ final class AtomicFileWriter {
         try {
             return lock.tryLock() != null;
         } catch (OverlappingFileLockException e) {
-            return false; // held in this process
+            return false; // already locked by this process
         }
     }
 

@@ -100,7 +100,7 @@ final class AttachmentArguments {
         if (type instanceof FieldType.Maybe maybe && hasFieldsBelow(path)) {
             rewrite(path, maybe.of());
         } else if (given.containsKey(path)) {
-            return; // as JSON, with attachments that were deposited before
+            return; // given as JSON, with previously deposited attachments
         } else if (personalRecord(type).isPresent()) {
             given.put(path, JsonText.compact(deposit(path, personalRecord(type).get())));
         } else if (type instanceof FieldType.Sequence list
@@ -120,7 +120,7 @@ final class AttachmentArguments {
         return Optional.ofNullable(given.remove(path));
     }
 
-    /** The attachment as JSON. */
+    /** Deposits the record and returns the attachment as JSON. */
     private Object deposit(String path, PersonalRecord record) {
         List<Part> fields = new ArrayList<>();
         for (RecordType.Field field : record.type().fields()) {
@@ -166,7 +166,7 @@ final class AttachmentArguments {
         return object("terms", ofTerms, "root", deposit.root(), "custody", custody);
     }
 
-    /** The fields of a personal record as {@code FIELD=PLACEHOLDER}, each after a space. */
+    /** Formats a personal record's fields as {@code FIELD=PLACEHOLDER}, each preceded by a space. */
     static String usage(String path, PersonalRecord record) {
         StringBuilder usage = new StringBuilder();
         for (RecordType.Field field : record.type().fields()) {

@@ -40,7 +40,7 @@ record CallerFiles(Path workingDirectory, Map<String, String> identities, List<C
      * process.
      */
     Path resolve(String name) {
-        if (name.isEmpty()) { // as from a variable that is not set; it would mean the working directory
+        if (name.isEmpty()) { // e.g. an unset variable; would resolve to the working directory
             throw Exit.USAGE.because("the name of a file or directory is empty");
         } else if (name.equals("-")) { // otherwise a pipe would receive the status message instead of a backup
             throw Exit.USAGE.because(
@@ -56,7 +56,7 @@ record CallerFiles(Path workingDirectory, Map<String, String> identities, List<C
         return file;
     }
 
-    /** Device and inode of the file, or else of the nearest directory above it. */
+    /** Returns the device and inode of the file, falling back to its nearest ancestor directory. */
     private static String identify(Path file) {
         try {
             return file + " "

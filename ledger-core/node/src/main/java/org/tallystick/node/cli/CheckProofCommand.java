@@ -239,7 +239,7 @@ final class CheckProofCommand {
         }
     }
 
-    /** Prints the report on a valid proof, with what the anchors add to it, and the verdict. */
+    /** Prints the report for a valid proof, the anchor findings and the verdict. */
     private int conclude(
             Tallystick program,
             VerificationResult.Verified verified,

@@ -37,7 +37,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code call} and {@code query}, which read their arguments by the contract's schema on the ledger. */
+/** The {@code call} and {@code query} commands, which parse their arguments using the contract's on-chain schema. */
 final class ContractCommands {
     private static final String PARAM_LABEL = "CONTRACT NAME FIELD=VALUE...";
     private static final String HELP =
@@ -115,7 +115,7 @@ final class ContractCommands {
                 operations.stream().map(operation -> usage(schema, operation)).toList());
     }
 
-    /** The values by path. The path of the whole record is empty, so that of a field begins with a dot: {@code .a.b}. */
+    /** Returns the values keyed by path. The root path is empty, so field paths start with a dot: {@code .a.b}. */
     private static Map<String, String> fieldsByPath(List<String> assignments) {
         Map<String, String> given = new TreeMap<>();
         for (String assignment : assignments) {
@@ -133,7 +133,7 @@ final class ContractCommands {
         return path.substring(1);
     }
 
-    /** Builds the value at a path, and removes from {@code given} what it has used. */
+    /** Builds the value at a path and removes the consumed entries from {@code given}. */
     private static Object take(String path, FieldType type, Map<String, String> given) throws MalformedException {
         if (type instanceof FieldType.Maybe maybe) {
             boolean isGiven = given.keySet().stream().anyMatch(key -> key.equals(path) || key.startsWith(path + "."));
@@ -162,7 +162,7 @@ final class ContractCommands {
         return operation.type().name() + usage(schema, "", operation.type());
     }
 
-    /** The fields at and below a path as {@code FIELD=PLACEHOLDER}, each after a space. */
+    /** Formats the fields at and below a path as {@code FIELD=PLACEHOLDER}, each preceded by a space. */
     private static String usage(ContractSchema schema, String path, FieldType type) {
         if (type instanceof RecordType record
                 && schema.personalRecord(record.name()).isPresent()) {
@@ -295,7 +295,7 @@ final class ContractCommands {
             return fee.map(amount -> reply.with("fee", amount)).orElse(reply);
         }
 
-        /** Parses a call; its personal records go to the depositor. */
+        /** Parses a call, passing its personal records to the depositor. */
         private ParsedOperation parseCall(
                 RunningNode node, List<String> callArgs, Function<DepositDraft, Deposit> depositor)
                 throws MalformedException {

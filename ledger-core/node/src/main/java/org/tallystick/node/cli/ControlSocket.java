@@ -65,7 +65,7 @@ final class ControlSocket {
     /** Maximum concurrent commands per ledger. */
     static final int MAX_COMMANDS = 16;
 
-    /** The option that tells the node how much of a command's timeout is used up. */
+    /** The option that tells the node how much of a command's timeout has elapsed. */
     static final String WAITED = "--waited";
 
     /** Maximum across all tenants, including commands waiting for a {@link TenantCommandBulkhead permit}. */
@@ -92,7 +92,7 @@ final class ControlSocket {
         return UnixDomainSocketAddress.of(file);
     }
 
-    /** Replaces an old socket file. Call it only while the store is open, which shows that no other node uses that file. */
+    /** Replaces any stale socket file. Call only while the store is open, which guarantees that no other node uses the file. */
     static ServerSocketChannel listen(NodeSettings settings) throws IOException {
         Path file = address(settings).getPath();
         Files.setPosixFilePermissions(
@@ -154,7 +154,7 @@ final class ControlSocket {
         }
     }
 
-    /** Runs a command on this thread. No heartbeat follows the return. */
+    /** Runs a command on this thread. No heartbeat is sent after this method returns. */
     static int withHeartbeat(SocketChannel client, Duration interval, IntSupplier command) throws InterruptedException {
         CountDownLatch done = new CountDownLatch(1);
         Runnable beat = () -> {

@@ -121,7 +121,7 @@ enum Exit {
             return REJECTED;
         } else if (error instanceof KeyFileException) {
             return isFailingDisk(error.getCause()) ? DAMAGED : KEYS;
-        } else if (error instanceof DeviceException) { // not KEYS, after which a service manager gives up
+        } else if (error instanceof DeviceException) { // not KEYS, which stops a service manager from retrying
             return NOT_READY;
         } else if (error instanceof TransportException) {
             return IN_USE;

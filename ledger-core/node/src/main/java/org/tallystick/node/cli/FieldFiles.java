@@ -52,7 +52,7 @@ final class FieldFiles {
             }
         }
         List<String> fields = lines.stream().filter(line -> !line.isEmpty()).toList();
-        if (fields.isEmpty()) { // as under cron, or after a failed command; the call would lack its optional fields
+        if (fields.isEmpty()) { // e.g. under cron or after a failed command; the call would lack its optional fields
             throw Exit.USAGE.because(
                     source + " has no line FIELD=VALUE; nothing was done. A pipe can be read only once");
         }

@@ -56,7 +56,7 @@ final class GenesisParts {
         return Sha256.hash(Bytes.utf8(JsonText.compact(values))).toHex().substring(0, FINGERPRINT_LENGTH);
     }
 
-    /** The parts, and the id below them. */
+    /** Lists the parts of the genesis, followed by its id. */
     static Reply reply(Genesis genesis) throws MalformedException {
         return reply(genesis, List.of());
     }

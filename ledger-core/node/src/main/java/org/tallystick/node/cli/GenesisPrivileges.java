@@ -18,7 +18,7 @@ import org.tallystick.node.internal.MemberCard;
 final class GenesisPrivileges {
     private GenesisPrivileges() {}
 
-    /** A line for each kind that a genesis has, with its line break. */
+    /** Returns one newline-terminated line per kind of privilege in the genesis. */
     static String of(Genesis genesis) {
         return powers(genesis.validators())
                 + genesis.economy().map(GenesisPrivileges::supply).orElse("")
@@ -29,7 +29,7 @@ final class GenesisPrivileges {
                 + accounts(genesis.accounts());
     }
 
-    /** The line for a first role of a template, with its line break. */
+    /** Returns a newline-terminated line describing an initial role of a template. */
     static String of(LedgerTemplate.Role role) {
         String scope = role.scope()
                 .map(name -> name.isEmpty() ? "everywhere" : "in " + SafeText.quote(name))

@@ -14,9 +14,9 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
 /**
- * How the code of a proposal compares with a voter's own build.
+ * The result of comparing a proposal's code with a voter's own build.
  *
- * @param differences empty only if the proposal releases code, and the voter's jar has all of it
+ * @param differences empty only if the proposal releases code and the voter's jar contains all of it
  */
 record JarComparison(List<String> differences) {
     static JarComparison of(LedgerGovernance governance, Preview preview, List<ContractCode> own) {
@@ -35,7 +35,7 @@ record JarComparison(List<String> differences) {
     }
 
     private static List<String> differences(LedgerGovernance governance, Release release, List<ContractCode> own) {
-        // With several proposals open, the jar was packaged under the settings of each.
+        // If several proposals are open, the jar was packaged with each proposal's settings.
         Optional<Bytes> settings =
                 governance.code(release.code().orElseThrow()).join().map(ContractCode::settings);
         return own.stream()
@@ -64,7 +64,7 @@ record JarComparison(List<String> differences) {
         return differences.isEmpty();
     }
 
-    /** The verdict, and a line for each difference. */
+    /** Returns the verdict and one line per difference. */
     String describe() {
         StringBuilder text =
                 new StringBuilder(isSame() ? "Your jar has the same code." : "Your jar does NOT have the same code:");

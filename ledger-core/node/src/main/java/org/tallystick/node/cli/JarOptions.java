@@ -41,7 +41,7 @@ final class JarOptions {
             description = "A setting of a contract, such as Fee.percent=3. Repeatable.")
     private List<String> assignments = new ArrayList<>();
 
-    /** Checks and packages the contracts of jars. A failure lists the problems of all of them. */
+    /** Validates and packages the contracts in the given jars. On failure, reports the problems in all of them. */
     List<ContractCode> packageAll(List<Path> jars) throws IOException {
         return requireDistinctNames(packageAll(jars, List.of()));
     }
@@ -102,7 +102,7 @@ final class JarOptions {
         return only.isEmpty() || only.stream().anyMatch(name -> ContractJar.isNamed(mainClass, name));
     }
 
-    /** The values of {@code --set} as nested JSON objects, by the simple name of a class. */
+    /** Returns the {@code --set} values as nested JSON objects, keyed by simple class name. */
     private Map<String, Object> settingsByClass() {
         Map<String, Object> byClass = new TreeMap<>();
         for (String assignment : assignments) {
@@ -115,8 +115,8 @@ final class JarOptions {
         return byClass;
     }
 
-    /** Returns false if the path, or one above it, has a value already. */
-    @SuppressWarnings("unchecked") // all maps in the tree have names as keys
+    /** Returns false if the path or one of its ancestors already has a value. */
+    @SuppressWarnings("unchecked") // all maps in the tree have string keys
     private static boolean put(Map<String, Object> object, List<String> path, Object value) {
         if (path.size() == 1) {
             return object.putIfAbsent(path.get(0), value) == null;
@@ -125,7 +125,7 @@ final class JarOptions {
                 && put((Map<String, Object>) inner, path.subList(1, path.size()), value);
     }
 
-    /** A list is typed as JSON; anything else is read from its text by the field's type. */
+    /** Lists are entered as JSON; other values are parsed from text according to the field's type. */
     private static Object jsonOf(String value) {
         try {
             return value.startsWith("[") ? JsonText.valueOf(JsonText.parse(value)) : value;

@@ -16,7 +16,7 @@ final class MandateParts {
         return calls;
     }
 
-    /** The calls of one part, counted from 1. */
+    /** Returns the calls in the given part (1-based). */
     static <T> List<T> part(List<T> calls, int number) {
         if (number < 1 || number > countOf(calls)) {
             throw Exit.USAGE.because("this mandate has the parts 1 to " + countOf(calls));

@@ -183,7 +183,7 @@ final class NetworkSetupCommands {
         }
     }
 
-    /** The default parameters with a zone: a name that this JDK knows, or else a rule. */
+    /** Returns the default parameters with a time zone, given as a name known to this JDK or as a rule. */
     static org.tallystick.model.Parameters withTimeZone(String zone) {
         if (OFFSET_FROM_UTC.matcher(zone).matches()) {
             throw Exit.USAGE.because("--time-zone " + zone + " is ambiguous, since a POSIX TZ rule counts hours to the"
@@ -344,7 +344,7 @@ final class NetworkSetupCommands {
                     || !settings.text(Setting.VALIDATOR_KEY).isEmpty()) {
                 keys.put("voting", settings.validator("any").key());
             }
-            // With --new, a key of the application may still be missing.
+            // With --new, an application key may not exist yet.
             settings.application().filter(unused -> newKeyFile == null).ifPresent(application -> {
                 NodeApplication.Values values = settings.applicationValues().orElseThrow();
                 for (String signer : application.signers()) {

@@ -31,7 +31,7 @@ final class NotaryCommands {
 
     private NotaryCommands() {}
 
-    /** Hashes files, one after another and in constant memory. */
+    /** Hashes files sequentially, in constant memory. */
     static List<NotarizedFile> hash(List<Path> files) throws IOException {
         List<NotarizedFile> hashed = new ArrayList<>();
         for (Path file : files) {
@@ -98,7 +98,7 @@ final class NotaryCommands {
             Optional<AccountId> signer = Optional.of(node.account()).filter(account -> !isUnsigned);
             Optional<NotaryProof> follows = earlierVersion(signer);
             NotaryProof prepared = NotaryProof.prepare(hash(files), signer);
-            create(target, prepared); // the salts are on disk before the root is sent
+            create(target, prepared); // persist the salts before submitting the root
             try {
                 Bytes proof = node.record(prepared.key(), follows.map(NotaryProof::root));
                 AtomicFileWriter.write(

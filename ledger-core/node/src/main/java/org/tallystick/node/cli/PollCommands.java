@@ -35,12 +35,12 @@ import picocli.CommandLine.Parameters;
 
 /** Commands for a poll's organiser. Voting codes are generated in the CLI process, and no node ever reads them. */
 final class PollCommands {
-    /** The bound of a call in a proposal; see {@link org.tallystick.contract.EncodedCall}. */
+    /** The maximum size of a call in a proposal; see {@link org.tallystick.contract.EncodedCall}. */
     private static final int MAX_CALL_BYTES = 3_072;
 
     private PollCommands() {}
 
-    /** The calls with which the governors themselves organise a poll. */
+    /** Returns the calls for a poll organised by the governors themselves. */
     static List<Call<?>> proposal(RunningNode node, Path termsFile, Path listFile) throws IOException {
         requireContract(node);
         Terms terms = PollFiles.readTerms(termsFile, PollFiles.readList(listFile));
@@ -59,9 +59,10 @@ final class PollCommands {
     }
 
     /**
-     * Throws if a proposal would lower the limits below what an unfinished poll needs. A node without the contract cannot tell.
+     * Throws if a proposal would lower the limits below what an unfinished poll needs. A node without the contract cannot check
+     * this.
      *
-     * @param outcome what has not happened then, for the message
+     * @param outcome describes what was not done, for the error message
      */
     static void requireCapacityForPolls(Ledger ledger, Preview preview, String outcome) {
         ContractId contract = new Poll().id();

@@ -27,7 +27,7 @@ import org.tallystick.internal.files.DurableFile;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 
-/** The two public files from which a poll is proposed: its terms, which a person writes, and its list of credentials. */
+/** The two public input files of a poll proposal: the hand-written terms and the credential list. */
 final class PollFiles {
     private static final int MAX_BYTES = 8 << 20;
     private static final Set<String> REQUIRED =

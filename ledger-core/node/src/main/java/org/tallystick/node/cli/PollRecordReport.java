@@ -34,7 +34,7 @@ record PollRecordReport(
         return proof.map(verified -> verified.proof().subject().chainId().toHex());
     }
 
-    /** The accepted recoveries on which the proof rests. */
+    /** Returns the accepted recoveries that the proof depends on. */
     private List<String> recoveryIds() {
         return proof.stream()
                 .flatMap(verified -> verified.recoveries().stream())

@@ -16,7 +16,7 @@ final class PollTermsText {
 
     private PollTermsText() {}
 
-    /** The name of an organiser or a trustee. The contract takes any line, so all but a single word is quoted. */
+    /** Formats an organiser or trustee name. The contract accepts any line of text, so anything but a single word is quoted. */
     static String nameOf(String organisation) {
         return PLAIN_NAME.matcher(organisation).matches() ? organisation : SafeText.quote(organisation);
     }

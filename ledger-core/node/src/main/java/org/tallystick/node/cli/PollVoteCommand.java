@@ -25,7 +25,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Votes through relays, as the voter's page does. Code and choices come from a file, since other users can see a command line. */
+/**
+ * Votes through relays, like the voting web page. Reads the code and choices from a file, since command lines are visible to
+ * other users.
+ */
 @Command(
         name = "poll-vote",
         description = {
@@ -95,7 +98,7 @@ final class PollVoteCommand implements Local {
         }
     }
 
-    /** At least one line. */
+    /** Returns at least one line. */
     private List<String> readBallot() throws IOException {
         try (InputStream in = DurableFile.openFileOrPipe(ballotFile)) {
             byte[] content = in.readNBytes(MAX_BALLOT_BYTES + 1);

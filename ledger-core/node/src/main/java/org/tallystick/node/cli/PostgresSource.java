@@ -18,7 +18,7 @@ final class PostgresSource extends PGSimpleDataSource {
         this.settings = settings;
     }
 
-    /** Checks the settings, and does not connect. */
+    /** Validates the settings without connecting. */
     static PostgresSource of(NodeSettings settings) {
         PostgresSource source = new PostgresSource(settings);
         Logger driver = Logger.getLogger("org.postgresql");

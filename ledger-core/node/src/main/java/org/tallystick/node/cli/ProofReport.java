@@ -266,7 +266,7 @@ final class ProofReport {
         }
     }
 
-    /** Names what the reader has to trust for the proof to hold. */
+    /** Reports the proof's trust assumptions. */
     private void trustAnchor(Proof proof) {
         boolean fromGenesis = trusted.height() == 0
                 && trusted.block().equals(Hash.ZERO)

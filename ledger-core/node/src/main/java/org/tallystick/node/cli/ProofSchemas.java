@@ -42,7 +42,7 @@ final class ProofSchemas {
         return proof.resolveSibling(proof.getFileName() + ".schemas");
     }
 
-    /** Adds the schemas in a proof that has been verified. */
+    /** Adds the schemas from a verified proof. */
     void addProven(Proof proof) {
         for (Claim claim : proof.claims()) {
             if (claim instanceof Claim.Held held && held.space().equals(StateKeys.LEDGER)) {
@@ -62,7 +62,7 @@ final class ProofSchemas {
         try {
             return Optional.of(ContractSchema.parse(json.toUtf8()));
         } catch (MalformedException e) {
-            return Optional.empty(); // of a contract without records, or another value of the ledger
+            return Optional.empty(); // a contract without records, or some other ledger value
         }
     }
 
@@ -70,7 +70,7 @@ final class ProofSchemas {
         return Optional.ofNullable(decoders.get(contract));
     }
 
-    /** The contracts whose calls, events, reasons or state a proof has. */
+    /** Returns the contracts whose calls, events, reasons or state appear in a proof. */
     static List<ContractId> contractsIn(Proof proof) {
         return proof.claims().stream()
                 .flatMap(ProofSchemas::contractsIn)

@@ -11,8 +11,8 @@ import org.tallystick.proof.ErasureReceipts;
 import org.tallystick.proof.VerificationResult;
 
 /**
- * The last line and the exit code for a valid proof. A valid proof can show a failure, or leave the outcome out. No text
- * from the ledger is part of a verdict, and none follows it.
+ * The final output line and exit code for a valid proof. A valid proof can show a failure or omit the outcome. Text from the
+ * ledger never appears in or after the verdict.
  */
 enum ProofVerdict {
     PROVEN(0, "the facts above are proven."),
@@ -62,12 +62,12 @@ enum ProofVerdict {
                 .orElse(NO_RECEIPT);
     }
 
-    /** This verdict if it is a failure already or the condition holds, else the other. */
+    /** Returns this verdict if it is already a failure or the condition holds; otherwise the given one. */
     ProofVerdict provided(boolean condition, ProofVerdict otherwise) {
         return exitCode != 0 || condition ? this : otherwise;
     }
 
-    /** The transaction of an order's step succeeds also when the step reverts. */
+    /** The transaction that runs an order step succeeds even if the step reverts. */
     static boolean hasFailedStep(Receipt receipt) {
         return receipt.events().stream()
                 .anyMatch(event -> event.contract().equals(ApprovalsContract.ID)

@@ -150,7 +150,7 @@ final class ProposeCommand implements Remote {
         return args.equals(List.of("notary")) ? NotaryStepCommand.missingCode(node) : Optional.empty();
     }
 
-    /** Nothing is uploaded, so the releases are reviewed apart from the other calls. */
+    /** Nothing is uploaded, so the releases are reviewed separately from the other calls. */
     private Reply show(RunningNode node, List<EncodedCall> others, ReleasePlan plan) {
         if (others.isEmpty()) {
             return Reply.ok(plan.describeChanged());
@@ -184,7 +184,7 @@ final class ProposeCommand implements Remote {
         return preview;
     }
 
-    /** The calls of one change. A call is encoded by the schema on the ledger, as the node has no classes for it. */
+    /** Returns the calls for one change. Encodes a call using the on-chain schema, since the node lacks its classes. */
     private List<EncodedCall> calls(RunningNode node, List<String> args) throws Exception {
         if (args.get(0).equals("call")) {
             ContractCommands.ParsedOperation call =
@@ -250,21 +250,21 @@ final class ProposeCommand implements Remote {
                 new MembersContract.AdmitAccount(name, account));
     }
 
-    /** The governors see the card's name, so a member must not get a further seat under another one. */
+    /** Governors see the name on the card, so a member must not gain an extra seat under a different name. */
     private static Validator validatorOf(MemberCard card, Ledger ledger) {
         Validator validator = card.validator();
         requireNoOtherOwner("node", named(ownerOf(validator.node(), ledger)), validator.name(), SEAT_OVERRIDE_HINT);
         return validator;
     }
 
-    /** As {@link #validatorOf}, for the seat of a governor. */
+    /** Like {@link #validatorOf}, for a governor seat. */
     private static Governor governorOf(MemberCard card, Ledger ledger) {
         Governor governor = card.governor();
         requireNoOtherOwner("account", named(ownerOf(governor.account(), ledger)), governor.name(), SEAT_OVERRIDE_HINT);
         return governor;
     }
 
-    /** Observers and further governors of the genesis share an organisation without a name, which no seat can bear. */
+    /** Observers and additional genesis governors share an unnamed organisation, which cannot hold a seat. */
     private static Optional<String> named(Optional<String> organisation) {
         return organisation.filter(name -> !name.isEmpty());
     }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes a proof file. The proof of the query {@code ReceiptOf} is the receipt of an erasure. */
+/** Writes a proof file. A proof of the {@code ReceiptOf} query serves as an erasure receipt. */
 @Command(name = "prove", description = "Write a proof of a transaction or a query into a new file.")
 final class ProveCommand implements Remote {
     @Option(names = "--since", paramLabel = "EPOCH", description = "The epoch of the verifier's checkpoint.")

@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows an attachment to an account that may read it, and writes its blobs into files on request. */
+/** Shows an attachment to an authorised account, and optionally writes its blobs to files. */
 @Command(name = "read", description = "Read an attachment; the custodian logs the access.")
 final class ReadCommand implements Remote {
     @CommandLine.Mixin
@@ -67,7 +67,7 @@ final class ReadCommand implements Remote {
                 .with("value", values);
     }
 
-    /** Unlike {@link JsonText#valueOf}, it keeps an absent value absent, also in a list. */
+    /** Unlike {@link JsonText#valueOf}, preserves absent values, including in lists. */
     private static Object plain(JsonNode json) throws MalformedException {
         if (json.value() instanceof List<?> items) {
             List<Object> values = new ArrayList<>();

@@ -59,7 +59,7 @@ final class RecoverCommand implements Remote {
             description = "Also remove a permanently lost governor. Repeatable.")
     private List<String> removedGovernors = new ArrayList<>();
 
-    /** The file with the signatures so far, and this governor's key. */
+    /** The file of signatures collected so far, and this governor's key. */
     static final class Signatures {
         @Parameters(index = "0", paramLabel = "FILE", description = "Collects the signatures.")
         private Path file;
@@ -77,7 +77,7 @@ final class RecoverCommand implements Remote {
             return RecoveryCertificate.decode(Bytes.wrap(Files.readAllBytes(file)));
         }
 
-        /** Signs a statement and writes the signature into the file, which must be new or about the same statement. */
+        /** Signs a recovery statement and adds the signature to the file, which must be new or for the same statement. */
         RecoveryCertificate add(RecoveryStatement statement, NodeSettings settings)
                 throws IOException, MalformedException {
             return AtomicFileWriter.withExclusiveLock(file, () -> readSignAndWrite(statement, settings));
@@ -172,7 +172,7 @@ final class RecoverCommand implements Remote {
                 .sorted(Comparator.comparing(Validator::key))
                 .toList();
         LedgerConfig next = ledger.config().next(staying).with(remainingGovernors(node));
-        // Order and time depend on nothing local, as all governors must sign the same bytes.
+        // The order and timestamp must not depend on local state, since all governors must sign the same bytes.
         long timestamp = head.timestamp().toEpochMilli() + 1;
         RecoveryStatement statement = new RecoveryStatement(head.height(), head.hash(), timestamp, next);
         RecoveryCertificate certificate = given.add(statement, node.settings());

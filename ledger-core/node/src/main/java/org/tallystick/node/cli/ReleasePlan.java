@@ -26,7 +26,7 @@ import org.tallystick.model.SafeText;
  * @param unchanged the code that is skipped because it is already active or approved
  */
 record ReleasePlan(List<ContractCode> changed, List<Preview.CodeReview> reviews, List<ContractCode> unchanged) {
-    /** Compares code with the ledger's, and sends nothing; throws if some of it could not be released. */
+    /** Compares the code with the on-chain code without submitting anything; throws if any of it cannot be released. */
     static ReleasePlan of(RunningNode node, List<ContractCode> packaged) {
         List<ContractCode> changed = new ArrayList<>();
         List<ContractCode> unchanged = new ArrayList<>();
@@ -45,7 +45,7 @@ record ReleasePlan(List<ContractCode> changed, List<Preview.CodeReview> reviews,
                 .anyMatch(Optional.of(code)::equals);
     }
 
-    /** Throws if a review has found problems; the message begins with what was therefore not done. */
+    /** Throws if a review found problems; the message starts with {@code consequence}. */
     static void requireNoProblems(List<Preview.CodeReview> reviews, String consequence) {
         List<String> problems = reviews.stream()
                 .flatMap(review -> review.problems().stream()
@@ -68,14 +68,14 @@ record ReleasePlan(List<ContractCode> changed, List<Preview.CodeReview> reviews,
                 .toList();
     }
 
-    /** Puts the changed code on the ledger, and returns the calls that release it from a height. */
+    /** Uploads the changed code and returns the calls that release it at the given height. */
     List<Release> upload(LedgerGovernance governance, AccountClient governor, long height) {
         return changed.stream()
                 .map(code -> governance.upload(governor, code).join().from(height))
                 .toList();
     }
 
-    /** Each version that would be released, with its difference; every line ends with a line break. */
+    /** Describes each version to be released and its changes, as newline-terminated lines. */
     String describeChanged() {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < changed.size(); i++) {
@@ -87,7 +87,7 @@ record ReleasePlan(List<ContractCode> changed, List<Preview.CodeReview> reviews,
         return text.toString();
     }
 
-    /** Each version that is left out; every line ends with a line break. */
+    /** Describes each skipped version, as newline-terminated lines. */
     String describeUnchanged() {
         return unchanged.stream()
                 .map(code -> "Unchanged, and left out: " + CodeCommands.line(code) + ".\n")

@@ -44,7 +44,7 @@ record RunningHost(NodeHost host, NodeSettings settings, TenantCommandBulkhead b
         return this;
     }
 
-    /** A tenant in any state; throws if the host has none of that name. */
+    /** Returns the named tenant, whatever its state; throws if the host has no such tenant. */
     Tenant tenant(String name) {
         String pod = host.podOf(name)
                 .map(number -> "; that name belongs to the pod " + number)
@@ -53,7 +53,7 @@ record RunningHost(NodeHost host, NodeSettings settings, TenantCommandBulkhead b
                 .orElseThrow(() -> Exit.USAGE.because("this host has no tenant " + name + pod));
     }
 
-    /** Returns whether the condition came true in time. */
+    /** Returns whether the condition was met before the timeout. */
     static boolean await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
         long startNanos = System.nanoTime();
         while (!condition.getAsBoolean()) {

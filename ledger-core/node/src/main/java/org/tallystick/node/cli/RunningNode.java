@@ -44,7 +44,7 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
         @Option(names = "--tip", paramLabel = "PRICE", description = "Priority tip per unit, on a ledger with fees.")
         private long tip;
 
-        /** The client that signs at a node; throws if calls cannot become final there now. */
+        /** Returns the signing client for a node; throws if calls cannot currently be finalised there. */
         AccountClient at(RunningNode node) {
             Health health = node.ledger().health();
             if (!health.isRunning()) {
@@ -60,14 +60,14 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
             }
         }
 
-        /** The account that would sign, also while calls cannot become final. */
+        /** Returns the signing account, even while calls cannot be finalised. */
         AccountId account(RunningNode node) {
             return key == null
                     ? node.settings().client(node.ledger()).id()
                     : AccountCodec.idOf(signer(node).publicKey());
         }
 
-        /** The same options for another command line. */
+        /** Converts these options back to command-line arguments. */
         List<String> toArguments() {
             List<String> words = new ArrayList<>(key == null ? List.of() : List.of("--key", key.toString()));
             if (feeLimit != null) {
@@ -155,7 +155,8 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
         String call = why.call().isPresent() ? "call " + (why.call().getAsInt() + 1) + ": " : "";
         ContractSchema schema = decoder(why.contract().name()).schema();
         String name =
-                schema.label(why.code(), "en").isPresent() ? why.code() + ": " : ""; // else the text begins with it
+                // otherwise the text starts with the code
+                schema.label(why.code(), "en").isPresent() ? why.code() + ": " : "";
         return Exit.REJECTED.because(call + name + schema.describe(why, "en"));
     }
 }

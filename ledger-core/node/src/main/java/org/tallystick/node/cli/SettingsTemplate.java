@@ -33,7 +33,7 @@ final class SettingsTemplate {
                     isOfSigner ? settings.applicationValues().orElseThrow().text(option.key()) : option.preset();
             text.add(entry(option.meaning(), Setting.APPLICATION.key() + "." + option.key(), option.preset(), value));
         }
-        // Last, beside the line that join appends. That line would silently override one that was filled in further up.
+        // Goes last, next to the line that join appends, which would silently override a value set earlier in the file.
         text.add(entry(Setting.PEERS.meaning(), Setting.PEERS.key(), "", ""));
         return text.toString();
     }

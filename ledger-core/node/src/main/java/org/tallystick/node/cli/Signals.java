@@ -7,7 +7,7 @@ import java.lang.invoke.MethodType;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
-/** The signals of a process that runs a node. The JDK's only API for them is in the optional module jdk.unsupported. */
+/** Signal handling for a node process. The JDK's only signal API is in the optional module jdk.unsupported. */
 final class Signals {
     private Signals() {}
 
@@ -15,7 +15,7 @@ final class Signals {
     static void ignoreHangUps() {
         try {
             Object ignore = handlerType().getField("SIG_IGN").get(null);
-            install(List.of("HUP", "USR1"), ignore); // only the launcher can take SIGUSR2 from the JVM
+            install(List.of("HUP", "USR1"), ignore); // only the launcher can stop the JVM from using SIGUSR2
         } catch (ReflectiveOperationException e) {
             LoggerFactory.getLogger(Signals.class).warn("SIGHUP may terminate this node: {}", e.toString());
         }

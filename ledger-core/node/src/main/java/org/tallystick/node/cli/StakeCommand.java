@@ -118,7 +118,7 @@ final class StakeCommand implements Remote {
                 .filter(stake -> stake.operator().equals(operator))
                 .findFirst();
         if (listed.isEmpty()) {
-            return new Unbond(operator, amount); // none, or beyond those that are listed; the contract knows
+            return new Unbond(operator, amount); // none, or not among those listed; the contract decides
         }
         BondedStake bonded = listed.get();
         if (amount.compareTo(bonded.amount()) > 0) {
@@ -151,7 +151,7 @@ final class StakeCommand implements Remote {
 
     private static String nameOnCard(NodeSettings settings) throws IOException {
         Path card = settings.file(MemberCard.FILE);
-        if (!Files.exists(card)) { // as for a tenant
+        if (!Files.exists(card)) { // e.g. for a tenant
             throw Exit.USAGE.because("give your validator's name with --name");
         }
         return MemberCard.read(card).validator().name();

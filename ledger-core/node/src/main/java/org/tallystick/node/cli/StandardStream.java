@@ -17,7 +17,7 @@ final class StandardStream extends OutputStream {
     static final int MAX_QUEUED_BYTES = 1 << 20;
 
     private final OutputStream target;
-    private final Queue<byte[]> queue = new ArrayDeque<>(); // the first is being written
+    private final Queue<byte[]> queue = new ArrayDeque<>(); // the head is being written
     private int queuedBytes;
     private long droppedBytes;
     private boolean detached;
@@ -75,7 +75,8 @@ final class StandardStream extends OutputStream {
             } catch (InterruptedException e) {
                 return;
             } catch (IOException | OutOfMemoryError expected) {
-                // A disk or the heap is full, or the reader has gone. This part is lost; the next may not be.
+                // The disk or heap is full, or the reader has disconnected. This chunk is lost; the next write may
+                // succeed.
             }
         }
     }

@@ -13,7 +13,7 @@ import org.tallystick.api.Projection;
  * of the projection to detect when the store is open. Thread-safe.
  */
 final class StartProgress implements LedgerService {
-    /** The time between two calls of {@link #report()}. */
+    /** The interval between calls to {@link #report()}. */
     static final Duration INTERVAL = Duration.ofSeconds(3);
 
     /** A node may wait days for its peers. After this many identical reports, only one in this many is logged. */

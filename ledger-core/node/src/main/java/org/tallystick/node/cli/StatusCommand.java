@@ -73,7 +73,7 @@ final class StatusCommand implements Remote {
                 - metrics.projection().map(Projection.Lag::blocks).orElse(0L);
     }
 
-    /** A database that is behind needs no attention if it has been seen to advance. */
+    /** A lagging database needs no attention if it is making progress. */
     static Exit verdict(Health health, boolean databaseAdvanced) {
         if (!(health instanceof Health.Running running)) {
             return Exit.NOT_READY;

@@ -28,7 +28,7 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Backup, restore, check and repair of the store. */
+/** Commands to back up, restore, check and repair the store. */
 final class StoreCommands {
     /** The store's directories. The database is last, because its presence marks the store as complete. */
     private static final List<String> PARTS = List.of("votes", "db");
@@ -110,7 +110,7 @@ final class StoreCommands {
 
         /** Restores into a staging directory, so that a bad backup or a signal leaves no partial store. */
         private void restoreAtomically(Path staging, Path store, Genesis genesis) throws IOException {
-            deleteTree(staging); // of a restore that was killed
+            deleteTree(staging); // left over from a killed restore
             OwnerOnlyFile.directory(staging);
             try {
                 LedgerStores.restore(file, RocksDbStorage.at(staging.resolve("store")), genesis);
@@ -120,7 +120,7 @@ final class StoreCommands {
             }
         }
 
-        /** A mount point cannot be replaced, so it gets the parts. */
+        /** A mount point cannot be replaced, so the contents are moved into it. */
         private static void moveInto(Path restored, Path store) throws IOException {
             if (!Files.exists(store)) {
                 FileTrees.rename(restored, store);

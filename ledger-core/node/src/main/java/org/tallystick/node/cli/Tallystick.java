@@ -128,7 +128,7 @@ public final class Tallystick {
     private final List<NodeSettings> opened = new ArrayList<>(); // closed when the command ends
     private final Optional<? extends CommandTarget> running; // present if the command came through the control socket
 
-    /** Takes over the output and the signals of the process. Only {@link #main} sets it: a host keeps its own. */
+    /** Takes over the process's output and signal handling. Set only by {@link #main}: a host application keeps its own. */
     private Consumer<Runnable> becomeNodeProcess = stop -> {};
 
     /** A command that runs in the CLI process. */
@@ -150,7 +150,7 @@ public final class Tallystick {
             return List.of();
         }
 
-        /** The code on the ledger from which the command's jars take their settings. */
+        /** Returns the on-chain code from which the command's jars inherit their settings. */
         default List<Hash> sourcesOfSettings(RunningNode node) {
             return List.of();
         }
@@ -161,7 +161,7 @@ public final class Tallystick {
         }
     }
 
-    /** A command that runs in the process of a host, and concerns no single open ledger. */
+    /** A command that runs in the host process and does not target a single open ledger. */
     interface OnHost {
         Reply run(RunningHost host) throws Exception;
     }
@@ -205,7 +205,7 @@ public final class Tallystick {
         StandardStream out = new StandardStream(new FileOutputStream(FileDescriptor.out));
         StandardStream err = new StandardStream(new FileOutputStream(FileDescriptor.err));
         System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
-        System.setOut(System.err); // what a library or a contract prints is no part of the result
+        System.setOut(System.err); // keep library and contract output out of the result
         Tallystick program = new Tallystick(
                 CallerFiles.in(Path.of("").toAbsolutePath()),
                 System.getenv(),
@@ -225,9 +225,9 @@ public final class Tallystick {
     }
 
     /**
-     * Runs a command in this JVM, as if it were typed in the working directory.
+     * Runs a command in this JVM, relative to the current working directory.
      *
-     * @return its exit code
+     * @return the exit code
      */
     public static int run(Writer out, Writer err, String... args) {
         return new Tallystick(CallerFiles.in(Path.of("").toAbsolutePath()), System.getenv(), out, err, Optional.empty())
@@ -265,7 +265,7 @@ public final class Tallystick {
         return parser;
     }
 
-    /** Runs a command line; turns whatever it throws into a message and an exit code. */
+    /** Runs a command line, mapping any exception to a message and an exit code. */
     private int dispatch(String[] args) {
         try {
             requireIntact(args);
@@ -396,7 +396,7 @@ public final class Tallystick {
         return files.resolve(arg);
     }
 
-    /** In the node's process: the contracts in the jars that the command line names. */
+    /** Returns the contracts in the jars given on the command line. For use in the node's process. */
     List<ContractCode> packagedCode() {
         return files.code();
     }
@@ -429,14 +429,14 @@ public final class Tallystick {
         return failure.exit.ordinal();
     }
 
-    /** The settings of the node, or of the tenant that the command line names. */
+    /** Returns the settings of the node, or of the tenant given on the command line. */
     NodeSettings settings() throws IOException {
         NodeSettings settings = tenant == null ? hostSettings() : hostSettings().ofTenant(tenant);
         opened.add(settings);
         return settings;
     }
 
-    /** Reads the settings from the file in the node's directory; a variable of the environment overrides the file. */
+    /** Reads the settings file in the node's directory; environment variables take precedence. */
     private NodeSettings hostSettings() throws IOException {
         Path home = directory != null
                 ? files.resolve(directory.toString())
@@ -448,7 +448,7 @@ public final class Tallystick {
         return settings;
     }
 
-    /** The settings for a command that writes into the node's directory. Files that root made there would lock the node out. */
+    /** Returns the settings for a command that writes to the node's directory. Root-owned files there would lock the node out. */
     NodeSettings settingsAsOwner() throws IOException {
         return DirectoryOwner.require(settings());
     }
@@ -461,7 +461,7 @@ public final class Tallystick {
         return settingsAsOwner();
     }
 
-    /** The node does not compare its directory with the caller's view: a command may have waited since before it existed. */
+    /** The node does not check its directory against the caller's view: the command may have started before the directory existed. */
     static final class VerbatimPathConverter implements CommandLine.ITypeConverter<Path> {
         @Override
         public Path convert(String name) {

@@ -21,7 +21,7 @@ final class TenantCommandBulkhead {
         this.timeout = timeout;
     }
 
-    /** Runs a command on this thread, or fails without having begun it. */
+    /** Runs a command on this thread, or fails without starting it. */
     <T> T run(String tenant, Callable<T> command) throws Exception {
         acquire(tenant);
         try {

@@ -32,7 +32,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lets a governor read a poll, and consent for its organisation. The consent names this node's account as the trustee's. */
+/**
+ * Lets a governor review a poll and consent on behalf of its organisation, designating this node's account as the trustee
+ * account.
+ */
 @Command(name = "trustee", description = "Show the unfinished polls, read one, or approve it as a trustee.")
 final class TrusteeCommand implements Remote {
     @CommandLine.Mixin
@@ -78,7 +81,7 @@ final class TrusteeCommand implements Remote {
                 .with("warnings", warnings);
     }
 
-    /** The hash is computed here, from the terms that are shown. */
+    /** The hash is computed locally from the displayed terms. */
     private Reply show(RunningNode node, Terms terms) {
         Ledger ledger = node.ledger();
         Head head = ledger.query(new HeadOf(poll)).join().orElseThrow();
@@ -149,7 +152,7 @@ final class TrusteeCommand implements Remote {
         return missing;
     }
 
-    /** The trustees that the first incomplete step of the present attempt waits for. */
+    /** Returns the trustees that have yet to finish the first incomplete step of the current attempt. */
     private static List<String> awaited(Ledger ledger, Head head, Terms terms) {
         for (Step step : List.of(Step.CERTIFICATE, Step.PROMISE, Step.POLYNOMIAL, Step.VERIFICATION_KEY)) {
             List<String> silent = new ArrayList<>(terms.trustees());

@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Verifies the record of a poll offline. It needs no node and no directory, and has exit codes of its own. */
+/** Verifies a poll record offline. Needs no node or directory, and defines its own exit codes. */
 @Command(
         name = "verify-poll",
         description = {
@@ -95,7 +95,7 @@ final class VerifyPollCommand {
         }
     }
 
-    /** The proof comes first: it takes milliseconds, and the record may take minutes. */
+    /** Checks the proof first: it takes milliseconds, whereas the record may take minutes. */
     private int verifyWithProof(Tallystick program) throws IOException {
         LightClient client = CheckProofCommand.lightClient(
                 GenesisFile.load(ledger.genesis), Optional.ofNullable(ledger.checkpoint), ledger.recoveries);

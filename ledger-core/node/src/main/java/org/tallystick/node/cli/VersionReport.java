@@ -57,7 +57,7 @@ record VersionReport(List<Versions.InForce> active, List<PendingRelease> pending
         return new PendingRelease(release, announced, validators.sufficientCount());
     }
 
-    /** Code with a problem is left out, as no consent would make it run. */
+    /** Omits code that has a problem, since it would not run even with consent. */
     static List<Hash> withheldIn(Health health) {
         List<Health.MissingVersion> missing = new ArrayList<>(health.warningsOf(Health.MissingVersion.class));
         if (health instanceof Health.Stalled stalled

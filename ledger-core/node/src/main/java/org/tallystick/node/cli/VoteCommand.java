@@ -32,7 +32,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows the open proposals to a governor, and sends its votes. */
+/** Lists open proposals and submits a governor's votes. */
 @Command(name = "vote", description = "Show the open proposals, or approve one.")
 final class VoteCommand implements Remote {
     private static final String CONSENT_NOTE = """
@@ -53,7 +53,7 @@ final class VoteCommand implements Remote {
             names = "--jar",
             paramLabel = "JAR",
             description = "Compare released code with your build; approve only the same. Repeatable.")
-    private List<String> jars = new ArrayList<>(); // not paths, since the node need not see them
+    private List<String> jars = new ArrayList<>(); // not paths, since the node needs no access to them
 
     @CommandLine.Mixin
     private JarOptions jarOptions;
@@ -71,7 +71,7 @@ final class VoteCommand implements Remote {
         return jarOptions.packageAll(jars.stream().map(caller::file).toList(), onLedger);
     }
 
-    /** The proposed code, and that of the other contracts, which a jar may hold as well. */
+    /** Returns the proposed code and the other contracts' code, which a jar may also contain. */
     @Override
     public List<Hash> sourcesOfSettings(RunningNode node) {
         List<Release> proposed = node.governance().open().stream()
@@ -220,7 +220,7 @@ final class VoteCommand implements Remote {
                 .with("preview", preview);
     }
 
-    /** The validators that released code would stop, and what their operators can type; each line ends with a break. */
+    /** Lists the validators that the release would halt and the commands their operators can run, as newline-terminated lines. */
     private static String consentAdvice(
             RunningNode node, Preview preview, List<AccountId> approvals, Governance governance) {
         List<String> approving = approvals.stream()

@@ -40,7 +40,7 @@ final class WitnessOptions {
         return !authorityFiles.isEmpty() || !ethereumNodes.isEmpty() || !keys.isEmpty();
     }
 
-    /** The verdict on the anchor of a proof as of now; empty without an anchor. */
+    /** Verifies a proof's anchor at the current time; empty if there is no anchor. */
     Optional<AnchorVerdict> verify(Verified proof, Optional<AnchorEvidence> evidence) throws IOException {
         AnchorVerifier verifier = AnchorVerifier.trusting(witnesses()).signedBy(signers());
         return evidence.map(anchor -> verifier.verify(proof, anchor, Instant.now()));

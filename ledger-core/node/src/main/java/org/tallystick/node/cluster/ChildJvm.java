@@ -49,20 +49,20 @@ public final class ChildJvm implements AutoCloseable {
         return new Command(mainClass);
     }
 
-    /** The process, for its id, its exit code and its streams. */
+    /** Returns the underlying process, for access to its id, exit code and streams. */
     public Process process() {
         return process;
     }
 
-    /** Whether the child still runs. */
+    /** Returns whether the child is still running. */
     public boolean isAlive() {
         return process.isAlive();
     }
 
     /**
-     * Writes a line to the child's standard input, and blocks until the child has written a line to its standard output.
+     * Writes a line to the child's standard input and blocks until it writes a line to its standard output.
      *
-     * @throws IOException if the child ends before it has answered
+     * @throws IOException if the child exits before responding
      */
     public synchronized String ask(String line) throws IOException {
         BufferedWriter input = process.outputWriter(StandardCharsets.UTF_8);
@@ -75,7 +75,7 @@ public final class ChildJvm implements AutoCloseable {
         return response;
     }
 
-    /** The last line of the error log that is not a frame of a stack trace; empty without {@link Command#errorsTo}. */
+    /** Returns the last error log line that is not a stack frame; empty unless {@link Command#errorsTo} was set. */
     public String lastError() {
         if (errorLog.isEmpty()) {
             return "";
@@ -107,7 +107,7 @@ public final class ChildJvm implements AutoCloseable {
         return ended;
     }
 
-    /** Returns whether the input could be closed, which fails if the child has ended with input left to write. */
+    /** Returns whether the input was closed. Closing fails if the child exited with input still unwritten. */
     boolean closeInput() {
         try {
             process.getOutputStream().close();
@@ -122,13 +122,13 @@ public final class ChildJvm implements AutoCloseable {
      * listener must not call this method.
      */
     public void kill() {
-        process.toHandle().destroyForcibly(); // the method of Process would discard the output that is not yet read
+        process.toHandle().destroyForcibly(); // Process.destroyForcibly would discard unread output
         process.onExit().join();
         outputRead.join();
         process.destroyForcibly(); // closes the pipes
     }
 
-    /** The same as {@link #kill()}. */
+    /** Equivalent to {@link #kill()}. */
     @Override
     public void close() {
         kill();
@@ -170,24 +170,24 @@ public final class ChildJvm implements AutoCloseable {
             this.mainClass = mainClass;
         }
 
-        /** Starts the child with another Java installation than that of this JVM. */
+        /** Sets the child's Java installation, instead of this JVM's. */
         public Command javaHome(Path directory) {
             javaHome = directory;
             return this;
         }
 
-        /** Adds options of the JVM, such as {@code -Xmx256m}. A garbage collector replaces that of the environment. */
+        /** Adds JVM options, such as {@code -Xmx256m}. A garbage collector option overrides one set in the environment. */
         public Command jvmOptions(String... options) {
             return jvmOptions(List.of(options));
         }
 
-        /** Adds a list of options of the JVM. */
+        /** Adds a list of JVM options. */
         public Command jvmOptions(List<String> options) {
             jvmOptions.addAll(options);
             return this;
         }
 
-        /** Adds arguments for {@code main}, each as its {@code toString()}. Other users of the machine can read them. */
+        /** Adds arguments for {@code main}, converted with {@code toString()}. They are visible to other users of the machine. */
         public Command arguments(Object... values) {
             Stream.of(values).map(Object::toString).forEach(arguments::add);
             return this;
@@ -199,7 +199,7 @@ public final class ChildJvm implements AutoCloseable {
             return this;
         }
 
-        /** Appends the child's standard error to a file. Without this call it goes to the standard error of this process. */
+        /** Appends the child's standard error to a file. By default it goes to this process's standard error. */
         public Command errorsTo(Path log) {
             errorLog = Optional.of(log.toAbsolutePath());
             return this;
@@ -212,8 +212,8 @@ public final class ChildJvm implements AutoCloseable {
         }
 
         /**
-         * Declares that the program exits when its standard input ends, which happens when the parent is gone. The child then
-         * has no thread that watches its parent, and can close its files in good order.
+         * Declares that the program exits at EOF on standard input, which occurs when the parent terminates. The child then
+         * runs without a parent watchdog thread and can close its files cleanly.
          */
         public Command exitsOnEndOfInput() {
             watchesParent = false;
@@ -221,7 +221,7 @@ public final class ChildJvm implements AutoCloseable {
         }
 
         /**
-         * Starts a child, and does not wait for its {@code main}.
+         * Starts the child without waiting for its {@code main}.
          *
          * @throws UncheckedIOException if the process cannot be started, or the error log cannot be written
          */
@@ -232,7 +232,7 @@ public final class ChildJvm implements AutoCloseable {
         ChildJvm start(List<String> firstArguments) {
             ProcessBuilder builder = new ProcessBuilder(commandLine(firstArguments));
             builder.environment().putAll(environment);
-            if (jvmOptions.stream().anyMatch(COLLECTOR.asMatchPredicate())) { // Java does not start with two
+            if (jvmOptions.stream().anyMatch(COLLECTOR.asMatchPredicate())) { // the JVM rejects two collectors
                 for (String variable : OPTION_VARIABLES) {
                     builder.environment()
                             .computeIfPresent(

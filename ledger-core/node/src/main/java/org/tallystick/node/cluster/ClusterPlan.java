@@ -34,7 +34,7 @@ final class ClusterPlan {
     ConsensusEngine engine = new BftEngine();
     final List<Consumer<Genesis.Builder>> genesisChanges = new ArrayList<>();
 
-    /** Writes the files of a new cluster, or reserves the ports of the cluster that the directory has. */
+    /** Writes the files for a new cluster, or reserves the ports of the existing cluster in the directory. */
     void createOrResume(Path directory, PortReservations ports) throws IOException {
         if (ClusterFile.existsIn(directory)) {
             resume(directory, ports);

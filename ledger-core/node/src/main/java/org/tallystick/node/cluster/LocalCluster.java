@@ -115,12 +115,12 @@ public final class LocalCluster implements AutoCloseable {
             }
             return this;
         } catch (RuntimeException e) {
-            close(); // the caller's try-with-resources has not got the cluster yet
+            close(); // the caller's try-with-resources does not own the cluster yet
             throw e;
         }
     }
 
-    /** Starts a node in this JVM; a node that runs is stopped first. Throws what {@link LedgerBuilder#open()} throws. */
+    /** Starts a node in this JVM, stopping it first if it is running. Propagates exceptions from {@link LedgerBuilder#open()}. */
     public Ledger start(int index) {
         return start(index, UnaryOperator.identity());
     }
@@ -192,7 +192,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * A node that runs in this JVM.
+     * Returns a node running in this JVM.
      *
      * @throws IllegalStateException if it is stopped or spawned
      */
@@ -200,7 +200,7 @@ public final class LocalCluster implements AutoCloseable {
         return started.ledger(index);
     }
 
-    /** The nodes that run in this JVM, in the order of their indexes. */
+    /** Returns the nodes running in this JVM, in index order. */
     public List<Ledger> nodes() {
         return started.ledgers();
     }
@@ -223,7 +223,7 @@ public final class LocalCluster implements AutoCloseable {
                 .orElseThrow(() -> new IllegalStateException("a decision needs a node in this JVM; " + this));
     }
 
-    /** The same as {@link #decide}, through a given node. */
+    /** Like {@link #decide}, but submits through the given node. */
     public void decideThrough(Ledger node, Call<?>... calls) {
         decisions().decide(node, calls);
     }
@@ -236,7 +236,7 @@ public final class LocalCluster implements AutoCloseable {
         return releaseThrough(firstNode(), contract);
     }
 
-    /** The same as {@link #release}, through a given node. */
+    /** Like {@link #release}, but submits through the given node. */
     public ContractCode releaseThrough(Ledger node, Contract<?> contract) {
         return decisions().release(node, contract);
     }
@@ -259,19 +259,19 @@ public final class LocalCluster implements AutoCloseable {
         started.await("height " + height, indexes, all -> all.stream().allMatch(node -> node.height() >= height));
     }
 
-    /** Blocks until nodes are synchronized and see a quorum; otherwise as {@link #awaitHeight}. */
+    /** Blocks until the nodes are in sync and see a quorum; otherwise behaves like {@link #awaitHeight}. */
     public void awaitRunning(int... indexes) {
         started.await("the nodes to run", indexes, all -> all.stream().allMatch(NodeProgress::running));
     }
 
-    /** Blocks until nodes have the same last block, and so the same state; otherwise as {@link #awaitHeight}. */
+    /** Blocks until the nodes have the same head block, and thus the same state; otherwise behaves like {@link #awaitHeight}. */
     public void awaitSameHead(int... indexes) {
         started.await("the same last block", indexes, NodeProgress::haveTheSameHead);
     }
 
     /**
-     * A new builder with all parts of a node, for a node that the caller opens and closes itself. If the genesis lists the
-     * contract {@code attachments}, the node keeps them in the subdirectory {@code attachments}.
+     * Returns a new, fully configured builder for a node that the caller opens and closes itself. If the genesis lists the
+     * {@code attachments} contract, the node stores attachments in the {@code attachments} subdirectory.
      */
     public LedgerBuilder builder(int index) {
         List<InetSocketAddress> peers = IntStream.range(0, size())
@@ -294,42 +294,45 @@ public final class LocalCluster implements AutoCloseable {
         return builder;
     }
 
-    /** The genesis, which is also in the file {@code genesis.json} of the cluster's directory. */
+    /** Returns the genesis, which is also stored as {@code genesis.json} in the cluster's directory. */
     public Genesis genesis() {
         return genesis;
     }
 
-    /** The number of nodes, whether they run or not. */
+    /** Returns the number of nodes, running or not. */
     public int size() {
         return file.names().size();
     }
 
-    /** The name of a node, which is also that of its directory and, for a validator, of its organisation. */
+    /** Returns a node's name, which is also its directory name and, for a validator, its organisation name. */
     public String name(int index) {
         return file.names().get(index);
     }
 
-    /** The directory with the files of a node. It does not exist before the node's first start. */
+    /** Returns a node's data directory, which does not exist until the node first starts. */
     public Path directory(int index) {
         return directory.resolve(name(index));
     }
 
-    /** The store of a node, in the subdirectory {@code store}; for {@link org.tallystick.api.LedgerStores} while it is stopped. */
+    /**
+     * Returns a node's store, in the {@code store} subdirectory, for use with {@link org.tallystick.api.LedgerStores} while the
+     * node is stopped.
+     */
     public RocksDbStorage storage(int index) {
         return RocksDbStorage.at(directory(index).resolve("store"));
     }
 
-    /** The vault with the root key of a node's attachments, in the file {@code vault}. */
+    /** Returns the vault holding a node's attachment root key, stored in the file {@code vault}. */
     public KeyVault vault(int index) {
         return FileKeyVault.at(directory(index).resolve("vault"), file.keys().vaultPassphrase(index));
     }
 
-    /** Where a node listens for its peers. */
+    /** Returns a node's peer-to-peer listen address. */
     public InetSocketAddress address(int index) {
         return PortReservations.addressOf(file.ports().get(index));
     }
 
-    /** Reserves a further port of 127.0.0.1 until the cluster is closed, such as for a gateway. */
+    /** Reserves an additional port on 127.0.0.1, for example for a gateway, until the cluster is closed. */
     public int reservePort() {
         return ports.reserve();
     }
@@ -344,13 +347,13 @@ public final class LocalCluster implements AutoCloseable {
         return file.keys().identity(Objects.checkIndex(index, size()));
     }
 
-    /** The entry that makes a node a validator, in the genesis or in a proposal. */
+    /** Returns a node's validator entry, for use in the genesis or a proposal. */
     public Validator validator(int index) {
         return identity(index).validator(name(index));
     }
 
     /**
-     * Writes the keys of a node into a new file for {@link Identity#openOrCreate}, for an application that opens its own node.
+     * Exports a node's keys to a new file, so that an application can open its own node using {@link Identity#openOrCreate}.
      *
      * @throws org.tallystick.crypto.KeyFileException if the file exists or cannot be written
      */
@@ -366,13 +369,13 @@ public final class LocalCluster implements AutoCloseable {
                 passphrase);
     }
 
-    /** The key of a governor's account. Governors have indexes from 0. */
+    /** Returns a governor's account key. Governor indexes start at 0. */
     public PrivateKey governorKey(int governor) {
         return file.keys()
                 .governor(Objects.checkIndex(governor, file.governors().size()));
     }
 
-    /** The key with which a governor signs recoveries. */
+    /** Returns a governor's key for signing recoveries. */
     public PrivateKey recoveryKey(int governor) {
         return file.keys()
                 .recovery(Objects.checkIndex(governor, file.governors().size()));
@@ -446,18 +449,18 @@ public final class LocalCluster implements AutoCloseable {
             return this;
         }
 
-        /** Puts a contract's code into the genesis of a new cluster, and gives all nodes its typed client. */
+        /** Adds a contract's code to a new cluster's genesis and registers its typed client on all nodes. */
         public Builder contract(Contract<?> contract) {
             contracts.add(contract);
             return genesis(genesis -> genesis.contract(contract.ref()));
         }
 
-        /** Lists the first version of built-in contracts in the genesis, such as {@code TokenContract.ID}. */
+        /** Adds version 1 of the given built-in contracts, such as {@code TokenContract.ID}, to the genesis. */
         public Builder builtInContracts(ContractId... ids) {
             return genesis(genesis -> List.of(ids).forEach(id -> genesis.contract(id, 1)));
         }
 
-        /** Adds any change of the genesis, such as {@code Genesis.Builder::closedNetwork}. Changes apply in their order. */
+        /** Adds a genesis customiser, such as {@code Genesis.Builder::closedNetwork}. Customisers apply in the order added. */
         public Builder genesis(Consumer<Genesis.Builder> change) {
             plan.genesisChanges.add(change);
             return this;

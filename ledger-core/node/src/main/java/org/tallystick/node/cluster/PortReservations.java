@@ -40,7 +40,7 @@ final class PortReservations implements AutoCloseable {
         throw new UncheckedIOException(new IOException("no port from " + FIRST_PORT + " to " + LAST_PORT + " is free"));
     }
 
-    /** Reserves the given port if it is free, and any other if it is not. */
+    /** Reserves the preferred port if it is free, otherwise any free port. */
     int reserve(int preferred) {
         return tryReserve(preferred) ? preferred : reserve();
     }

@@ -9,13 +9,13 @@ import java.util.concurrent.locks.LockSupport;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 
-/** The program behind {@link LocalCluster#spawn(int)}: runs one node, and prints its progress until its standard input ends. */
+/** The main class for {@link LocalCluster#spawn(int)}: runs one node and prints its progress until EOF on standard input. */
 final class SpawnedNodeMain {
     private static final Duration REPORT_INTERVAL = Duration.ofMillis(20);
 
     private SpawnedNodeMain() {}
 
-    /** The command for a node, in a JVM that is small and starts quickly. */
+    /** Returns the command that runs a node in a small, fast-starting JVM. */
     static ChildJvm.Command command(Path nodeDirectory) throws IOException {
         // Native libraries are unpacked into the temporary directory, and a killed process leaves them there.
         Path temporary = Files.createDirectories(nodeDirectory.resolve("tmp"));
@@ -25,7 +25,7 @@ final class SpawnedNodeMain {
                 .errorsTo(nodeDirectory.resolve("node.log"));
     }
 
-    /** The arguments are the cluster's directory and the node's index. The code of its contracts is on the ledger. */
+    /** Takes the cluster directory and the node index as arguments. Contract code is loaded from the ledger. */
     public static void main(String[] arguments) throws IOException {
         LedgerBuilder builder = LocalCluster.attach(Path.of(arguments[0])).builder(Integer.parseInt(arguments[1]));
         try (Ledger ledger = builder.open()) {

@@ -21,7 +21,7 @@ sealed interface StartedNode {
     /** Stops the node gracefully and blocks until it has stopped. */
     void stop();
 
-    /** Stops the node as abruptly as is possible, and blocks until it is gone. */
+    /** Stops the node as abruptly as possible and blocks until it has terminated. */
     void kill();
 
     /** A node in this JVM. */

@@ -26,7 +26,7 @@ final class StartedNodes {
         this.timeout = timeout;
     }
 
-    /** Kills the node and throws if the cluster has been closed, as another thread can do while the node starts. */
+    /** Kills the node and throws if the cluster is closed, which another thread may do during node startup. */
     synchronized void add(int index, StartedNode node) {
         if (closed) {
             node.kill();

@@ -1,2 +1,2 @@
-/** Several nodes on one machine, for tests, demonstrations and measurements: start with {@link LocalCluster}. */
+/** Runs several nodes on one machine for tests, demos and benchmarks. Start with {@link LocalCluster}. */
 package org.tallystick.node.cluster;

@@ -10,7 +10,7 @@ import org.tallystick.spi.consensus.ConsensusEngine;
 public final class BuiltInEngines {
     private BuiltInEngines() {}
 
-    /** The engine that a genesis names; empty for an engine of an application. */
+    /** Looks up an engine by its name in the genesis; empty for a custom engine. */
     public static Optional<ConsensusEngine> named(String name) {
         return switch (name) {
             case BftEngine.NAME -> Optional.of(new BftEngine());

@@ -42,10 +42,10 @@ public final class DirectoryUsage {
     private final Path votes;
     private final Path attachments;
     private final LongSupplier nanoTime;
-    private Sizes sizes; // guarded by this, as what follows; null before the first measurement
+    private Sizes sizes; // guarded by this, as are the fields below; null until first measured
     private long validUntil;
 
-    /** For a directory, and those of the store and the attachments in it. */
+    /** Measures a directory and its store and attachment subdirectories. */
     public DirectoryUsage(Path directory, Path store, Path attachments, LongSupplier nanoTime) {
         this.directory = directory;
         this.database = store.resolve("db");
@@ -54,7 +54,7 @@ public final class DirectoryUsage {
         this.nanoTime = nanoTime;
     }
 
-    /** The last measurement, or a new one if that is too old. */
+    /** Returns the cached measurement, refreshing it if stale. */
     public synchronized Sizes now() {
         long startNanos = nanoTime.getAsLong();
         if (sizes == null || startNanos - validUntil >= 0) {
@@ -68,7 +68,7 @@ public final class DirectoryUsage {
         return sizes;
     }
 
-    /** Follows no link below the root. Files that vanish meanwhile, or cannot be looked at, do not count. */
+    /** Does not follow links below the root. Skips files that are inaccessible or deleted during the scan. */
     private static long sizeOf(Path root, Set<Path> excluded) {
         long[] sum = new long[1];
         try {

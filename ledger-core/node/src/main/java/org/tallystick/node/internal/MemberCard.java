@@ -23,10 +23,10 @@ import org.tallystick.model.Validator;
 
 /** An organisation's public keys, which it sends to the other members to create or join a network. */
 public record MemberCard(Validator validator, Governor governor) {
-    /** The name of the card in a node's directory. */
+    /** The card's file name in a node's directory. */
     public static final String FILE = "card.json";
 
-    /** Reads a card; throws {@link LedgerException} if the file is none. */
+    /** Reads a card; throws {@link LedgerException} if the file is not a valid card. */
     public static MemberCard read(Path file) throws IOException {
         try {
             return parse(JsonText.parse(Files.readAllBytes(file)));
@@ -35,7 +35,7 @@ public record MemberCard(Validator validator, Governor governor) {
         }
     }
 
-    /** Reads the object of {@link #json()}. */
+    /** Parses the object produced by {@link #json()}. */
     public static MemberCard parse(JsonNode card) throws MalformedException {
         Map<String, JsonNode> fields = card.object(Set.of("name", "key", "node", "account", "recovery_key"));
         String name = fields.get("name").text();
@@ -50,7 +50,7 @@ public record MemberCard(Validator validator, Governor governor) {
                         PublicKey.parse(fields.get("recovery_key").text()))));
     }
 
-    /** An account of this card that a genesis lets others use: the governor's, or that of the node key or the voting key. */
+    /** Finds an account on this card (governor, node key or voting key) that the genesis lets others use. */
     public Optional<AccountId> accountSharedBy(Genesis genesis) {
         List<AccountId> own = List.of(
                 governor.account(),
@@ -69,7 +69,7 @@ public record MemberCard(Validator validator, Governor governor) {
                 || !account.record().keys().stream().map(AccountCodec::idOf).allMatch(account.id()::equals);
     }
 
-    /** The card as an object of JSON. */
+    /** Returns the card as a JSON object. */
     public Map<String, Object> json() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("name", validator.name());

@@ -30,7 +30,7 @@ public final class ReadinessAnnouncer {
         this.settings = settings;
     }
 
-    /** Call it every few seconds, from one thread. It neither waits for the ledger nor throws. */
+    /** Call every few seconds from a single thread. Never blocks on the ledger or throws. */
     public void check() {
         try {
             if (inFlight.isDone()
@@ -55,7 +55,7 @@ public final class ReadinessAnnouncer {
     }
 
     private CompletableFuture<Void> announce(Readiness ready) {
-        next = ledger.now().plus(RETRY_INTERVAL); // stays if the call fails
+        next = ledger.now().plus(RETRY_INTERVAL); // applies if the call fails
         return settings.client(ledger).call(new GovernanceContract.Ready(ready)).thenAccept(result -> {
             result.resultOrThrow();
             next = ledger.now().plus(RENEWAL_INTERVAL);

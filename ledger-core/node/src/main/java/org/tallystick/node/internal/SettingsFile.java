@@ -25,7 +25,7 @@ import org.tallystick.node.internal.tenant.FileTrees;
  * @param ofApplication by their names after {@code application.}
  */
 public record SettingsFile(Map<Setting, String> own, Map<String, String> ofApplication) {
-    /** The file's name in a directory. */
+    /** The name of the settings file. */
     public static final String NAME = "tallystick.properties";
 
     private static final String APPLICATION_KEYS = "application.";
@@ -37,7 +37,7 @@ public record SettingsFile(Map<Setting, String> own, Map<String, String> ofAppli
         ofApplication = Map.copyOf(ofApplication);
     }
 
-    /** Sorts values by their keys; a variable of the environment overrides them. Throws for an unknown key. */
+    /** Groups values by key; environment variables take precedence. Throws on an unknown key. */
     public static SettingsFile of(Map<String, String> values, Map<String, String> environment) {
         SortedMap<String, String> rest = new TreeMap<>(values);
         Map<Setting, String> own = new EnumMap<>(Setting.class);
@@ -63,14 +63,14 @@ public record SettingsFile(Map<Setting, String> own, Map<String, String> ofAppli
         return new SettingsFile(own, ofApplication);
     }
 
-    /** The same with one more value. */
+    /** Returns a copy with the given value set. */
     public SettingsFile with(Setting setting, String value) {
         Map<Setting, String> changed = new HashMap<>(own);
         changed.put(setting, value);
         return new SettingsFile(changed, ofApplication);
     }
 
-    /** The keys and values of the file in a directory; none if there is no file. */
+    /** Reads the settings file in a directory; empty if the file does not exist. */
     public static SortedMap<String, String> read(Path directory) throws IOException {
         Path file = directory.resolve(NAME);
         Properties properties = new Properties();

@@ -1,2 +1,2 @@
-/** Helpers that the packages of this module share. Not part of the API. */
+/** Utilities shared by this module's packages. Not part of the API. */
 package org.tallystick.node.internal;

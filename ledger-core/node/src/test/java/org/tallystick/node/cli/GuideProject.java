@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** An author's folder, with the sources and the edits that the guides show. The JDK's tools stand in for Maven. */
+/** A contract author's project, with the sources and edits shown in the guides. Uses JDK tools instead of Maven. */
 final class GuideProject {
     private static final String PACKAGE = "org/tallystick/examples/quickstart/";
     private static final Pattern SOURCE =

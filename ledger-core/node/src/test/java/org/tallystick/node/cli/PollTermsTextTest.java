@@ -60,7 +60,7 @@ class PollTermsTextTest {
                 .doesNotContain("\nMinimum turnout: 500");
     }
 
-    /** The contract accepts spaces. A terminal wraps them, so that what follows begins a line. */
+    /** The contract accepts spaces, which can make a terminal wrap so that the following text starts a new line. */
     @Test
     void noPaddingPaintsAnOptionOrATerm() {
         String padded = "Yes" + " ".repeat(74) + "2) No";

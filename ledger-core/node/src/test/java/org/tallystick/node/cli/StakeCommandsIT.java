@@ -49,7 +49,7 @@ class StakeCommandsIT extends Terminal {
         untilDone("breda", "stake claim breda");
     }
 
-    /** Around the beginning of an epoch a node may say for a moment that calls cannot become final, and send nothing. */
+    /** Near an epoch boundary, a node may briefly report that calls cannot be finalised, and submit nothing. */
     private void untilDone(String node, String command) {
         until(node, command, "Final in block");
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ChildJvmTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** Answers each line with its argument, a variable, a property and that line. Throws at the line "fail". */
+    /** Echoes each line, preceded by its argument, an environment variable and a property. Throws on the line "fail". */
     static final class EchoProgram {
         public static void main(String[] arguments) throws IOException {
             BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

@@ -22,7 +22,7 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.node.Notebook;
 
-/** Founding, and clusters of one node. {@link LocalClusterIT} runs several nodes and processes. */
+/** Tests network creation and single-node clusters. {@link LocalClusterIT} covers multiple nodes and processes. */
 @Timeout(300)
 class LocalClusterTest {
     @TempDir

@@ -10,10 +10,10 @@ interface Cryptoki {
     long CKO_PUBLIC_KEY = 2;
     long CKO_PRIVATE_KEY = 3;
 
-    /** Whether this call has initialised the library; false if another part of the process had. */
+    /** Returns true if this call initialised the library, or false if other code in the process already had. */
     boolean initialize();
 
-    /** {@code C_Finalize}: ends all sessions of the whole process. */
+    /** {@code C_Finalize}: closes all sessions in the process. */
     void finish();
 
     /** The tokens that are present and initialised. */
@@ -23,10 +23,10 @@ interface Cryptoki {
 
     void closeSession(long session);
 
-    /** Logs the whole process in as the token's user, unless it is already. */
+    /** Logs the whole process in as the token's user, unless already logged in. */
     void login(long session, byte[] pin);
 
-    /** The handles of at most two keys on Edwards curves; they are valid for this session only. */
+    /** Returns up to two Edwards-curve key handles, valid only in this session. */
     List<Long> findKeys(long session, long objectClass, Optional<Bytes> label, Optional<Bytes> id);
 
     /** {@code CKA_EC_POINT} of a public key. */
@@ -40,12 +40,12 @@ interface Cryptoki {
     /**
      * A token in a slot.
      *
-     * @param attributes by the names in {@link Pkcs11Uri#TOKEN_ATTRIBUTES}
-     * @param isNearlyLocked whether one more wrong PIN locks it
+     * @param attributes keyed by the names in {@link Pkcs11Uri#TOKEN_ATTRIBUTES}
+     * @param isNearlyLocked whether one more incorrect PIN would lock the token
      */
     record Token(long slot, Map<String, String> attributes, boolean isNearlyLocked) {}
 
-    /** A function has returned something else than {@code CKR_OK}. */
+    /** Thrown when a function returns anything other than {@code CKR_OK}. */
     final class Pkcs11Exception extends RuntimeException {
         static final long PIN_INCORRECT = 0xA0;
         static final long PIN_LOCKED = 0xA4;
@@ -80,7 +80,7 @@ interface Cryptoki {
             this.code = code;
         }
 
-        /** Whether the token has refused a PIN: it is incorrect, invalid, too long or short, expired or locked. */
+        /** Whether the token rejected a PIN as incorrect, invalid, too long or short, expired or locked. */
         boolean isPinRejected() {
             return code >= PIN_INCORRECT && code <= PIN_LOCKED;
         }

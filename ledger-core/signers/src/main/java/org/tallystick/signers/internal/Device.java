@@ -5,14 +5,14 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 
 /**
- * The protocol of one key in a device. All methods but {@link #name()} are called on one thread, may block, and throw {@link
- * org.tallystick.signers.DeviceException}. Nothing that they return is trusted.
+ * The driver for one key in an HSM or Vault. All methods except {@link #name()} are called on a single thread, may block, and
+ * throw {@link org.tallystick.signers.DeviceException} on failure. Their results are untrusted.
  */
 public interface Device {
     /** The maximum interval between calls of {@link #keepAlive()}. */
     Duration CHECK_INTERVAL = Duration.ofSeconds(30);
 
-    /** The key and its place for messages, such as "the key validator in Vault at …". */
+    /** Describes the key and its location for messages, such as "the key validator in Vault at …". */
     String name();
 
     /** Discards any previous connection, reconnects, and returns the device's public key. */
@@ -21,9 +21,9 @@ public interface Device {
     /** Signs a whole message with pure Ed25519. */
     Bytes sign(byte[] message);
 
-    /** Checks that the key is there and extends what would expire; returns the time until the next call. */
+    /** Checks that the key exists and renews anything that would expire; returns the delay until the next call. */
     Duration keepAlive();
 
-    /** Releases everything; never throws. */
+    /** Releases all resources; never throws. */
     void close();
 }

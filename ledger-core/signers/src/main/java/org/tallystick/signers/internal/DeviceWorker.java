@@ -57,7 +57,7 @@ public final class DeviceWorker {
         executor.setRemoveOnCancelPolicy(true);
     }
 
-    /** Connects; leaves nothing behind if that fails. */
+    /** Connects to the device, releasing all resources on failure. */
     public static DeviceWorker start(Device device, Duration timeout) {
         DeviceWorker worker = new DeviceWorker(device, timeout);
         try {
@@ -121,9 +121,9 @@ public final class DeviceWorker {
         return executor.submit(work);
     }
 
-    /** A lost session is the usual reason for a failure. If a new one works, a second failure concerns this message only. */
+    /** Most failures are caused by a lost session. If reconnecting succeeds, a second failure affects only this message. */
     private Bytes signOrReconnect(byte[] message) {
-        requireNoProblem(); // one may have come up while this waited in the queue
+        requireNoProblem(); // a problem may have occurred while this was queued
         try {
             return signVerified(message);
         } catch (DeviceException first) {
@@ -146,7 +146,7 @@ public final class DeviceWorker {
         return signature;
     }
 
-    /** Returns the time until the first check. */
+    /** Returns the delay until the first check. */
     private Duration connect() {
         PublicKey found = device.connect();
         if (publicKey == null) {
@@ -170,7 +170,7 @@ public final class DeviceWorker {
                 LOG.info("{} signs again", device.name());
             }
             scheduleCheck(pause);
-        } catch (RuntimeException | Error e) { // JNA reports a faulty library by an Error; there must be a next check
+        } catch (RuntimeException | Error e) { // JNA throws an Error for a faulty library; checks must continue
             LOG.debug("a check failed", markUnavailable(e));
         }
     }

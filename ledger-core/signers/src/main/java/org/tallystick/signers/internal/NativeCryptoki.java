@@ -20,9 +20,10 @@ import org.tallystick.model.Bytes;
 import org.tallystick.signers.DeviceException;
 
 /**
- * Calls a vendor's library through JNA, which no other class needs.
+ * Calls a vendor library through JNA. No other class depends on JNA.
  *
- * <p>On 64-bit Linux and macOS both {@code CK_ULONG} and a pointer have 8 bytes, so a {@code long[]} serves as a structure.
+ * <p>On 64-bit Linux and macOS, {@code CK_ULONG} and pointers are both 8 bytes wide, so a {@code long[]} can represent a
+ * struct.
  */
 final class NativeCryptoki implements Cryptoki {
     private static final int WORD = Long.BYTES;
@@ -42,7 +43,7 @@ final class NativeCryptoki implements Cryptoki {
     private static final int MAX_SLOTS = 4_096;
     private static final int MAX_RESPONSE_BYTES = 256;
 
-    /** {@code CK_TOKEN_INFO} begins with texts of these lengths, in the order of the URI's attributes, and then its flags. */
+    /** {@code CK_TOKEN_INFO} starts with strings of these lengths, in URI attribute order, followed by the flags. */
     private static final List<Integer> TOKEN_TEXT_BYTES = List.of(32, 32, 16, 16);
 
     private static final int TOKEN_INFO_BYTES = 208;
@@ -131,7 +132,7 @@ final class NativeCryptoki implements Cryptoki {
     public List<Token> tokens() {
         byte withTokenOnly = 1;
         long[] count = new long[1];
-        call(Entry.C_GetSlotList, withTokenOnly, Pointer.NULL, count); // only this form looks for new slots
+        call(Entry.C_GetSlotList, withTokenOnly, Pointer.NULL, count); // only this variant rescans for new slots
         long[] slots = new long[MAX_SLOTS];
         count[0] = slots.length;
         call(Entry.C_GetSlotList, withTokenOnly, slots, count);
@@ -140,7 +141,7 @@ final class NativeCryptoki implements Cryptoki {
         return tokens;
     }
 
-    /** A slot that fails must not hide the others. */
+    /** A failing slot must not hide the others. */
     private Optional<Token> tokenIn(long slot) {
         byte[] info = new byte[TOKEN_INFO_BYTES];
         if (invoke(Entry.C_GetTokenInfo, slot, info) != 0) {

@@ -26,7 +26,7 @@ import org.tallystick.signers.DeviceException;
 final class PinGuard {
     private static final Logger LOG = LoggerFactory.getLogger(PinGuard.class);
     private static final int NAME_DIGITS = 16;
-    private static final int MAX_REJECTIONS = 2; // the strictest tokens lock at the third
+    private static final int MAX_REJECTIONS = 2; // the strictest tokens lock on the third attempt
 
     private final Path pinFile;
     private final Path directory;
@@ -39,7 +39,7 @@ final class PinGuard {
 
     /** Hands the PIN to a login, which throws {@link Cryptoki.Pkcs11Exception}. */
     void login(Cryptoki.Token token, Consumer<byte[]> login) {
-        String version = version(); // before the PIN, so that a correction in between is not taken for rejected
+        String version = version(); // read before the PIN, so a concurrent correction is not marked as rejected
         byte[] pin = SecretFile.firstLine(pinFile, Pkcs11Uri.PIN_SOURCE);
         Path marker = markerFor(token);
         List<String> rejections = read(marker);

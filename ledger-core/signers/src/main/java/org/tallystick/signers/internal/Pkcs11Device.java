@@ -16,8 +16,8 @@ import org.tallystick.signers.internal.Cryptoki.Pkcs11Exception;
 import org.tallystick.signers.internal.Cryptoki.Token;
 
 /**
- * A key pair on a PKCS #11 token. Slot and handles are looked up for each connection, since they change when a token comes back.
- * It never logs out, which would end the login of all signers; closing the last session does.
+ * A key pair on a PKCS #11 token. The slot and handles are looked up on every connection, since they change when a token
+ * reconnects. Never logs out explicitly, which would log out all signers; closing the last session logs out.
  */
 public final class Pkcs11Device implements Device {
     private static final Logger LOG = LoggerFactory.getLogger(Pkcs11Device.class);
@@ -31,7 +31,7 @@ public final class Pkcs11Device implements Device {
     private final PinGuard pin;
     private final Function<Path, Cryptoki> loader;
     private SharedModule module; // null until the library is loaded
-    private Session session; // null while there is none
+    private Session session; // null while no session is open
     private long privateKey;
     private long failedAttempts;
 
@@ -118,7 +118,7 @@ public final class Pkcs11Device implements Device {
         if (fitting.isEmpty()) {
             throw new NotFound("the token is not present; connect it. Present are "
                     + all.stream().map(token -> token.attributes().get("token")).toList());
-        } else if (fitting.size() > 1) { // the PIN of one would count as a wrong one at the other
+        } else if (fitting.size() > 1) { // one token's PIN would count as a failed attempt on the other
             throw new DeviceException("several tokens match the address; add token=LABEL or serial=NUMBER");
         }
         return fitting.get(0);
@@ -134,7 +134,7 @@ public final class Pkcs11Device implements Device {
         return keys.get(0);
     }
 
-    /** Tokens give the point bare, or wrapped in DER. */
+    /** Tokens return the point either raw or DER-wrapped. */
     private static PublicKey decodePoint(byte[] point) {
         boolean isWrapped = point.length == POINT_BYTES + 2 && point[0] == DER_OCTET_STRING && point[1] == POINT_BYTES;
         if (!isWrapped && point.length != POINT_BYTES) {
@@ -159,7 +159,7 @@ public final class Pkcs11Device implements Device {
         try {
             return module.use(library -> {
                 if (!hasSession()) {
-                    openSession(); // another signer has restarted the library, and cannot again before the work is done
+                    openSession(); // another signer restarted the library; that cannot recur during this operation
                 }
                 return work.apply(library);
             });

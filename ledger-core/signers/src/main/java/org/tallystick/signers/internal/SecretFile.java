@@ -6,7 +6,7 @@ import java.util.Arrays;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.signers.DeviceException;
 
-/** Reads a PIN or a token when it is needed, so that a new one takes effect without a restart. */
+/** Reads a PIN or token on demand, so that a change takes effect without a restart. */
 final class SecretFile {
     private static final int MAX_BYTES = 8_192;
 

@@ -37,7 +37,7 @@ final class SharedModule {
         this.library = library;
     }
 
-    /** Loads a library unless it is in use already; each call needs one {@link #release()}. */
+    /** Loads a library unless already in use. Each call must be paired with a {@link #release()}. */
     static SharedModule acquire(Path module, Function<Path, Cryptoki> loader) {
         return IN_USE.compute(realPath(module), (file, known) -> {
             SharedModule shared = known == null ? new SharedModule(file, loader.apply(file)) : known;
@@ -64,7 +64,7 @@ final class SharedModule {
         }
     }
 
-    /** Initialises the library if it is not; within {@link #use}. */
+    /** Initialises the library if necessary. Call within {@link #use}. */
     synchronized void initialize() {
         if (library.initialize()) {
             isInitializedHere = true;
@@ -77,7 +77,7 @@ final class SharedModule {
         login.run();
     }
 
-    /** Changes when all sessions have ended. A handle of an earlier generation may be that of another signer's session. */
+    /** Changes whenever all sessions are closed. A handle from an earlier generation may refer to another signer's session. */
     long generation() {
         return generation;
     }
@@ -109,7 +109,7 @@ final class SharedModule {
         }
     }
 
-    /** The last user finalises and unloads the library. */
+    /** Finalises and unloads the library when the last reference is released. */
     void release() {
         IN_USE.compute(file, (same, shared) -> {
             if (--referenceCount > 0) {

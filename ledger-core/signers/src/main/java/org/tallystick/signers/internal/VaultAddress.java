@@ -8,15 +8,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The parts of {@code vault:https://HOST:PORT/MOUNT/keys/NAME?token-file=FILE}.
+ * The components of {@code vault:https://HOST:PORT/MOUNT/keys/NAME?token-file=FILE}.
  *
- * @param server without a path
- * @param mount of the transit engine
- * @param key its name
- * @param version of the key; always sent, or a rotation would change the key unnoticed
- * @param tokenFile has the token as its first line
- * @param caFile has the certificates to trust, in PEM; empty for those of the JDK
- * @param namespace empty for the root
+ * @param server the server URL, without a path
+ * @param mount the transit engine's mount path
+ * @param key the key name
+ * @param version the key version; always sent, so that a rotation cannot silently change the key
+ * @param tokenFile a file with the token on its first line
+ * @param caFile a PEM file of trusted certificates; empty for the JDK's trust store
+ * @param namespace empty for the root namespace
  */
 public record VaultAddress(
         URI server,

@@ -44,7 +44,7 @@ final class VaultClient {
 
     private final VaultAddress address;
     private final int timeoutMillis;
-    private SSLSocketFactory tls; // null until it is needed
+    private SSLSocketFactory tls; // lazily initialised
     private HttpURLConnection last;
 
     VaultClient(VaultAddress address, Duration timeout) {

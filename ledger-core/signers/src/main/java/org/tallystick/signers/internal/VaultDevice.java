@@ -76,13 +76,13 @@ public final class VaultDevice implements Device {
         readKey();
         try {
             return renewToken();
-        } catch (DeviceException | MalformedException e) { // a policy may forbid it, as when an agent renews the token
+        } catch (DeviceException | MalformedException e) { // a policy may forbid it, e.g. if an agent renews the token
             LOG.debug("the token for {} cannot be renewed", name());
             return CHECK_INTERVAL;
         }
     }
 
-    /** Returns the time until the token should be looked at again. */
+    /** Returns the delay until the next token check. */
     private Duration renewToken() throws MalformedException {
         JsonNode token = member(client.get("auth/token/lookup-self"), "data");
         long secondsLeft = seconds(token, "ttl");

@@ -118,7 +118,7 @@ class VaultDeviceTest {
         assertThatThrownBy(device::connect).hasMessageContaining("no version 2");
     }
 
-    /** Sends the beginning of an answer, and then a byte now and then until the client hangs up. */
+    /** Sends the start of a response, then trickles single bytes until the client disconnects. */
     private static void drip(ServerSocket listener, String beginning) {
         try (Socket client = listener.accept()) {
             client.getOutputStream().write(beginning.getBytes(StandardCharsets.US_ASCII));

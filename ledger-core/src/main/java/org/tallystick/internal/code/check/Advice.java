@@ -16,7 +16,7 @@ final class Advice {
 
     private Advice() {}
 
-    /** The advice for a type by its internal name, or for a member as {@code type/name}; else that for its package. */
+    /** Returns the advice for a type (internal name) or member ({@code type/name}), falling back to that for its package. */
     static String insteadOf(String name) {
         for (int end = name.length(); end > 0; end = name.lastIndexOf('/', end - 1)) {
             String advice = BY_NAME.get(name.substring(0, end));
@@ -27,7 +27,7 @@ final class Advice {
         return GENERAL;
     }
 
-    /** The advice that is written for exactly this name. */
+    /** Returns the advice for exactly this name, with no fallback. */
     static Optional<String> exactly(String name) {
         return Optional.ofNullable(BY_NAME.get(name));
     }

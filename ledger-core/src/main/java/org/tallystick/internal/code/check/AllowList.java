@@ -35,45 +35,45 @@ final class AllowList {
 
     /** The operations that contract code may perform on a type, besides referring to it. */
     enum Trait {
-        /** Extend it, implement it, or write a lambda for it. */
+        /** The type may be extended, implemented or used as a lambda target. */
         SUPERTYPE,
         /** Catch it. */
         CATCHABLE,
-        /** Turn it into text, since {@code toString} gives the same on every node. */
+        /** The type may be converted to a string, since its {@code toString} is deterministic. */
         TEXT,
-        /** Keep it in a field of the contract: it cannot change, and holds no object of the contract. */
+        /** The type may be stored in a contract field: it is immutable and references no contract objects. */
         IMMUTABLE,
-        /** Compare it with {@code ==}; it is also text and immutable. */
+        /** The type may be compared with {@code ==}; it is also printable and immutable. */
         ENUM
     }
 
     /** A constraint on the operands at a call site. */
     enum Condition {
         ALWAYS,
-        /** The last operand is turned into text, so its type must have {@link Trait#TEXT} or a written {@code toString}. */
+        /** The last operand is converted to a string, so its type needs {@link Trait#TEXT} or an explicit {@code toString}. */
         PRINTS,
-        /** The first argument gives the key of a comparator, so it must be a pure lambda that is written in place. */
+        /** The first argument is a comparator's key extractor, so it must be a pure inline lambda. */
         KEY,
         /** The receiver must come straight from {@code filter}, or the JDK may skip the steps before it. */
         FILTERED,
-        /** The first argument must be a date or a month; between instants the JDKs round differently. */
+        /** The first argument must be a date or a month; JDKs round the difference between instants inconsistently. */
         DATES
     }
 
     /**
      * A method, constructor or static final field.
      *
-     * @param pure it changes nothing, costs no resource units, and calls only pure code
+     * @param pure whether it has no side effects, costs no resource units, and calls only pure code
      */
     record Member(boolean pure, Charge charge, Condition condition) {
         static final Member FREE = new Member(true, Charge.NONE, Condition.ALWAYS);
     }
 
     /**
-     * A type.
+     * An allow-listed type.
      *
      * @param parent the type whose members it inherits; null for Object
-     * @param members by {@link AllowList#key}
+     * @param members the members, keyed by {@link AllowList#key}
      */
     record Listed(Set<Trait> traits, String parent, Map<String, Member> members) {
         Listed {
@@ -82,7 +82,7 @@ final class AllowList {
         }
     }
 
-    /** The types of the text files, by internal name. */
+    /** Returns the types listed in the resource files, by internal name. */
     static Map<String, Listed> types() {
         return TYPES;
     }
@@ -92,7 +92,7 @@ final class AllowList {
         return name + " " + descriptor;
     }
 
-    /** The lines of a text file beside this class, without comments and empty lines. */
+    /** Reads a text resource in this package, skipping comments and blank lines. */
     static List<String> lines(String file) {
         try (InputStream in = AllowList.class.getResourceAsStream(file + ".txt")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)

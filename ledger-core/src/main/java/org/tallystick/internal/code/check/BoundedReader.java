@@ -14,14 +14,14 @@ final class BoundedReader extends ClassReader {
 
     private static final int CONSTANT_DYNAMIC = 17;
 
-    /** Numbers and characters read so far. It has no initialiser, since ASM's constructor already reads. */
+    /** Count of numbers and characters read. No initialiser, because reads start in ASM's constructor. */
     private long reads;
 
     BoundedReader(Bytes file) {
         super(file.toArray());
     }
 
-    /** Whether the file has a constant that a bootstrap method computes. ASM follows these by recursion. */
+    /** Whether the file contains a dynamic constant, which ASM resolves recursively. */
     boolean hasDynamicConstant() {
         for (int item = 1; item < getItemCount(); item++) {
             int offset = getItem(item); // 0 for the second half of a long
@@ -32,7 +32,7 @@ final class BoundedReader extends ClassReader {
         return false;
     }
 
-    /** Counts work that was caused by this file. */
+    /** Charges work to this file's budget. */
     void spend(int work) {
         reads += work;
         if (reads > (long) MAX_READS_PER_BYTE * size()) {
@@ -57,7 +57,7 @@ final class BoundedReader extends ClassReader {
         return super.readInt(offset);
     }
 
-    /** Gives the attributes of annotations a name that ASM does not know, so that it skips them without recursion. */
+    /** Renames annotation attributes to a name unknown to ASM, so that it skips them without recursing. */
     @Override
     public String readUTF8(int offset, char[] buffer) {
         String text = super.readUTF8(offset, buffer);

@@ -46,7 +46,10 @@ final class CallRules {
             return operands.get(kind == Opcodes.H_INVOKESTATIC ? 0 : 1);
         }
 
-        /** The type whose text is made. {@code super.toString()} runs the method of its owner, whatever the receiver. */
+        /**
+         * Returns the type being converted to a string. {@code super.toString()} runs the owner's method regardless of the
+         * receiver.
+         */
         String printedType() {
             boolean isSuperCall = kind == Opcodes.H_INVOKESPECIAL && member().equals(MemberResolver.TO_STRING);
             return isSuperCall ? owner : operands.get(operands.size() - 1).type();
@@ -110,10 +113,10 @@ final class CallRules {
     /**
      * Checks a lambda or method reference.
      *
-     * @param name of the interface's method
-     * @param descriptor takes what is captured, and gives the interface
-     * @param arguments of the bootstrap method: the erased method, its implementation, and the method with its actual types
-     * @return its node in the call graph
+     * @param name the interface method name
+     * @param descriptor the call site descriptor, from captured values to the interface
+     * @param arguments the bootstrap arguments: erased method type, implementation, and instantiated method type
+     * @return the lambda's node in the call graph
      */
     String checkLambda(String name, String descriptor, Object[] arguments) {
         Type erased = (Type) arguments[0];
@@ -131,8 +134,7 @@ final class CallRules {
             site.rejectBytecode("a handle of a field");
             return lambda;
         }
-        // The JVM casts every operand to the type that is stated here. To the rules, any primitive is as good as a
-        // Long.
+        // The JVM casts each operand to the type declared here. The rules treat every primitive as a Long.
         List<Operand> operands = Stream.of(Type.getType(descriptor), actual)
                 .flatMap(method -> Arrays.stream(method.getArgumentTypes()))
                 .map(type -> Operand.of(type.getSort() < Type.ARRAY ? "java/lang/Long" : type.getInternalName()))
@@ -141,7 +143,7 @@ final class CallRules {
         return lambda;
     }
 
-    /** Checks the operands of {@code +} on texts. The JVM has verified that they are of the types in the descriptor. */
+    /** Checks the operands of a string concatenation. The JVM has verified that they match the descriptor. */
     void checkConcatenation(String descriptor, Object[] constants) {
         for (Type part : Type.getArgumentTypes(descriptor)) {
             if (part.getSort() >= Type.ARRAY) {
@@ -156,8 +158,8 @@ final class CallRules {
     }
 
     /**
-     * Checks that {@code equals}, {@code hashCode} or {@code toString} of a record is generated only as that very method, so
-     * that the rules for calling it cannot be avoided.
+     * Checks that a record's generated {@code equals}, {@code hashCode} or {@code toString} appears only in the corresponding
+     * method, so that the call rules cannot be bypassed.
      */
     void checkRecordMethod(String enclosing, String name, Object[] arguments) {
         OwnClass type = site.type();

@@ -115,7 +115,7 @@ final class CheckSite {
 
     /** Rejects a string conversion unless its result is the same on every node. */
     void requireText(String operandType) {
-        if (operandType.equals(AllowList.OBJECT)) { // javac drops the type of what a generic method returns
+        if (operandType.equals(AllowList.OBJECT)) { // javac erases the return type of a generic method
             reject(
                     "the text of Object",
                     "put the value in a variable of its own type first; only some types have one text on every node");

@@ -16,7 +16,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.internal.code.check.AllowList.Trait;
 import org.tallystick.internal.code.check.MemberResolver.Target;
 
-/** Checks one class: its instructions, then its declarations, which take their lines from the instructions. */
+/** Checks one class: first its instructions, then its declarations, whose line numbers come from the instructions. */
 final class ClassCheck extends ClassVisitor {
     /** Field types that are always mutable. {@link ImmutabilityCheck} finds other mutable state, but only after the vote. */
     private static final Set<String> MUTABLE = Set.of(
@@ -28,7 +28,7 @@ final class ClassCheck extends ClassVisitor {
             "Ljava/util/TreeMap;",
             "Ljava/util/TreeSet;");
 
-    /** The methods that a class can inherit from outside, and that an interface of its own could thus make callable. */
+    /** Methods inherited from non-contract classes, which a contract-defined interface could make callable. */
     private static final Set<String> INHERITED = Stream.concat(
                     Stream.of(
                             "getClass ()Ljava/lang/Class;",

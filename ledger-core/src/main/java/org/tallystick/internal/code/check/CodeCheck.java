@@ -54,13 +54,13 @@ public final class CodeCheck {
         List<OwnClass> classes = new ArrayList<>();
         code.classes()
                 .forEach((name, file) -> declarations(name, file, problems).ifPresent(classes::add));
-        if (problems.isEmpty()) { // else every use of a class that could not be read would be reported too
+        if (problems.isEmpty()) { // otherwise every use of an unreadable class would be reported too
             checkClasses(code, classes, problems);
         }
         return problems.messages();
     }
 
-    /** Whether a class, by its binary name, is in a package of the JDK or of the core, where no contract may have one. */
+    /** Whether a binary class name is in a JDK or core package, where contracts may not define classes. */
     public static boolean isReserved(String className) {
         return RESERVED_PACKAGES.stream().anyMatch(className::startsWith);
     }
@@ -90,7 +90,7 @@ public final class CodeCheck {
         return Optional.empty();
     }
 
-    /** Older versions need no stack map frames, on which the check relies; newer ones do not load on Java 17. */
+    /** Older class file versions may omit the stack map frames this check needs; newer ones do not load on Java 17. */
     private static Optional<String> headerError(Bytes file) {
         ByteBuffer header = file.slice(0, HEADER_BYTES).toBuffer();
         if (header.getInt() != MAGIC) {
@@ -119,7 +119,7 @@ public final class CodeCheck {
         purity.report(problems);
     }
 
-    /** The exception is left out, since its text may differ between JDKs. */
+    /** Omits the exception, since its message may differ between JDKs. */
     private static void rejectAsMalformed(String name, Problems problems) {
         problems.add(
                 new SourceLocation(name, 0),

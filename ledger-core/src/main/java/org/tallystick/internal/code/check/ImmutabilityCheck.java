@@ -128,7 +128,7 @@ public final class ImmutabilityCheck {
         Class<?> type = reachable.value().getClass();
         if (isOwn(type)) {
             if (reachable.value() instanceof RecordContract contract) {
-                var unused = contract.codec(); // ends its construction, so that no call can add a table to it
+                var unused = contract.codec(); // completes construction, so that calls cannot add tables
             }
             followFields(reachable, type, true);
         } else if (type == REVERSED) {
@@ -152,7 +152,7 @@ public final class ImmutabilityCheck {
         return type.getClassLoader() == loader && !type.isArray() && !CodeCheck.isReserved(type.getName());
     }
 
-    /** A comparator of the JDK hides its keys, but {@link Purity} has shown that these change nothing. */
+    /** JDK comparators hide their key extractors, but {@link Purity} has verified that those are pure. */
     private static boolean isImmutable(Object value) {
         Listed listed = AllowList.types().get(Type.getInternalName(value.getClass()));
         return (listed != null && listed.traits().contains(Trait.IMMUTABLE))
@@ -161,7 +161,7 @@ public final class ImmutabilityCheck {
                 || value.getClass() == Object.class;
     }
 
-    /** Follows the fields of a class and its superclasses, as far as they are the contract's or the library's. */
+    /** Traverses the fields of a class and of its contract or library superclasses. */
     private void followFields(Reachable reachable, Class<?> type, boolean isInLibrary) {
         for (Class<?> next = type; !next.getName().startsWith("java."); next = next.getSuperclass()) {
             for (Field field : next.getDeclaredFields()) {
@@ -172,7 +172,7 @@ public final class ImmutabilityCheck {
                 if (isOwn(next)) {
                     followOwnField(field, value);
                 } else {
-                    // What a contract hands to RecordContract is a class, a text, its settings or a lambda.
+                    // A contract passes RecordContract only classes, strings, its settings and lambdas.
                     follow(value, reachable.holder(), isInLibrary && !(next == RecordContract.class && isData(value)));
                 }
             }

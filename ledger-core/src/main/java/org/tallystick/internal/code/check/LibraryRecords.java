@@ -46,7 +46,7 @@ final class LibraryRecords {
         }
         try {
             return Optional.of(Class.forName(name.replace('/', '.'), false, LibraryRecords.class.getClassLoader()));
-        } catch (ClassNotFoundException | NoClassDefFoundError e) { // a file system that ignores case found the file
+        } catch (ClassNotFoundException | NoClassDefFoundError e) { // false match on a case-insensitive file system
             return Optional.empty();
         }
     }

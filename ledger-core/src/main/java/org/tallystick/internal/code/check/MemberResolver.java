@@ -29,7 +29,7 @@ public final class MemberResolver {
     private final Map<String, List<String>> ancestors = new HashMap<>();
     private final Map<String, Optional<Listed>> libraryRecords = new HashMap<>();
 
-    /** For code in which {@link CodeCheck} has found no problem. */
+    /** Creates a resolver for code that has passed {@link CodeCheck}. */
     public MemberResolver(ContractCode code) {
         this(code.classes().values().stream()
                 .map(file -> OwnClass.read(new BoundedReader(file)))
@@ -42,7 +42,7 @@ public final class MemberResolver {
 
     /** The resolved target of a field or method reference. */
     sealed interface Target {
-        /** A member that a class of the contract declares. */
+        /** A member declared by one of the contract's classes. */
         record Own(OwnClass declarer) implements Target {}
 
         /** A member on the allow list. */
@@ -59,12 +59,12 @@ public final class MemberResolver {
                 : Charge.NONE;
     }
 
-    /** The type under which the allow list has a member, which must be on it. */
+    /** Returns the type that declares a member in the allow list. The member must be listed. */
     public String declarer(String owner, String name, String descriptor) {
         return ((Target.Allowed) resolve(owner, AllowList.key(name, descriptor))).declarer();
     }
 
-    /** Looks for a member as the JVM does: in the class and its superclasses, then in the interfaces. */
+    /** Resolves a member in JVM order: the class, its superclasses, then its interfaces. */
     Target resolve(String owner, String member) {
         if (owner.startsWith("[")) {
             return member.equals(CLONE) ? new Target.Allowed(owner, ARRAY_CLONE) : new Target.Forbidden();
@@ -82,7 +82,7 @@ public final class MemberResolver {
         return new Target.Forbidden();
     }
 
-    /** The type, its superclasses, then its interfaces; cut off one after {@link #MAX_ANCESTORS}. */
+    /** Returns the type, its superclasses, then its interfaces, truncated to {@link #MAX_ANCESTORS} + 1 entries. */
     List<String> ancestors(String type) {
         return ancestors.computeIfAbsent(type, this::findAncestors);
     }
@@ -90,7 +90,7 @@ public final class MemberResolver {
     private List<String> findAncestors(String type) {
         List<String> found = new ArrayList<>();
         for (String next = type; next != null && found.size() <= MAX_ANCESTORS; next = parent(next)) {
-            found.add(next); // a cycle runs into the bound
+            found.add(next); // the limit also terminates cycles
         }
         for (int i = 0; i < found.size(); i++) {
             List<String> direct = own(found.get(i)).map(OwnClass::supertypes).orElse(List.of());
@@ -119,7 +119,7 @@ public final class MemberResolver {
         return Optional.ofNullable(own.get(type));
     }
 
-    /** Whether code may name a class. */
+    /** Whether contract code may reference a class. */
     boolean isKnown(String type) {
         return own.containsKey(type) || listed(type).isPresent();
     }
@@ -132,10 +132,10 @@ public final class MemberResolver {
         return ancestors(type).contains(AllowList.ENUM);
     }
 
-    /** Whether every object of a type gives the same text on every node. */
+    /** Whether all instances of a type have a deterministic string representation. */
     boolean isText(String type) {
         if (resolve(type, TO_STRING) instanceof Target.Own written) {
-            // What javac writes for a record is final, and shows whatever the components are.
+            // The toString that javac generates for a record is final, and prints components of any type.
             OwnClass declarer = written.declarer();
             int notWritten = Opcodes.ACC_ABSTRACT | Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE;
             return !declarer.is(Opcodes.ACC_INTERFACE)

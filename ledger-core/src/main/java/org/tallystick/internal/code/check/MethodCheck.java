@@ -33,10 +33,10 @@ final class MethodCheck extends MethodVisitor {
     private String forbiddenCatch;
 
     /**
-     * Starts a method.
+     * Creates a checker for one method.
      *
-     * @param method its {@link AllowList#key}
-     * @param lines receives the first line of the method, and the line at which a field is first assigned
+     * @param method the method's {@link AllowList#key}
+     * @param lines receives the method's first line number and the line of each field's first assignment
      */
     MethodCheck(CheckSite site, String method, OperandStack stack, Map<String, Integer> lines) {
         super(Opcodes.ASM9, stack);
@@ -59,7 +59,7 @@ final class MethodCheck extends MethodVisitor {
 
     @Override
     public void visitTryCatchBlock(Label start, Label end, Label handler, String type) {
-        if (type != null && !members.has(type, Trait.CATCHABLE)) { // without a type it is 'finally'
+        if (type != null && !members.has(type, Trait.CATCHABLE)) { // a null type means 'finally'
             forbiddenHandlers.put(handler, type);
         }
         super.visitTryCatchBlock(start, end, handler, type);
@@ -100,7 +100,7 @@ final class MethodCheck extends MethodVisitor {
     public void visitInsn(int opcode) {
         boolean isFloatConstant = opcode >= Opcodes.FCONST_0 && opcode <= Opcodes.DCONST_1;
         boolean isFloatConversion = opcode >= Opcodes.I2F && opcode <= Opcodes.D2F && opcode != Opcodes.L2I;
-        if (isFloatConstant || isFloatConversion) { // arithmetic needs a value that came from somewhere
+        if (isFloatConstant || isFloatConversion) { // sufficient, as arithmetic needs a source for its operands
             site.rejectFloatingPoint();
         } else if (opcode == Opcodes.MONITORENTER) {
             site.reject("synchronized", THREAD_ADVICE);
@@ -109,7 +109,7 @@ final class MethodCheck extends MethodVisitor {
             // Its reason could leak a comparator's captured values, which the immutability check cannot see.
             site.purity().effect(node, site.location(), "throwing what may be a ContractRevert");
         } else if (opcode == Opcodes.IALOAD) {
-            stack.setOrigin(1, Origin.ANY); // reading is harmless also for an array of the compiler
+            stack.setOrigin(1, Origin.ANY); // reading is safe even for a compiler-generated array
         } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
             Operand array = stack.peek(opcode == Opcodes.LASTORE || opcode == Opcodes.DASTORE ? 3 : 2);
             if (array.origin() != Origin.NEW_ARRAY) {
@@ -223,7 +223,7 @@ final class MethodCheck extends MethodVisitor {
         calls.check(node, new Invocation(kind, owner, name, descriptor, operands));
         if (owner.startsWith("[")) {
             site.requireKnown(owner);
-            stack.setOrigin(0, Origin.ANY); // the call is clone(), which is harmless also for an array of the compiler
+            stack.setOrigin(0, Origin.ANY); // the call is clone(), which is safe even for a compiler-generated array
         }
         super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
         if (owner.startsWith("java/util/stream/") && name.equals("filter")) {

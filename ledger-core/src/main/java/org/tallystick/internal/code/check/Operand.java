@@ -9,11 +9,11 @@ package org.tallystick.internal.code.check;
 record Operand(String type, Origin origin, String lambda) {
     static final Operand UNKNOWN = of("");
 
-    /** Where a value comes from on every path. */
+    /** The origin of a value, common to all control flow paths. */
     enum Origin {
         ANY,
         THIS,
-        /** An array that this method has made. */
+        /** An array allocated by this method. */
         NEW_ARRAY,
         /** See {@link OwnClass#isCompilerArray}. */
         COMPILER_ARRAY,

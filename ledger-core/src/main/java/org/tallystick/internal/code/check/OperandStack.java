@@ -25,7 +25,7 @@ final class OperandStack extends MethodVisitor {
     /** Maximum number of local variable slots, and of operand slots. */
     static final int MAX_SLOTS = 1_000;
 
-    /** By how many slots the instructions from I2L to DCMPG change the stack. */
+    /** Stack size deltas, in slots, for the opcodes I2L to DCMPG. */
     private static final List<Integer> GROWTH_FROM_I2L =
             List.of(1, 0, 1, -1, -1, 0, 0, 1, 1, -1, 0, -1, 0, 0, 0, -3, -1, -1, -3, -3);
 
@@ -58,12 +58,12 @@ final class OperandStack extends MethodVisitor {
         moveStackToLocals();
     }
 
-    /** The operand that has {@code depth} slots above it. */
+    /** Returns the operand {@code depth} slots below the top. */
     Operand peek(int depth) {
         return stack.get(stack.size() - 1 - depth);
     }
 
-    /** Replaces what is known of an operand. */
+    /** Replaces the tracked information for an operand. */
     void set(int depth, Operand operand) {
         stack.set(stack.size() - 1 - depth, operand);
     }
@@ -72,12 +72,12 @@ final class OperandStack extends MethodVisitor {
         set(depth, peek(depth).from(origin));
     }
 
-    /** Whether an instruction has taken an operand that still had the origin {@link Origin#COMPILER_ARRAY}. */
+    /** Whether an instruction consumed an operand still marked {@link Origin#COMPILER_ARRAY}. */
     boolean hasLostCompilerArray() {
         return hasLostCompilerArray;
     }
 
-    /** The slots of the arguments of a method, without its receiver. */
+    /** Returns a method's argument slot count, excluding the receiver. */
     static int argumentSlots(String descriptor) {
         return (Type.getArgumentsAndReturnSizes(descriptor) >> 2) - 1;
     }
@@ -103,7 +103,7 @@ final class OperandStack extends MethodVisitor {
         return top;
     }
 
-    /** Pops slots, and pushes slots of which nothing is known. */
+    /** Pops slots, then pushes unknown values. */
     private void replace(int popped, int pushed) {
         for (int slot = 0; slot < popped; slot++) {
             pop();
@@ -131,7 +131,7 @@ final class OperandStack extends MethodVisitor {
         lastLabel = label;
     }
 
-    /** ASM visits a label before every frame. The frame has the types; the origins are those that all paths agree on. */
+    /** ASM visits a label before every frame. Types come from the frame; origins are kept only if all paths agree. */
     @Override
     public void visitFrame(int kind, int localCount, Object[] localTypes, int stackCount, Object[] stackTypes) {
         if (isReachable) {
@@ -201,7 +201,7 @@ final class OperandStack extends MethodVisitor {
             replace(stack.size(), 0);
             isReachable = false;
         } else {
-            replace(1, opcode == Opcodes.ARRAYLENGTH ? 1 : 0); // or the instruction of a monitor
+            replace(1, opcode == Opcodes.ARRAYLENGTH ? 1 : 0); // the other case is a monitor instruction
         }
     }
 
@@ -231,7 +231,7 @@ final class OperandStack extends MethodVisitor {
         }
     }
 
-    /** Copies the top slots to a place that is {@code skipped} slots below them. */
+    /** Duplicates the top slots and inserts the copy {@code skipped} slots below them. */
     private void duplicate(int slots, int skipped) {
         work.accept(slots);
         int top = stack.size() - slots;

@@ -35,7 +35,7 @@ final class Problems {
 
     private record Problem(SourceLocation place, String text) {}
 
-    /** Notes a problem, unless its line already has one with this advice. */
+    /** Records a problem, unless one with the same advice was already recorded for that line. */
     void add(SourceLocation place, String what, String advice) {
         if (found.size() == MAX) {
             hasMore = true;
@@ -57,7 +57,7 @@ final class Problems {
         return List.copyOf(lines);
     }
 
-    /** A class as the source names it, from its internal name. */
+    /** Converts an internal class name to its simple source name. */
     static String simpleName(String type) {
         return type.substring(type.lastIndexOf('/') + 1).replace('$', '.');
     }

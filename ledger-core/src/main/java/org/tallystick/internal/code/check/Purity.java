@@ -33,12 +33,12 @@ final class Purity {
 
     private record Effect(SourceLocation place, String what) {}
 
-    /** The node of one method. */
+    /** Returns the call graph node for a method. */
     static String method(String owner, String member) {
         return owner + "." + member;
     }
 
-    /** The node that stands for all methods and lambdas that a virtual call may reach. */
+    /** Returns the node representing all methods and lambdas that a virtual call may reach. */
     static String any(String member) {
         return "." + member;
     }

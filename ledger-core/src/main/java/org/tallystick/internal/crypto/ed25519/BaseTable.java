@@ -5,7 +5,7 @@ import org.tallystick.model.Bytes;
 
 /** Precomputed multiples of the base point B and of some of its doubles, so that the parts of a scalar are processed in parallel. */
 final class BaseTable {
-    /** How far the tables are apart: table i is of 2^(64 i) B. */
+    /** Spacing of the tables in bits: table i holds multiples of 2^(64 i) B. */
     static final int STEP = 64;
 
     static final int PARTS = 4;
@@ -22,7 +22,7 @@ final class BaseTable {
         return TABLES[i];
     }
 
-    /** All of them, in order; not to be written to. */
+    /** Returns all tables in order. Callers must not modify them. */
     static Multiples[] parts() {
         return TABLES;
     }
@@ -36,7 +36,7 @@ final class BaseTable {
         return new Multiples.AffineBuilder(curve, 1 << (WIDTH - 2)).ofDoubles(point, PARTS, STEP);
     }
 
-    /** The point with y = 4/5 and an even x: one byte 0x58 and then 31 times 0x66. */
+    /** The point with y = 4/5 and even x: the byte 0x58 followed by 31 bytes of 0x66. */
     static byte[] encoding() {
         byte[] encoding = new byte[FieldElement.SIZE];
         Arrays.fill(encoding, (byte) 0x66);

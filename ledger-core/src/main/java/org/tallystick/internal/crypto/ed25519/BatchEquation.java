@@ -18,7 +18,7 @@ final class BatchEquation {
     /** The maximum number of signatures in a batch. */
     static final int MAX_SIZE = 64;
 
-    /** Below this many, one by one is as fast. */
+    /** Below this batch size, individual verification is just as fast. */
     static final int MIN_SIZE = 4;
 
     private static final int TABLE = 8; // digits of width 5
@@ -46,7 +46,7 @@ final class BatchEquation {
 
     // By signature.
     private final SignatureEquation[] claims = new SignatureEquation[MAX_SIZE];
-    private final int[] index = new int[MAX_SIZE]; // in the caller's list
+    private final int[] index = new int[MAX_SIZE]; // positions in the caller's list
     private final int[] keyOf = new int[MAX_SIZE];
     private final Multiples[] multiplesOfR = new Multiples[MAX_SIZE];
     private final long[][] z = new long[MAX_SIZE][Scalars.WORDS];
@@ -58,8 +58,8 @@ final class BatchEquation {
     private final SignatureEquation[] owners = new SignatureEquation[MAX_SIZE];
     private final long[] keyPrefixes = new long[MAX_SIZE]; // cheaper to compare than the full keys
     private final boolean[] isPoint = new boolean[MAX_SIZE];
-    private final Multiples[][] cached = new Multiples[MAX_SIZE][]; // null where the key has only a table of its own
-    private final FieldElement[] xs = new FieldElement[MAX_SIZE]; // of the points of keys that were decoded
+    private final Multiples[][] cached = new Multiples[MAX_SIZE][]; // null if the key has no cached tables
+    private final FieldElement[] xs = new FieldElement[MAX_SIZE]; // x coordinates of the decoded keys
     private final Multiples[] fresh = new Multiples[MAX_SIZE];
     private final long[][] factors = new long[MAX_SIZE][Scalars.WORDS];
     private final boolean[] present = new boolean[MAX_SIZE];
@@ -89,7 +89,7 @@ final class BatchEquation {
         for (int i = from; i < to; i++) {
             admit(list.get(i), i, randomBytes);
         }
-        // Enough to find one bad signature wherever it is: one for the whole, two for each halving.
+        // Enough to locate one bad signature anywhere: one try for the batch, two per bisection.
         triesLeft = 2 * (Integer.SIZE - Integer.numberOfLeadingZeros(count)) - 5;
         verifyRange(0, count, verdicts);
         for (int i = 0; i < count; i++) {
@@ -157,7 +157,7 @@ final class BatchEquation {
         return key;
     }
 
-    /** Sets the point to that of a key. */
+    /** Decodes a key into the working point. */
     private boolean decode(Bytes key, int number) {
         FieldElement x = xs[number];
         if (points.find(key, x)) {
@@ -188,7 +188,7 @@ final class BatchEquation {
         }
     }
 
-    /** Whether the joint equation holds for some of the signatures. */
+    /** Whether the batch equation holds for a range of signatures. */
     private boolean holds(int from, int to) {
         sum.clear();
         Arrays.fill(scalar, 0);

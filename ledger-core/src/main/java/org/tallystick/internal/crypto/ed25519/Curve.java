@@ -32,7 +32,7 @@ final class Curve {
         f.subtract(b, a);
         c.add(c, c);
         c.subtract(c, f);
-        // All four coordinates get the other sign than in the paper, which is the same point.
+        // All four coordinates are negated relative to the paper, which represents the same point.
         p.x.multiply(d, c);
         p.y.multiply(f, e);
         p.z.multiply(f, c);
@@ -80,9 +80,9 @@ final class Curve {
     }
 
     /**
-     * Reads the encoding of a point (RFC 8032, section 5.1.3), which must have passed the rules for canonical encodings.
+     * Decodes a point (RFC 8032, section 5.1.3). The encoding must already be known to be canonical.
      *
-     * @return whether there is such a point; if not, the target holds nothing useful
+     * @return whether the point exists; if not, the target is undefined
      */
     boolean decode(Point target, Bytes encoding, int offset) {
         FieldElement y = target.y;
@@ -118,7 +118,7 @@ final class Curve {
         return true;
     }
 
-    /** Sets a point to that of an encoding, the x of which is known. */
+    /** Decodes a point whose x coordinate is already known. */
     void decode(Point target, Bytes encoding, int offset, FieldElement x) {
         target.y.read(encoding, offset);
         target.x.set(x);
@@ -126,7 +126,7 @@ final class Curve {
         target.t.multiply(target.x, target.y);
     }
 
-    /** Whether eight times a point, which is overwritten, is the neutral element. */
+    /** Whether eight times the point is the identity. Overwrites the point. */
     boolean isOfSmallOrder(Point p) {
         twice(p, false);
         twice(p, false);

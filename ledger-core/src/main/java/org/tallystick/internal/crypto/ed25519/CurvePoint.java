@@ -19,11 +19,11 @@ public final class CurvePoint {
     public static final CurvePoint BASE = base();
 
     private static final int TABLE = 8;
-    private static final int WIDTH = 5; // of the digits for such a table
+    private static final int WIDTH = 5; // digit width for these tables
     private static final int SCALAR_BITS = 253;
     private static final int DIGITS_PER_TERM = BaseTable.PARTS * SumOfProducts.digits(BaseTable.STEP, WIDTH);
 
-    private final Point point; // only ever copied, since even a comparison of field elements writes to them
+    private final Point point; // always copied before use, since even comparing field elements mutates them
     private final List<Multiples> tables; // empty, or one for each word of a scalar
 
     private CurvePoint(Point point, List<Multiples> tables) {
@@ -31,7 +31,7 @@ public final class CurvePoint {
         this.tables = tables;
     }
 
-    /** The point of a canonical encoding, of any order; empty for all other bytes. */
+    /** Decodes a point of any order. Returns empty unless the input is a canonical point encoding. */
     public static Optional<CurvePoint> decode(Bytes encoding) {
         Point point = new Point();
         boolean isPoint = encoding.size() == FieldElement.SIZE && new Curve().decode(point, encoding, 0);
@@ -40,7 +40,7 @@ public final class CurvePoint {
                 : Optional.empty();
     }
 
-    /** This point with its tables, if it lies in the subgroup of prime order; the identity does. */
+    /** Returns this point with precomputed tables if it is in the prime-order subgroup, which includes the identity. */
     public Optional<CurvePoint> inSubgroup() {
         Curve curve = new Curve();
         Point power = copy();
@@ -57,12 +57,12 @@ public final class CurvePoint {
                 : Optional.empty();
     }
 
-    /** Whether multiples of this point take a quarter of the doublings. Follows from how it was made, and never changes. */
+    /** Whether this point has tables, which cut the doublings in a multiplication to a quarter. Fixed at construction. */
     public boolean hasTables() {
         return !tables.isEmpty();
     }
 
-    /** The sum of each point times its scalar, which has 32 bytes and is below 2^253. */
+    /** Multi-scalar multiplication. Each scalar is 32 bytes and less than 2^253. */
     public static CurvePoint sum(List<CurvePoint> points, List<Bytes> scalars) {
         Curve curve = new Curve();
         SumOfProducts sum = new SumOfProducts(curve, points.size() * DIGITS_PER_TERM);
@@ -80,19 +80,19 @@ public final class CurvePoint {
         }
         Point result = new Point();
         sum.sum(result);
-        result.t.multiply(result.x, result.y); // (XZ : YZ : ZZ : XY) is the same point with a good t
+        result.t.multiply(result.x, result.y); // (XZ : YZ : ZZ : XY) is the same point with a valid t
         result.x.multiply(result.x, result.z);
         result.y.multiply(result.y, result.z);
         result.z.square(result.z);
         return new CurvePoint(result, List.of());
     }
 
-    /** The sum of the two. */
+    /** Adds another point. */
     public CurvePoint plus(CurvePoint other) {
         return add(other, false);
     }
 
-    /** The difference of the two. */
+    /** Subtracts another point. */
     public CurvePoint minus(CurvePoint other) {
         return add(other, true);
     }
@@ -106,13 +106,13 @@ public final class CurvePoint {
         return new CurvePoint(result, List.of());
     }
 
-    /** Whether the two are one point of the curve. */
+    /** Whether both represent the same curve point. */
     public boolean isSameAs(CurvePoint other) {
         return areEqualQuotients(point.x, point.z, other.point.x, other.point.z)
                 && areEqualQuotients(point.y, point.z, other.point.y, other.point.z);
     }
 
-    /** The canonical encodings, with one inversion for all (Montgomery 1987). No z is zero, as the formulas are complete. */
+    /** Encodes points canonically using batch inversion (Montgomery 1987). The formulas are complete, so z is never zero. */
     public static List<Bytes> encode(List<CurvePoint> points) {
         FieldElement[] productBefore = new FieldElement[points.size()];
         FieldElement all = FieldElement.of(1);

@@ -47,7 +47,7 @@ public final class Ed25519Equation {
         return holds;
     }
 
-    /** Whether the equation holds, for each of several signatures. */
+    /** Checks the equation for several signatures and returns one result for each. */
     public boolean[] hold(List<SignatureEquation> claims) {
         int size = claims.size();
         boolean[] verdicts = new boolean[size];

@@ -23,7 +23,7 @@ import org.tallystick.model.Bytes;
  * of (2^8 a)(2^5 b).
  */
 final class FieldElement {
-    /** The number of bytes of an encoding. */
+    /** Encoded size in bytes. */
     static final int SIZE = 32;
 
     static final int LIMBS = 5;
@@ -73,7 +73,7 @@ final class FieldElement {
         v4 = 0;
     }
 
-    /** Reads 255 bits, little-endian; the last bit is not looked at. */
+    /** Reads 255 bits, little-endian, ignoring the top bit. */
     void read(Bytes source, int offset) {
         long w0 = source.littleEndianAt(offset);
         long w1 = source.littleEndianAt(offset + 8);

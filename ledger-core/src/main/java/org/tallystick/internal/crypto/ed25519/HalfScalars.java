@@ -12,7 +12,7 @@ import java.util.Arrays;
  * L). With scratch; not thread-safe.
  */
 final class HalfScalars {
-    /** Both numbers are below two to this power in size. */
+    /** Maximum bit length of the magnitude of both scalars. */
     static final int BOUND = 127;
 
     private static final int LIMBS = 10;
@@ -28,17 +28,17 @@ final class HalfScalars {
     private long[] spareA = new long[LIMBS];
     private long[] spareB = new long[LIMBS];
 
-    // The matrix of the steps that were taken on leading bits.
+    // Matrix that accumulates the steps computed from the leading bits.
     private long aa;
     private long ab;
     private long ba;
     private long bb;
 
     /**
-     * Finds the two for a least residue.
+     * Finds the two half-size scalars for a reduced scalar.
      *
-     * @param u becomes the first, which is not negative, in words
-     * @param v becomes the size of the second
+     * @param u receives the words of the first, which is non-negative
+     * @param v receives the magnitude of the second
      * @return whether the second is negative
      */
     boolean find(long[] k, long[] u, long[] v) {
@@ -68,7 +68,7 @@ final class HalfScalars {
         return negative;
     }
 
-    /** Takes as many steps as the leading bits are enough for; false if for none. */
+    /** Performs as many steps as the leading bits determine. Returns false if they determine none. */
     private boolean stepOnLeadingBits(int length) {
         int shift = length - WINDOW;
         long high = leading(a, shift);
@@ -128,7 +128,7 @@ final class HalfScalars {
         carry(factorB);
     }
 
-    /** One whole step by shifting and subtracting, for the rare quotient that the leading bits do not decide. */
+    /** Performs a full shift-and-subtract step, for the rare quotient that the leading bits do not determine. */
     private void divide() {
         while (compare(a, b) >= 0) {
             int shift = bitLength(a) - bitLength(b);
@@ -171,7 +171,7 @@ final class HalfScalars {
         return 0;
     }
 
-    /** The bits from {@code shift} up, of which there are at most 62. */
+    /** Returns the bits from {@code shift} upwards (at most 62). */
     private static long leading(long[] limbs, int shift) {
         long result = 0;
         for (int i = shift / BITS; i < LIMBS; i++) {

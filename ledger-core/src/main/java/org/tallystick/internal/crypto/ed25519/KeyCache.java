@@ -39,7 +39,7 @@ final class KeyCache {
         return again;
     }
 
-    /** Every bit of a key counts, and none of those that stay equal in many keys decides alone. */
+    /** Mixes every bit of the key, so that bits shared by many keys cannot determine the result alone. */
     private static long fingerprintOf(Bytes key) {
         long mark = 0;
         for (int i = 0; i < key.size(); i += Long.BYTES) {

@@ -22,12 +22,12 @@ final class Multiples {
         return new Multiples(new long[size * PROJECTIVE], false);
     }
 
-    /** How many there are. */
+    /** Returns the number of multiples. */
     int size() {
         return limbs.length / (affine ? AFFINE : PROJECTIVE);
     }
 
-    /** Reads one: the point times {@code 2 index + 1}. */
+    /** Loads the point multiplied by {@code 2 index + 1}. */
     void get(int index, Addend target) {
         int offset = index * (affine ? AFFINE : PROJECTIVE);
         target.sum.load(limbs, offset);
@@ -51,7 +51,7 @@ final class Multiples {
         return all;
     }
 
-    /** Fills the table with the multiples of a point, whose t must be good and which is overwritten. */
+    /** Fills the table with multiples of a point. The point needs a valid t and is overwritten. */
     void fill(Curve curve, Point point, Addend doubled, Addend multipleScratch) {
         curve.prepare(multipleScratch, point);
         put(0, multipleScratch);
@@ -82,7 +82,7 @@ final class Multiples {
         private final Addend doubled = new Addend();
         private final Addend multipleScratch = new Addend();
         private final Point multiple = new Point();
-        private final long[] products; // at each index, of the denominators before it
+        private final long[] products; // prefix products of the denominators
         private final FieldElement product = new FieldElement();
         private final FieldElement z = new FieldElement();
         private final FieldElement inverse = new FieldElement();
@@ -90,7 +90,7 @@ final class Multiples {
         private final FieldElement coordinate = new FieldElement();
         private final Power power = new Power();
 
-        /** For tables of this many multiples. */
+        /** Creates a builder for tables of the given size. */
         AffineBuilder(Curve curve, int size) {
             this.curve = curve;
             this.fresh = allocate(size);
@@ -98,11 +98,11 @@ final class Multiples {
         }
 
         /**
-         * Tables of a point and of what it is after some doublings, and so on.
+         * Builds tables for a point and its repeated doublings.
          *
-         * @param point overwritten; its t must be good
-         * @param parts how many tables
-         * @param step how many doublings there are between them
+         * @param point the point, which needs a valid t and is overwritten
+         * @param parts the number of tables
+         * @param step the number of doublings between tables
          */
         Multiples[] ofDoubles(Point point, int parts, int step) {
             Multiples[] tables = new Multiples[parts];
@@ -119,7 +119,7 @@ final class Multiples {
             return tables;
         }
 
-        /** The fresh multiples with z = 1, for one inversion and six multiplications each (Montgomery's trick). */
+        /** Normalises the new multiples to z = 1, using one inversion plus six multiplications each (Montgomery's trick). */
         private long[] affineLimbs() {
             int size = fresh.size();
             long[] limbs = fresh.limbs;
@@ -134,7 +134,7 @@ final class Multiples {
             for (int i = size - 1; i >= 0; i--) {
                 factor.load(products, i * FieldElement.LIMBS);
                 factor.multiply(factor, inverse);
-                factor.add(factor, factor); // what was inverted is twice z
+                factor.add(factor, factor); // the inverted value was 2z
                 z.load(limbs, i * PROJECTIVE + 3 * FieldElement.LIMBS);
                 inverse.multiply(inverse, z);
                 for (int part = 0; part < AFFINE; part += FieldElement.LIMBS) {

@@ -14,7 +14,7 @@ final class PointCache {
     private static final int SLOT_WORDS = KEY_WORDS + FieldElement.LIMBS;
 
     private final int maxCapacity;
-    private long[] slots; // in each a key and the x of its point, which is zero where there is none; guarded by this
+    private long[] slots; // each slot holds a key and its x coordinate (zero if empty); guarded by this
     private int taken; // guarded by this
     private int victim; // guarded by this
 
@@ -95,7 +95,7 @@ final class PointCache {
         return set + victim * SLOT_WORDS;
     }
 
-    /** Points with an x of zero are of small order, and no key is one. */
+    /** Points with x = 0 have small order, so they are never valid keys. */
     private static boolean isTaken(long[] slots, int slot) {
         long all = 0;
         for (int i = 0; i < FieldElement.LIMBS; i++) {

@@ -8,7 +8,7 @@ final class Power {
 
     /** {@code a^((p - 5) / 8)}, the exponent being 2^252 - 3: 250 ones in binary, and then 01. */
     void ofPrimeMinusFiveEighths(FieldElement target, FieldElement a) {
-        // An element named by n holds a to the power of n ones in binary.
+        // A variable named after n holds a^(2^n - 1).
         FieldElement ten = low;
         FieldElement five = part;
         five.square(a);

@@ -14,7 +14,7 @@ import org.tallystick.model.Bytes;
  * number of limbs, and is replaced by -c times it.
  */
 final class Scalars {
-    /** The number of words of a scalar. */
+    /** The number of words in a scalar. */
     static final int WORDS = 4;
 
     static final int BITS = 28;
@@ -62,7 +62,7 @@ final class Scalars {
         }
     }
 
-    /** The least residue of 64 bytes, little-endian: how a hash becomes a scalar. */
+    /** Reduces a 64-byte little-endian value modulo L, converting a hash to a scalar. */
     void reduce(long[] target, byte[] wide) {
         for (int i = 0; i < PRODUCT_LIMBS; i++) {
             int bit = i * BITS;
@@ -87,7 +87,7 @@ final class Scalars {
         reduceProduct(target);
     }
 
-    /** The sum of two least residues. */
+    /** Adds two reduced scalars. */
     void add(long[] target, long[] a, long[] b) {
         split(x, a);
         split(y, b);
@@ -108,7 +108,7 @@ final class Scalars {
         finish(target, product);
     }
 
-    /** Replaces the limbs from {@code top} down to {@code bottom} by what they are modulo L. */
+    /** Folds the limbs from {@code top} down to {@code bottom} modulo L. */
     private static void fold(long[] limbs, int top, int bottom) {
         for (int i = top; i >= bottom; i--) {
             long factor = limbs[i];
@@ -119,7 +119,7 @@ final class Scalars {
         }
     }
 
-    /** Makes all limbs but the last, which keeps the sign, non-negative and small. */
+    /** Propagates carries so that all limbs are small and non-negative, except the last, which holds the sign. */
     private static void carry(long[] limbs) {
         for (int i = 0; i < limbs.length - 1; i++) {
             limbs[i + 1] += limbs[i] >> BITS;
@@ -127,7 +127,7 @@ final class Scalars {
         }
     }
 
-    /** Brings a number that is only a few limbs too long, or a little too large or small, between zero and L. */
+    /** Final reduction modulo L of a value that is only a few limbs too long or slightly out of range. */
     private static void finish(long[] target, long[] limbs) {
         for (int round = 0; round < 3; round++) {
             carry(limbs);
@@ -146,7 +146,7 @@ final class Scalars {
         }
     }
 
-    /** Moves everything above a limb into it, where there is room: it is little, or only a sign. */
+    /** Merges all higher limbs into the given limb. They fit because they hold only a small value or a sign. */
     private static void gather(long[] limbs, int into) {
         for (int i = limbs.length - 1; i > into; i--) {
             limbs[i - 1] += limbs[i] << BITS;

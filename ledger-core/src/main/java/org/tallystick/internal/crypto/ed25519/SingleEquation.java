@@ -46,7 +46,7 @@ final class SingleEquation {
         return curve.isOfSmallOrder(point);
     }
 
-    /** The same, faster when the multiples of the key are cached and the signature is an honest signer's. */
+    /** Checks the same equation, with a fast path for honest signatures whose key has cached multiples. */
     boolean holds(Multiples[] multiples, SignatureEquation claim) {
         if (multiples == null) {
             return holds(claim);
@@ -63,7 +63,7 @@ final class SingleEquation {
         return curve.isEncodedAs(point, claim.signature(), 0) || holds(claim);
     }
 
-    /** The multiples that {@link #holds(Multiples[], SignatureEquation)} wants, of a key with a good signature. */
+    /** Precomputes the multiples for {@link #holds(Multiples[], SignatureEquation)}, for a key with a valid signature. */
     Multiples[] multiplesOf(Bytes key) {
         if (!curve.decode(point, key, 0)) {
             throw new IllegalArgumentException("the key is not a point on the curve");

@@ -12,7 +12,7 @@ final class SumOfProducts {
 
     private final Curve curve;
     private final Addend addend = new Addend();
-    private final int[] first = new int[POSITIONS]; // the digits at a position form a list; zero ends it
+    private final int[] first = new int[POSITIONS]; // heads of the zero-terminated digit lists, one per position
     private final int[] next;
     private final byte[] digits;
     private final Multiples[] tables;
@@ -45,11 +45,11 @@ final class SumOfProducts {
     /**
      * Adds a term.
      *
-     * @param table the odd multiples of the point; decides how wide the digits are
-     * @param scalar the words of the scalar, the lowest first
-     * @param from the first word to be looked at
-     * @param bits how many bits count from there; those beyond are taken to be zero
-     * @param minus whether the term is to be taken off
+     * @param table the odd multiples of the point; determines the digit width
+     * @param scalar the scalar's words, least significant first
+     * @param from the first word to read
+     * @param bits the number of bits to read; higher bits are treated as zero
+     * @param minus whether to subtract the term
      */
     void add(Multiples table, long[] scalar, int from, int bits, boolean minus) {
         touched ^= table.touch();
@@ -60,7 +60,7 @@ final class SumOfProducts {
         while (position <= bits) {
             long window = window(scalar, from, position, bits);
             if ((window & 1) == carry) {
-                // Skips the whole run of equal bits, but no further than what the window shows.
+                // Skip the run of equal bits, up to the end of the window.
                 long run = carry == 0 ? window : ~window;
                 position += Math.min(Long.numberOfTrailingZeros(run), Math.max(1, 64 - (position & 63)));
                 continue;
@@ -72,7 +72,7 @@ final class SumOfProducts {
         }
     }
 
-    /** The bits from a position up, at least eight of them. */
+    /** Returns at least eight bits starting at the given position. */
     private static long window(long[] scalar, int from, int position, int bits) {
         if (position >= bits) {
             return 0;

@@ -8,7 +8,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the check says of code that javac wrote. In a sample, exactly the lines with a comment "refused:" must be refused. */
+/** Runs the code check on javac output. In each sample, exactly the lines with a "refused:" comment must be rejected. */
 class CodeCheckTest {
     private static final String MARK = "// refused: ";
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestInstance;
 public abstract class ArchitectureContract {
     private final JavaClasses classes = ModuleClasses.ofThisModule();
 
-    /** Checks a rule on this module; a module that has no class of the kind yet passes. */
+    /** Checks a rule against this module; passes if the module has no matching classes. */
     protected final void check(ArchRule rule) {
         rule.allowEmptyShould(true).check(classes);
     }

@@ -23,7 +23,7 @@ public final class ModuleClasses {
         return new ClassFileImporter().importPath(classes).that(new HasSourceIn(sources));
     }
 
-    /** Generated code has no file among the sources, so it is recognised by that. */
+    /** Generated code is recognised by having no file in the source directory. */
     private static final class HasSourceIn extends DescribedPredicate<JavaClass> {
         private final Path sources;
 

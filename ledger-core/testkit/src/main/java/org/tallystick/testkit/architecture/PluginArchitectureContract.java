@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Additional architecture rules for modules that plug into the core. */
 public abstract class PluginArchitectureContract extends ArchitectureContract {
-    /** The internal packages that the core shares with the project's other modules. They hold no part of a node. */
+    /** The internal packages that the core shares with the project's other modules. They contain no node components. */
     private static final String[] SHARED_HELPERS = {
         "org.tallystick.internal.codec",
         "org.tallystick.internal.contract",

@@ -31,15 +31,15 @@ import org.tallystick.spi.transport.Transport;
  * overrides {@link #await} to advance time.
  */
 public abstract class AbstractTransportContractTest {
-    /** The chain of the nodes, unless a test says otherwise. */
+    /** The nodes' default chain id. */
     protected static final Hash CHAIN = Hash.fromHex("c4".repeat(32));
 
     private final List<TestNode> nodes = new ArrayList<>();
 
-    /** A transport for a new node that connects to the given ones; they may be closed already. */
+    /** Creates a transport for a new node that connects to the given nodes, which may already be closed. */
     protected abstract Transport transport(List<TestNode> connectTo);
 
-    /** Another transport on the address of a node that is closed, which connects to the given ones. */
+    /** Creates a transport that reuses a closed node's address and connects to the given nodes. */
     protected abstract Transport sameAddress(TestNode closed, List<TestNode> connectTo);
 
     /** The runtime of a new node. */
@@ -60,19 +60,19 @@ public abstract class AbstractTransportContractTest {
                 .until(condition::getAsBoolean);
     }
 
-    /** A node key by number. */
+    /** Derives a node key from a number. */
     protected static PrivateKey key(int number) {
         byte[] seed = new byte[PrivateKey.SEED_SIZE];
         Arrays.fill(seed, (byte) number);
         return PrivateKey.fromSeed(seed);
     }
 
-    /** The id that belongs to {@link #key}. */
+    /** Returns the node id that corresponds to {@link #key}. */
     protected static NodeId idOf(int number) {
         return new NodeId(key(number).publicKey());
     }
 
-    /** An id of an item by number. */
+    /** Derives an item id from a number. */
     protected static Hash item(int number) {
         return Hash.of(ByteBuffer.allocate(Hash.SIZE).putInt(0, number).array());
     }
@@ -93,12 +93,12 @@ public abstract class AbstractTransportContractTest {
         return node;
     }
 
-    /** Starts a node that admits all. */
+    /** Starts a node that admits every peer. */
     protected final TestNode start(int number, TestNode... connectTo) {
         return start(number, CHAIN, 1, id -> true, transport(List.of(connectTo)));
     }
 
-    /** Starts nodes that connect to all before them, and waits until each knows all others. */
+    /** Starts nodes that each connect to all earlier ones, and waits for a full mesh. */
     protected final List<TestNode> mesh(int count) {
         List<TestNode> mesh = new ArrayList<>();
         for (int i = 1; i <= count; i++) {
@@ -174,7 +174,7 @@ public abstract class AbstractTransportContractTest {
     }
 
     @Test
-    @Timeout(180) // 33 MiB through TLS take long without the optimising compiler, and on a busy machine
+    @Timeout(180) // sending 33 MiB over TLS is slow without the optimising compiler or on a busy machine
     void emptyAndMaximumSizeMessagesArriveIntact() {
         List<TestNode> node2 = mesh(2);
         for (MessageKind kind : List.of(MessageKind.STATUS, MessageKind.CONSENSUS)) {
@@ -274,7 +274,7 @@ public abstract class AbstractTransportContractTest {
         assertThat(node3.get(2).listener().gossip()).isEmpty();
     }
 
-    /** A mempool can drop a transaction, which its sender is then told to send again. */
+    /** A mempool can drop a transaction; the sender is then asked to resubmit it. */
     @Test
     void aPushedItemArrivesAlsoAtANodeThatHasPublishedItAndWantsItAgain() {
         List<TestNode> node2 = mesh(2);

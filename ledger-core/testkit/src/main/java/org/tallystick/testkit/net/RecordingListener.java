@@ -13,11 +13,11 @@ import org.tallystick.spi.transport.Topic;
 
 /** Records every callback from a transport, and any violation of the transport contract. Thread-safe. */
 public class RecordingListener implements NetworkListener {
-    /** A message, or an item of gossip with its id. */
+    /** A message, or a gossip item with its id. */
     @SuppressWarnings("ArrayRecordComponent") // as delivered by the transport; never compared
     public record Received(NodeId from, MessageKind kind, Topic topic, Hash id, byte[] payload, boolean relayed) {}
 
-    /** A connection that ended. */
+    /** A closed connection. */
     public record Disconnected(NodeId peer, String reason) {}
 
     private final List<NodeId> connected = new CopyOnWriteArrayList<>();
@@ -34,7 +34,7 @@ public class RecordingListener implements NetworkListener {
         wants = predicate;
     }
 
-    /** Every peer that has connected, in order, as often as it has. */
+    /** The peers that have connected, in order, with one entry per connection. */
     public List<NodeId> connected() {
         return List.copyOf(connected);
     }
@@ -54,12 +54,12 @@ public class RecordingListener implements NetworkListener {
         return List.copyOf(violations);
     }
 
-    /** The messages so far. */
+    /** The messages received so far. */
     public List<Received> messages() {
         return List.copyOf(messages);
     }
 
-    /** The items of gossip so far. */
+    /** The gossip items received so far. */
     public List<Received> gossip() {
         return List.copyOf(gossip);
     }

@@ -14,7 +14,7 @@ public record TestNode(NetworkContext context, Network network, RecordingListene
         return context.self();
     }
 
-    /** Whether its transport and its listener agree that it is connected with another. */
+    /** Whether both the transport and the listener report a connection to the other node. */
     public boolean knows(TestNode other) {
         return listener.up().contains(other.id()) && peer(other).isPresent();
     }
@@ -26,7 +26,7 @@ public record TestNode(NetworkContext context, Network network, RecordingListene
                 .findFirst();
     }
 
-    /** The first bytes of the messages so far. */
+    /** The first byte of each message received so far. */
     public List<Integer> numbers() {
         return listener.messages().stream().map(m -> (int) m.payload()[0]).toList();
     }

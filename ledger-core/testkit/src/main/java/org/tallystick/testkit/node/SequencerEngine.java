@@ -86,7 +86,7 @@ public final class SequencerEngine implements ConsensusEngine {
 
         private void build(Consumer<Effect> effects) {
             if ((hasNewWork || epochEnds) && !building) {
-                hasNewWork &= epochEnds; // the last block of an epoch is empty, so the calls still wait
+                hasNewWork &= epochEnds; // the last block of an epoch is empty, so the calls are still pending
                 building = true;
                 effects.accept(new Effect.Build(1, head, Bytes.EMPTY, epochEnds));
             }

@@ -37,7 +37,7 @@ import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-/** A ledger of one node on real threads with a store in memory and mock signatures. */
+/** A single-node ledger with real threads, an in-memory store and mock signatures. */
 public final class SoloLedger {
     private final PrivateKey nodeKey = PrivateKey.fromSeed(new byte[32]);
     private final MockSigner validatorKey = MockSigner.numbered(7);
@@ -57,7 +57,7 @@ public final class SoloLedger {
     private Optional<Economy> economy = Optional.empty();
     private Optional<Governance> governance = Optional.empty();
 
-    /** Adds a contract that the genesis lists without code, and that runs from the host's classes; so it may spy on the node. */
+    /** Adds a contract that the genesis lists without code. It runs from the host's classes, so it can observe the node. */
     public SoloLedger contract(Contract<?> contract) {
         contracts.add(contract);
         return this;
@@ -69,13 +69,13 @@ public final class SoloLedger {
         return this;
     }
 
-    /** Sets the typed clients and the operator's consent to code. */
+    /** Sets the typed clients and the operator's code approval policy. */
     public SoloLedger policy(CodePolicy value) {
         policy = value;
         return this;
     }
 
-    /** How a genesis lists a contract that runs from the host's classes. */
+    /** Returns the genesis entry for a contract that runs from the host's classes. */
     public static ContractRef withoutCode(Contract<?> contract) {
         Bytes schema = contract.asRecords()
                 .map(records -> Bytes.utf8(records.codec().schema().toJson()))
@@ -83,13 +83,13 @@ public final class SoloLedger {
         return new ContractRef(contract.id(), contract.version(), schema);
     }
 
-    /** Sets what the genesis lists, instead of the contracts that the node has. */
+    /** Overrides the contracts listed in the genesis, which default to the node's contracts. */
     public SoloLedger listed(List<ContractRef> value) {
         listed = Optional.of(value);
         return this;
     }
 
-    /** Adds an account with keys of its own to the genesis. */
+    /** Adds an account with its own keys to the genesis. */
     public SoloLedger account(GenesisAccount account) {
         accounts.add(account);
         return this;
@@ -107,7 +107,7 @@ public final class SoloLedger {
         return this;
     }
 
-    /** Lets transactions pay fees. */
+    /** Enables transaction fees. */
     public SoloLedger economy(Economy value) {
         economy = Optional.of(value);
         return contract(new FeesContract());
@@ -119,13 +119,13 @@ public final class SoloLedger {
         return this;
     }
 
-    /** Adds a validator to the genesis whose node never runs, so that this one's chain might be elsewhere too. */
+    /** Adds a genesis validator whose node never runs, so this node cannot assume that it has the only copy of the chain. */
     public SoloLedger absentValidator() {
         hasAbsentValidator = true;
         return this;
     }
 
-    /** Sets the mempool's bounds. */
+    /** Sets the mempool limits. */
     public SoloLedger limits(MempoolLimits value) {
         limits = value;
         return this;

@@ -29,10 +29,10 @@ public final class AttachmentRun {
      */
     public record Result(List<String> violations, int registered, int erased, int delivered, long steps) {}
 
-    /** Divides the heights of the scenario, since blocks are most of the cost of a run. */
+    /** Scales down the scenario's heights, since blocks dominate the cost of a run. */
     private static final int HEIGHT_DIVISOR = 2;
 
-    /** The longest pause of the one client whose transfers let the chain grow to the heights at which faults begin. */
+    /** The maximum pause of the single client whose transfers advance the chain to the heights at which faults start. */
     private static final Duration TRANSFER_PAUSE = Duration.ofMillis(400);
 
     private static final Duration SLOW_TRANSFER_PAUSE = Duration.ofSeconds(10);
@@ -100,7 +100,7 @@ public final class AttachmentRun {
                 .anyMatch(fault -> FaultCatalogue.type(fault.fault().name()).scope() == reach);
     }
 
-    /** A run ends at its first violation, so a later one only follows from it. */
+    /** A run ends at its first violation; any later violation is only a consequence. */
     private void violation(String what) {
         if (hasNoViolations()) {
             cluster.checks().violation(what);
@@ -153,7 +153,7 @@ public final class AttachmentRun {
         return open;
     }
 
-    /** A node that is no validator any more has left its organisation, and the others need not reach it. */
+    /** A node that is no longer a validator has left its organisation, so the other nodes need not reach it. */
     private List<String> pendingTasks(RegisterSnapshot snapshot) {
         ValidatorSet active =
                 cluster.machine(snapshot.machine()).ledger().config().validators();

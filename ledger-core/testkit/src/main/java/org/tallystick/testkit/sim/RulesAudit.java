@@ -23,7 +23,7 @@ import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 
-/** Follows keys, members and releases through the receipts of a chain, and checks each transaction against them. */
+/** Tracks keys, members and releases through a chain's receipts, and checks each transaction against them. */
 final class RulesAudit {
     private final Consumer<String> violation;
     private final Map<AccountId, List<PublicKey>> keys = new HashMap<>(); // looked up, never iterated

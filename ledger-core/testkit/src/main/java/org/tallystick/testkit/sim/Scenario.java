@@ -112,8 +112,8 @@ public record Scenario(
     }
 
     /**
-     * A scenario of 4, 5 or 7 validators, at most f of them faulty, at least 50 heights and at least 3 faults, that
-     * depends on the seed alone.
+     * Generates a scenario from the seed alone: 4, 5 or 7 validators, at most f of them faulty, at least 50 heights and at
+     * least 3 faults.
      */
     public static Scenario random(long seed, SimEngine engine) {
         Scenario changed = withChanges(withFaults(seed, engine), engine, FaultType.Scope.VALIDATORS, 2);
@@ -170,7 +170,7 @@ public record Scenario(
                         .toList());
     }
 
-    /** In every third scenario of an engine that can follow them, some changes of one kind. */
+    /** Adds changes of one kind to every third scenario, if the engine supports them. */
     private static Scenario withChanges(Scenario scenario, SimEngine engine, FaultType.Scope reach, int purpose) {
         SplittableRandom random = randomSource(scenario.seed(), purpose);
         List<FaultType> changes = FaultCatalogue.types().stream()

@@ -13,9 +13,9 @@ import org.tallystick.model.Parameters;
 import org.tallystick.testkit.sim.fault.FaultCatalogue;
 
 /**
- * A scenario as one line of {@code name=value}, separated by spaces, so that a run can be repeated from what was printed.
- * A fault is {@code name[=number]@height+delay~duration:machine#seed}, in nanoseconds; faults are separated by a
- * semicolon. Every name must be there, once, in any order; only {@code outage} may be missing, if there is none.
+ * Formats a scenario as one line of space-separated {@code name=value} pairs, so that a run can be reproduced from its output.
+ * A fault is {@code name[=number]@height+delay~duration:machine#seed}, in nanoseconds; faults are separated by semicolons.
+ * Every name must appear exactly once, in any order; only {@code outage} may be omitted, if there is none.
  */
 public final class ScenarioText {
     private final Map<String, String> fields = new LinkedHashMap<>();
@@ -52,9 +52,9 @@ public final class ScenarioText {
     }
 
     /**
-     * Reads what {@link #of} wrote.
+     * Parses the output of {@link #of}.
      *
-     * @throws IllegalArgumentException if it is anything else, with what is wrong
+     * @throws IllegalArgumentException if the text is malformed; the message describes the problem
      */
     public static Scenario parse(String text) {
         ScenarioText read = new ScenarioText(text);
@@ -94,9 +94,9 @@ public final class ScenarioText {
     }
 
     /**
-     * The network with a name: {@code loopback}, {@code lan}, {@code wan}, or {@code uniform:least+extra} in ns.
+     * Returns the named network profile: {@code loopback}, {@code lan}, {@code wan}, or {@code uniform:least+extra} in ns.
      *
-     * @throws IllegalArgumentException if there is none
+     * @throws IllegalArgumentException if the name is unknown
      */
     public static SimProfile profile(String name) {
         if (name.startsWith("uniform:")) {

@@ -49,7 +49,7 @@ final class SimAudit {
         for (long h = 1; h <= height; h++) {
             readBlock(first, h);
             if (h == height / 2) {
-                checkBalances(first, h); // old state is kept by these nodes
+                checkBalances(first, h); // these nodes retain historical state
             }
         }
         for (Hash acknowledged : cluster.checks().acknowledged()) {
@@ -158,7 +158,7 @@ final class SimAudit {
     private void compare(SimMachine first, SimMachine other, long height) {
         BlockRef firstHead = first.ledger().head();
         BlockRef otherHead = other.ledger().head();
-        boolean mayHaveGrown = cluster.genesis().staking().isPresent(); // its validators hold rounds meanwhile
+        boolean mayHaveGrown = cluster.genesis().staking().isPresent(); // its validators keep running staking rounds
         if (!firstHead.equals(otherHead) && !mayHaveGrown) {
             violation(
                     "SAFETY: n" + first.number() + " is at " + firstHead + ", n" + other.number() + " at " + otherHead);

@@ -44,7 +44,7 @@ public final class SimCaller {
         return Instant.ofEpochMilli(SimClock.EPOCH_MS + cluster.scheduler().now() / 1_000_000);
     }
 
-    /** Makes calls of one account that can first be ordered all at once, and returns their receipts. */
+    /** Submits calls from one account so that they all become ready for ordering together, and returns their receipts. */
     public List<Receipt> call(Signer key, Call<?>... calls) {
         AccountId account = SimClient.accountId(key);
         List<SignedTransaction> lastFirst = new ArrayList<>();

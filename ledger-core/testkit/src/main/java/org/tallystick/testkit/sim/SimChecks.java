@@ -72,7 +72,7 @@ public final class SimChecks implements SimDisk.Observer {
         return forensics != null;
     }
 
-    /** Whether honest nodes have different blocks at one height, which was to be expected. */
+    /** Whether an expected fork occurred: honest nodes have different blocks at the same height. */
     boolean isForked() {
         return forked;
     }
@@ -87,7 +87,7 @@ public final class SimChecks implements SimDisk.Observer {
         return head;
     }
 
-    /** For how many nanoseconds no honest node has committed a block. */
+    /** Nanoseconds since an honest node last committed a block. */
     long quietFor() {
         return scheduler.now() - lastBlockAt;
     }
@@ -97,7 +97,7 @@ public final class SimChecks implements SimDisk.Observer {
         return evidenceCount;
     }
 
-    /** How many writes honest nodes have made durable. */
+    /** The number of durable writes by honest nodes. */
     public long writes() {
         return writes;
     }
@@ -172,8 +172,8 @@ public final class SimChecks implements SimDisk.Observer {
     }
 
     /**
-     * An honest node was handed a certified block that contradicts its own at a height, and has stopped: a fork of which
-     * only faulty nodes hold the other branch. It was certified by a certificate that one of those holds.
+     * Records that an honest node halted after receiving a certified block that conflicts with its own at the given height.
+     * Only faulty nodes have the other branch of this fork, and one of them has its certificate.
      */
     void diverged(long height) {
         forked = true;
@@ -204,7 +204,7 @@ public final class SimChecks implements SimDisk.Observer {
         evidenceCount++;
     }
 
-    /** Whether a batch leaves the last final block where it is: then it repairs blocks that were there before. */
+    /** Whether a batch leaves the last final block unchanged, which means that it repairs existing blocks. */
     private static boolean isRepair(WriteBatch batch) {
         return batch.changes().stream()
                 .noneMatch(change -> change.column() == ColumnFamily.META && Arrays.equals(change.key(), HEAD));
@@ -219,7 +219,7 @@ public final class SimChecks implements SimDisk.Observer {
             return;
         }
         if (forked) {
-            return; // all else follows from that
+            return; // any other failure is a consequence
         }
         long height = header.height();
         Hash hash = HeaderCodec.hash(header);
@@ -256,23 +256,23 @@ public final class SimChecks implements SimDisk.Observer {
         }
     }
 
-    /** A copy of a machine's disk is kept. */
+    /** Records that a machine's disk was backed up. */
     void backedUp(int machine) {
         inBackup[machine] = persisted[machine];
     }
 
-    /** A machine's disk is as it was when the copy was made. */
+    /** Records that a machine's disk was restored from its backup. */
     void restored(int machine) {
         persisted[machine] = inBackup[machine];
         hasLostDisk[machine] = true;
     }
 
-    /** A machine has lost records of its vote journal. */
+    /** Records that a machine lost vote journal entries. */
     void journalTruncated(int machine) {
         hasLostDisk[machine] = true;
     }
 
-    /** A machine has got an empty disk. */
+    /** Records that a machine's disk was wiped. */
     void wiped(int machine) {
         persisted[machine] = -1;
         hasLostDisk[machine] = true;
@@ -286,7 +286,7 @@ public final class SimChecks implements SimDisk.Observer {
         return head >= acknowledgedHeight;
     }
 
-    /** A client has got a receipt from a node. */
+    /** Records that a client received a receipt from a node. */
     void acknowledged(int machine, Receipt receipt) {
         acknowledgedHeight = Math.max(acknowledgedHeight, receipt.height());
         if (!honest[machine] || forked) {

@@ -26,10 +26,10 @@ final class SimClient {
     private static final long REQUEST_TIMEOUT = 2_500_000_000L;
     private static final long START_BALANCE = 10_000;
 
-    /** Resource units that suffice for any call of a client. */
+    /** Enough resource units for any client call. */
     static final long SUFFICIENT_UNITS = 100_000;
 
-    private static final int INSUFFICIENT_UNITS = 120; // for half of a transfer; twice that is enough
+    private static final int INSUFFICIENT_UNITS = 120; // covers half a transfer; twice this is enough
 
     private final SimCluster cluster;
     private final SplittableRandom random;
@@ -59,7 +59,7 @@ final class SimClient {
         this.lane = lane;
         this.lifetimeMillis = cluster.genesis().parameters().maxTransactionLifetimeMs() / 2;
         this.chainId = GenesisCodec.chainId(cluster.genesis());
-        // every account issues an asset of its own in lane 0; all lanes transfer it
+        // every account issues its own asset in lane 0; all lanes transfer it
         this.asset = TokenContract.assetId(account, "SIM");
     }
 
@@ -71,7 +71,7 @@ final class SimClient {
         return account;
     }
 
-    /** The transactions that are in the ledger, as far as the client can tell; in the order of their sequence. */
+    /** The transactions that the client knows to be in the ledger, in sequence order. */
     List<Hash> settled() {
         return settled;
     }
@@ -105,7 +105,7 @@ final class SimClient {
         later(random.nextLong(pause + 1), this::next);
     }
 
-    /** Makes the next transaction now, if it was pausing. */
+    /** Creates the next transaction immediately if the client is paused. */
     void skipPause() {
         next();
     }

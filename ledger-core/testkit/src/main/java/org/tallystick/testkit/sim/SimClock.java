@@ -12,7 +12,7 @@ public final class SimClock {
     private long frozenAt = RUNNING;
     private boolean tampered;
 
-    /** Sets the clock this far ahead of the true time; it may make it jump, in either direction. */
+    /** Sets the clock's offset ahead of true time; the clock may jump in either direction. */
     public void setOffset(long millis) {
         offsetMillis = millis;
         tampered = true;
@@ -34,18 +34,18 @@ public final class SimClock {
         frozenAt = RUNNING;
     }
 
-    /** Sets the clock right; its drift stays. */
+    /** Corrects the clock; its drift is unchanged. */
     public void heal() {
         offsetMillis = 0;
         thaw();
     }
 
-    /** Whether the clock has ever shown another time than the true one, its drift aside. */
+    /** Whether the clock has ever deviated from true time, ignoring drift. */
     public boolean wasWrong() {
         return tampered;
     }
 
-    /** What the clock shows at a simulated time. */
+    /** Returns the clock reading at a simulated time. */
     public long millisAt(long nanos) {
         long trueMillis = (frozenAt == RUNNING ? nanos : frozenAt) / 1_000_000;
         return EPOCH_MS + trueMillis + offsetMillis + (long) (trueMillis * drift);

@@ -16,9 +16,9 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 
 /**
- * A cluster of nodes in one thread. Machines 0 to n−1 are the validators, then come observers, then twins: second
- * machines that hold the keys of validator 0, 1, … and so make these faulty. The validators after those with a twin are
- * the Byzantine validators. All are down at first.
+ * A cluster of nodes simulated on one thread. Machines 0 to n−1 are the validators, followed by observers and then twins:
+ * duplicate machines that hold the keys of validators 0, 1, … and thereby make them faulty. The Byzantine validators follow the
+ * validators that have twins. All nodes are initially down.
  */
 public final class SimCluster {
     /**
@@ -52,7 +52,7 @@ public final class SimCluster {
     }
 
     private static final int FIRST_SPARE_KEY = 100_000;
-    private static final long HEALTH_CHECK_INTERVAL = 512; // steps for each machine
+    private static final long HEALTH_CHECK_INTERVAL = 512; // steps per machine
 
     private final Shape shape;
     private final SimCrypto crypto;
@@ -148,7 +148,7 @@ public final class SimCluster {
         return shape;
     }
 
-    /** The signatures in use. */
+    /** The signature scheme in use. */
     public SimCrypto crypto() {
         return crypto;
     }
@@ -173,7 +173,7 @@ public final class SimCluster {
         return trace;
     }
 
-    /** The machine with a number. */
+    /** Returns the machine with the given number. */
     public SimMachine machine(int number) {
         return machines.get(number);
     }
@@ -224,13 +224,13 @@ public final class SimCluster {
                 probe));
     }
 
-    /** An observer may become a validator, and a key may be replaced, where there are governors. */
+    /** On a ledger with governors, an observer may become a validator and keys may be rotated. */
     private List<Signer> voteKeys(int identity) {
         Signer first = crypto.validator(identity);
         return genesis.governance().isPresent() ? List.of(first, spareKey(identity)) : List.of(first);
     }
 
-    /** The key that replaces a validator's first one, and is replaced by it. */
+    /** The spare key that alternates with a validator's initial key on rotation. */
     Signer spareKey(int identity) {
         return crypto.validator(FIRST_SPARE_KEY + identity);
     }
@@ -283,14 +283,14 @@ public final class SimCluster {
         machine(number).disk().crashDuring(target, writesToSkip, () -> crash(number));
     }
 
-    /** Empties the disk of a machine, whose node goes down first. */
+    /** Crashes a machine's node and wipes its disk. */
     public void wipe(int number) {
         crash(number);
         machine(number).disk().wipe();
         checks.wiped(number);
     }
 
-    /** Keeps a copy of a machine's disk, for {@link #restore}. */
+    /** Backs up a machine's disk for {@link #restore}. */
     public void backUp(int number) {
         machine(number).disk().backUp();
         checks.backedUp(number);
@@ -396,7 +396,7 @@ public final class SimCluster {
         maxSteps = steps;
     }
 
-    /** No honest node may have failed, unless its disk did, or there may be forks and it has met another branch. */
+    /** An honest node may fail only if its disk failed, or if forks are possible and it encountered another branch. */
     void checkHealth() {
         for (SimMachine machine : running()) {
             if (machine.ledger().health() instanceof Health.Failed failed

@@ -32,7 +32,7 @@ public final class SimContracts {
     /** The highest version of {@link SimCounter}. */
     public static final int LAST_VERSION = 3;
 
-    /** So small that code needs several parts. */
+    /** Small enough that code is uploaded in several parts. */
     private static final int PART_BYTES = 2_048;
 
     private static final List<RecordContract> FIRST = Stream.concat(
@@ -84,7 +84,7 @@ public final class SimContracts {
         return Release.of(code(version)).from(height);
     }
 
-    /** The calls that upload some code, in order. */
+    /** The calls that upload the given code, in order. */
     public static List<RegistryContract.UploadPart> parts(ContractCode code) {
         Bytes encoded = code.encode();
         Hash hash = code.hash();
@@ -97,7 +97,7 @@ public final class SimContracts {
                 .toList();
     }
 
-    /** A call of a built-in contract or of the counter. */
+    /** Encodes a call to a built-in contract or the counter. */
     public static EncodedCall encode(Call<?> call) {
         return EncodedCall.of(CALLED.of(call.getClass()).codec(), call);
     }

@@ -4,12 +4,12 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateValue;
 
-/** A contract whose versions differ in every call, so that a node which executes the wrong one diverges at once. */
+/** A contract whose versions behave differently on every call, so a node that runs the wrong version diverges immediately. */
 public final class SimCounter extends RecordContract {
     /** Adds the version number to a sum, and returns the version. */
     public record Count() implements Call<Integer> {}
 
-    /** Which version it is. */
+    /** Selects the contract version. */
     record Settings(int version) {}
 
     private final StateValue<Long> sum = value("sum", Long.class);

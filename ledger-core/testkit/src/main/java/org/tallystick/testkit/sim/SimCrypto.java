@@ -11,17 +11,17 @@ import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
 
 /**
- * The signatures of a simulated cluster.
+ * The signature scheme of a simulated cluster.
  *
- * @param signers makes a signer from a seed of 32 bytes
- * @param verifier checks what they sign
+ * @param signers creates a signer from a 32-byte seed
+ * @param verifier verifies their signatures
  */
 public record SimCrypto(Function<byte[], Signer> signers, SignatureVerifier verifier) {
     /** Fast, insecure mock signatures. */
     public static final SimCrypto MOCK =
             new SimCrypto(seed -> MockSigner.numbered(ByteBuffer.wrap(seed).getLong()), new MockVerifier());
 
-    /** The signatures that production uses. */
+    /** The production signature scheme. */
     public static final SimCrypto ED25519 = new SimCrypto(PrivateKey::fromSeed, new Ed25519Verifier());
 
     private static final int MACHINES = 2048;
@@ -29,7 +29,7 @@ public record SimCrypto(Function<byte[], Signer> signers, SignatureVerifier veri
     /** Created lazily; a race is harmless, as both threads derive the same key. */
     private static final AtomicReferenceArray<PrivateKey> NODE_KEYS = new AtomicReferenceArray<>(MACHINES);
 
-    /** The key that names a machine's node on the network; the same in all simulations. */
+    /** The key that identifies a machine's node on the network; the same in all simulations. */
     static PrivateKey nodeKey(int machine) {
         PrivateKey key = NODE_KEYS.get(machine);
         if (key == null) {
@@ -39,7 +39,7 @@ public record SimCrypto(Function<byte[], Signer> signers, SignatureVerifier veri
         return key;
     }
 
-    /** The key that a validator votes with. */
+    /** A validator's voting key. */
     public Signer validator(int index) {
         return signers.apply(seed('v', index));
     }

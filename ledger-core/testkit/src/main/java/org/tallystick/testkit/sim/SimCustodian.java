@@ -29,7 +29,7 @@ public final class SimCustodian {
     private final SimVolume volume;
     private final SplittableRandom salts;
     private final Set<String> declaredLosses = new HashSet<>();
-    private final Map<Bytes, Long> signedAt = new HashMap<>(); // by signature, in steps of the scheduler
+    private final Map<Bytes, Long> signedAt = new HashMap<>(); // scheduler step by signature
     private final Map<Long, Long> notifiedAt = new HashMap<>(); // by order sequence number, in scheduler steps
     private Set<String> storesFor = Set.of(AttachmentsContract.EVERY_ORGANISATION);
     private Duration auditInterval = Duration.ofDays(1);
@@ -44,7 +44,7 @@ public final class SimCustodian {
         this.salts = random.split();
     }
 
-    /** The number of its machine. */
+    /** The custodian's machine number. */
     public int machine() {
         return machine;
     }
@@ -59,12 +59,12 @@ public final class SimCustodian {
         return AccountCodec.idOf(key());
     }
 
-    /** Its volume and vault. */
+    /** The custodian's volume and vault. */
     public SimVolume volume() {
         return volume;
     }
 
-    /** The attachments of its node, which must be up. */
+    /** The node's attachment service. The node must be up. */
     public AttachmentService service() {
         return cluster.machine(machine)
                 .ledger()
@@ -83,12 +83,12 @@ public final class SimCustodian {
         storesFor = Set.of(organisations);
     }
 
-    /** Sets the interval of its audits, from its next start. */
+    /** Sets the audit interval; takes effect on the next start. */
     public void auditEvery(Duration interval) {
         auditInterval = interval;
     }
 
-    /** Declares a loss, from its next start. */
+    /** Declares a loss; takes effect on the next start. */
     public void declareLoss(String code) {
         declaredLosses.add(code);
     }
@@ -120,19 +120,19 @@ public final class SimCustodian {
         notifiedAt.putIfAbsent(order.turn(), cluster.scheduler().steps());
     }
 
-    /** The step of the scheduler at which the host first deleted what it derived from an order; empty if it never did. */
+    /** The scheduler step at which the host first deleted its derived data for an order; empty if it never did. */
     Optional<Long> notifiedAt(long turn) {
         return Optional.ofNullable(notifiedAt.get(turn));
     }
 
-    /** The step of the scheduler at which the node first made a signature. */
+    /** The scheduler step at which the node first produced the given signature. */
     long signedAt(Bytes signature) {
         return signedAt.get(signature);
     }
 
     /**
-     * The height up to which the node must obey orders, whatever it begins to serve from now on: its own blocks, and all blocks
-     * from before its start.
+     * The height up to which the node must honour orders in any request that it starts serving from now on. It covers the
+     * node's own blocks and all blocks from before it started.
      */
     long mustKnowHeight() {
         SimMachine node = cluster.machine(machine);

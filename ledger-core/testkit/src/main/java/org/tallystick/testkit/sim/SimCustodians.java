@@ -35,17 +35,17 @@ import org.tallystick.model.LedgerConfig;
  */
 public final class SimCustodians {
 
-    /** The number of the clerk's account. A closed network admits it and all accounts below. */
+    /** The clerk's account number. A closed network admits it and all lower-numbered accounts. */
     private static final int CLERK = 8;
 
     private static final int RETENTION_DAYS = 30;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** The personal data of simulations. */
+    /** The personal data used in simulations. */
     @Personal("files")
     public record SimDocument(String name, Blob scan) {
 
-        /** With a scan of a number of bytes that follow from the name. */
+        /** Creates a document with a scan of the given size, whose bytes are derived from the name. */
         public static SimDocument of(String name, int scanBytes) {
             byte[] scan = new byte[scanBytes];
             new SplittableRandom(name.hashCode()).nextBytes(scan);
@@ -59,7 +59,7 @@ public final class SimCustodians {
     private final DataClass dataClass;
     private IntConsumer onStart = machine -> {};
 
-    /** Makes a cluster whose nodes are all down. Its first honest validator is the responsible organisation. */
+    /** Creates a cluster with all nodes down. Its first honest validator is the responsible organisation. */
     public SimCustodians(SimCluster.Shape shape, SimEngine engine, boolean isClosedNetwork, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Genesis genesis = SimGenesis.builder(shape, SimCrypto.MOCK, isClosedNetwork ? CLERK + 1 : 0)
@@ -93,7 +93,7 @@ public final class SimCustodians {
         return cluster;
     }
 
-    /** The attachments of an honest machine. */
+    /** Returns the custodian on an honest machine. */
     public SimCustodian on(int machine) {
         return honest.get(machine);
     }
@@ -164,7 +164,7 @@ public final class SimCustodians {
         return response;
     }
 
-    /** Sends a call of the clerk through a node. */
+    /** Submits a call as the clerk through a node. */
     public <R> CompletableFuture<R> call(int machine, Call<R> call) {
         return request(machine, ledger -> send(ledger, call));
     }
@@ -173,7 +173,7 @@ public final class SimCustodians {
         return ledger.account(clerk).call(call).thenApply(CallResult::resultOrThrow);
     }
 
-    /** Deposits a document through a node, and names it in a call. Completes with its commitment. */
+    /** Deposits a document through a node and references it in a call. Completes with its commitment. */
     public CompletableFuture<Hash> deposit(int machine, SimDocument document) {
         Attachment<SimDocument> attachment = Attachment.of(document).keptFor(dataClass.organisation());
         return call(machine, new SimFiles.Keep(attachment));
@@ -189,7 +189,7 @@ public final class SimCustodians {
                         .thenApply(open -> withoutWaiting(() -> open.as(SimDocument.class))));
     }
 
-    /** Calls a blocking method of the API. Where it would wait, and so stop the simulation's only thread, it throws instead. */
+    /** Calls a blocking API method, throwing instead of blocking the simulation's only thread. */
     public static <T> T withoutWaiting(Supplier<T> blocking) {
         Thread.currentThread().interrupt();
         try {

@@ -18,14 +18,14 @@ import org.tallystick.testkit.store.InMemoryStorage;
 public final class SimDisk implements Storage {
     /** Reports durable writes to the invariant checks. */
     interface Observer {
-        /** A batch is durable. */
+        /** Called when a batch is durable. */
         void committed(int node, long now, WriteBatch batch);
 
         /** Records are durable. */
         void journalled(int node, List<VoteJournal.Entry> entries);
     }
 
-    /** Which writes an armed crash waits for. */
+    /** The kind of write that triggers an armed crash. */
     public enum Target {
         /** Appends to the vote journal. */
         JOURNAL,

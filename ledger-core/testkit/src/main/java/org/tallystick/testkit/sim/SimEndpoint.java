@@ -27,7 +27,7 @@ final class SimEndpoint implements Network {
     private final NetworkListener listener;
     private final NodeId self;
     private final NodeId[] connected;
-    private final PeerInfo[] infos; // of those that are connected
+    private final PeerInfo[] infos; // for connected peers
     private final Map<Hash, Seen> seen = lru();
     private long everSeen;
     private boolean closed;

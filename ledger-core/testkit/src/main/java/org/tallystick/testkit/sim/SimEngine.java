@@ -14,13 +14,13 @@ import org.tallystick.testkit.sim.fault.FaultType;
 
 /** Adapts a consensus engine to the simulator: the production class, its Byzantine variants, and its fault model. */
 public interface SimEngine {
-    /** Its name in a genesis. */
+    /** The engine's name in the genesis. */
     String name();
 
     /** The production engine. */
     ConsensusEngine engine();
 
-    /** The engine for machines that share their keys with another one; it must not notice that. */
+    /** The engine for twins, which share their keys with another machine; it must not detect the duplicate. */
     ConsensusEngine twin();
 
     /** Returns the engine-specific settings. */
@@ -33,15 +33,15 @@ public interface SimEngine {
         return settings();
     }
 
-    /** The ways in which its validators can be faulty. */
+    /** The Byzantine behaviours available for this engine's validators. */
     default List<ByzantineBehaviour> byzantine() {
         return List.of(new Silent(), new Withholding(), new Lying());
     }
 
     /**
-     * The Byzantine behaviour with a name.
+     * Returns the Byzantine behaviour with the given name.
      *
-     * @throws IllegalArgumentException with all names, if there is none
+     * @throws IllegalArgumentException if the name is unknown; the message lists the valid names
      */
     default ByzantineBehaviour behaviour(String name) {
         return byzantine().stream()

@@ -20,7 +20,7 @@ final class SimEventQueue {
     private int[] nexts = new int[1_024]; // the next slot in the same bucket or in the free list
 
     private final int[] slices = new int[SLICES]; // the first slot of each bucket
-    private final long[] filled = new long[SLICES / Long.SIZE]; // a bit for each slice that is not empty
+    private final long[] filled = new long[SLICES / Long.SIZE]; // one bit per non-empty slice
     private final Heap due = new Heap();
     private final Heap later = new Heap();
     private long slice; // the current slice; tasks up to and including it are in due
@@ -55,7 +55,7 @@ final class SimEventQueue {
         enqueue(slot);
     }
 
-    /** A task that is still here has been cancelled. */
+    /** Records that a queued task has been cancelled. */
     void cancelled() {
         if (++cancelled >= sweepAt) {
             int before = size;

@@ -51,7 +51,7 @@ final class SimFaultInjector {
 
     /** During faults, the rest of the cluster alternates between the two twins. */
     private void switchTwins() {
-        applyNetworkFaults(true); // once more when all is over, which brings the honest machines together
+        applyNetworkFaults(true); // again after all faults have ended, to reconnect the honest machines
         if (!areOver()) {
             long maxDelay = cluster.checks().expectsForks() ? 8_000_000_000L : 2_000_000_000L; // forks take a while
             cluster.scheduler().after(100_000_000 + random.nextLong(maxDelay), this::switchTwins);

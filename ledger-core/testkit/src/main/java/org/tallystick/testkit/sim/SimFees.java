@@ -17,7 +17,7 @@ public final class SimFees {
 
     private SimFees() {}
 
-    /** An economy in which the accounts with the numbers below {@code funded} have tokens. */
+    /** An economy that funds the accounts numbered below {@code funded}. */
     public static Economy economy(SimCrypto crypto, int funded) {
         Map<AccountId, Amount> balances = new TreeMap<>();
         for (int number = 0; number < funded; number++) {
@@ -26,7 +26,7 @@ public final class SimFees {
         return Economy.of("FEE", balances);
     }
 
-    /** Adds the highest fee that clients offer by default, if the ledger has fees and the call is not the governors'. */
+    /** Adds the clients' default maximum fee, if the ledger charges fees and the call is not from the governors. */
     static Transaction offering(Genesis genesis, long tip, Transaction.Builder builder) {
         Transaction body = builder.build();
         boolean isFeeExempt = body.contract().equals(Genesis.GOVERNANCE_CONTRACT)

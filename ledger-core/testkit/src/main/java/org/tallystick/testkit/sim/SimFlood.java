@@ -68,7 +68,7 @@ public final class SimFlood {
         }
     }
 
-    /** Offers a tip for each unit, on a ledger with fees. */
+    /** Offers a per-unit tip, on a ledger with fees. */
     public SimFlood withTip(long perUnit) {
         tip = perUnit;
         return this;
@@ -157,17 +157,17 @@ public final class SimFlood {
         return submitted;
     }
 
-    /** How many became final. */
+    /** The number of finalized transactions. */
     public int finals() {
         return times.size();
     }
 
-    /** How many were rejected, by reason. */
+    /** The number of rejected transactions, by reason. */
     public Map<Rejection.Reason, Integer> rejected() {
         return Map.copyOf(rejected);
     }
 
-    /** How many had another outcome. */
+    /** The number of transactions with any other outcome. */
     public int other() {
         return other;
     }

@@ -34,7 +34,7 @@ final class SimGenesis {
                 genesis.node(node);
             }
         }
-        if (shape.engine().equals("bft")) { // the others do not follow changes of their validators
+        if (shape.engine().equals("bft")) { // the other engines do not support validator set changes
             genesis.governance(SimGovernors.governance(shape.validators(), crypto));
         }
         if (members > 0) {

@@ -106,7 +106,7 @@ public final class SimGovernors {
         return crypto.account(FIRST_RECOVERY_KEY + governor);
     }
 
-    /** The validator that a machine would be. */
+    /** Returns the validator entry for a machine. */
     public Validator validator(int machine) {
         return validator(machine, cluster.crypto().validator(machine).publicKey());
     }
@@ -141,7 +141,7 @@ public final class SimGovernors {
         return goals.size();
     }
 
-    /** The validator that a machine would be with its other key. */
+    /** Returns the validator entry for a machine, using its spare key. */
     public Validator rotated(int machine) {
         return validator(machine, cluster.spareKey(machine).publicKey());
     }
@@ -271,7 +271,7 @@ public final class SimGovernors {
         }
     }
 
-    /** Sends the next part of the code, so far as this node knows; the proposal once all are there. */
+    /** Uploads the next code part, according to this node's state; submits the proposal once all parts are uploaded. */
     private void uploadOrPropose(SimMachine machine, Release release, Proposal proposal) {
         SimRuntime life = machine.runtime();
         AccountId uploader = SimClient.accountId(signer(cluster.crypto(), 0));

@@ -19,7 +19,7 @@ public final class SimLink {
         jitter = maxJitter;
     }
 
-    /** Whether nothing gets through. */
+    /** Sets whether the link blocks all traffic. */
     public void setBlocked(boolean isBlocked) {
         blocked = isBlocked;
     }
@@ -51,7 +51,7 @@ public final class SimLink {
         corruptsSync = corrupts;
     }
 
-    /** Whether messages of one kind may overtake each other, which real transports do not let happen. */
+    /** Sets whether messages of the same kind may be reordered, which real transports never do. */
     public void setUnordered(boolean isUnordered) {
         unordered = isUnordered;
     }
@@ -86,12 +86,12 @@ public final class SimLink {
         return duplication;
     }
 
-    /** How long a message takes that waits for none before it; {@code draw} is from 0 to 1. */
+    /** The delay of a message without queueing; {@code draw} is from 0 to 1. */
     long delay(double draw) {
         return latency + (long) (draw * jitter);
     }
 
-    /** When a message that leaves at a time arrives; {@code draw} is from 0 to 1. */
+    /** The arrival time for a given departure time; {@code draw} is from 0 to 1. */
     long arrival(long departure, int lane, double draw) {
         long arrival = departure + delay(draw);
         if (!unordered) {

@@ -26,7 +26,7 @@ public final class SimMachine {
         return number;
     }
 
-    /** The number of the keys that it holds: its own, unless it is the twin of another. */
+    /** The index of this machine's keys: its own number, unless it is another machine's twin. */
     public int identity() {
         return identity;
     }
@@ -56,24 +56,24 @@ public final class SimMachine {
         return ledger;
     }
 
-    /** Lets the application do something on its own thread; the node must be up. */
+    /** Runs a task on the application's thread; the node must be up. */
     public void run(Runnable task) {
         runtime.enter(SimTrace.Kind.TASK, -1, task);
     }
 
-    /** Stops the node, if there is one, for some nanoseconds, as a suspended machine does. */
+    /** Pauses the node, if any, for the given nanoseconds, simulating a suspended machine. */
     public void pause(long nanos) {
         if (runtime != null) {
             runtime.pause(nanos);
         }
     }
 
-    /** Whether a node runs here. */
+    /** Whether a node is running on this machine. */
     public boolean isUp() {
         return runtime != null && runtime.isAlive() && ledger != null;
     }
 
-    /** How often a node has been started here. */
+    /** The number of node starts on this machine. */
     public int startCount() {
         return startCount;
     }
@@ -99,7 +99,7 @@ public final class SimMachine {
         ledger = null;
     }
 
-    /** Sets whether the nodes that start here from now on accept all code that the governors release. */
+    /** Sets whether nodes subsequently started on this machine accept all code that the governors release. */
     public void setConsent(boolean value) {
         consents = value;
     }

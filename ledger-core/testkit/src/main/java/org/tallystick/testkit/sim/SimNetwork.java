@@ -26,7 +26,7 @@ public final class SimNetwork {
     private static final long KEEP_ALIVE = 8_000_000_000L;
     private static final int BAN_AFTER = 10;
     private static final long BAN = 30_000_000_000L;
-    private static final int OVERHEAD = 90; // of TCP, IP and TLS, in bytes
+    private static final int OVERHEAD = 90; // TCP, IP and TLS overhead in bytes
 
     private final SimScheduler scheduler;
     private final SimTrace trace;
@@ -47,7 +47,7 @@ public final class SimNetwork {
     private byte[] earlier = new byte[0];
     private long lastBanEnds;
 
-    /** A network for some machines, all healthy. */
+    /** Creates a healthy network for the given number of machines. */
     public SimNetwork(int machines, SimScheduler scheduler, SimTrace trace, long seed) {
         this.scheduler = scheduler;
         this.trace = trace;
@@ -67,15 +67,15 @@ public final class SimNetwork {
         }
     }
 
-    /** The direction from one machine to another; call {@link #linksChanged} after blocking or unblocking it. */
+    /** Returns the one-way link between two machines; call {@link #linksChanged} after blocking or unblocking it. */
     public SimLink link(int from, int to) {
         return links[from][to];
     }
 
     /**
-     * Notices which links have been blocked or freed.
+     * Detects which links have been blocked or unblocked.
      *
-     * @param abrupt whether connections over blocked links break at once, rather than when a keep-alive is missed
+     * @param abrupt whether connections over blocked links break immediately, rather than when a keep-alive is missed
      */
     public void linksChanged(boolean abrupt) {
         for (int a = 0; a < pairs.length; a++) {
@@ -85,7 +85,7 @@ public final class SimNetwork {
         }
     }
 
-    /** Breaks a connection that is up; it comes back after a while. */
+    /** Breaks an established connection; it reconnects after a delay. */
     public void breakConnection(int a, int b) {
         disconnect(pairs[a][b], "connection reset");
         reconcile(pairs[a][b], true);
@@ -107,7 +107,7 @@ public final class SimNetwork {
         relayDisabled[machine] = true;
     }
 
-    /** When the last ban so far is over, in nanoseconds; the two connect again then. */
+    /** The time in nanoseconds at which the last ban expires and the two peers reconnect. */
     long lastBanEnds() {
         return lastBanEnds;
     }
@@ -122,17 +122,17 @@ public final class SimNetwork {
         return consensusMessages[machine];
     }
 
-    /** The bytes of all consensus messages that have been sent so far. */
+    /** The total size of all consensus messages sent so far. */
     public long consensusBytes() {
         return consensusBytes;
     }
 
-    /** How many messages and gossiped items have been sent so far, by anyone. */
+    /** The number of messages and gossip items sent so far by all nodes. */
     public long messages() {
         return messages;
     }
 
-    /** The bytes of these, without what a transport adds. */
+    /** The total size of all messages and gossip items, excluding transport overhead. */
     public long bytes() {
         return bytes;
     }
@@ -247,7 +247,7 @@ public final class SimNetwork {
         return endpoints.length;
     }
 
-    /** The machine with a node, seen from another machine; -1 when there never was one. */
+    /** The machine that hosts a node, as seen from another machine; -1 if none ever did. */
     int slotOf(int from, NodeId node) {
         List<Integer> machines = slots.getOrDefault(node, List.of());
         for (int machine : machines) {
@@ -333,7 +333,7 @@ public final class SimNetwork {
 
             @Override
             void arrive() {
-                // the request takes a trip too, which is only simulated when the peer wants the item
+                // the request adds a one-way delay, which is simulated only if the peer wants the item
                 if (receiver().announced(topic, id)) {
                     deliver(from, to, 1, topic, id, payload);
                 }
@@ -341,7 +341,7 @@ public final class SimNetwork {
         });
     }
 
-    /** Hands a peer an item; {@code trips} one-way delays come before it leaves. */
+    /** Delivers an item to a peer; it is sent after {@code trips} one-way delays. */
     void deliver(SimEndpoint from, int to, int trips, Topic topic, Hash id, byte[] payload) {
         boolean lies = topic == Topic.BLOCKS && links[from.slot()][to].corruptsSync();
         byte[] content = lies ? corrupt(payload) : payload;
@@ -420,7 +420,7 @@ public final class SimNetwork {
         }
     }
 
-    /** Has a running machine push a transaction to a peer, past the checks of its own node. */
+    /** Makes a running machine push a transaction to a peer, bypassing its own node's checks. */
     public void pushTransaction(int from, NodeId to, SignedTransaction transaction) {
         byte[] payload = TransactionCodec.encode(transaction).toArray();
         endpoints[from].push(List.of(to), Topic.TRANSACTIONS, TransactionCodec.id(transaction.body()), payload);
@@ -441,12 +441,12 @@ public final class SimNetwork {
             generation = pair.generation;
         }
 
-        /** The node on the machine that it goes to; while the connection is up there is one. */
+        /** The node on the destination machine; always present while the connection is up. */
         SimEndpoint receiver() {
             return endpoints[to];
         }
 
-        /** Whether its arrival at a time will change nothing, so that it need not be waited for. */
+        /** Whether delivery at the given time would have no effect, so there is no need to wait for it. */
         abstract boolean isSurelyIgnored(long time);
 
         /** Delivers the message. */

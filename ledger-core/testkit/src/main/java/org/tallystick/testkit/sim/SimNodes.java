@@ -12,7 +12,7 @@ import org.tallystick.spi.transport.Transport;
 /** The factory for the nodes of a simulated cluster. */
 @FunctionalInterface
 public interface SimNodes {
-    /** Opens a node. Called on the simulation's only thread, so it must not wait for a task of its own. */
+    /** Opens a node. Called on the simulation's only thread, so it must not block on its own tasks. */
     Ledger open(Parts parts);
 
     /** Returns the protocol's bound on the time from healing all faults to the next block, in ns. */

@@ -20,8 +20,9 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 
 /**
- * Upgrades, and changes of members and keys, in a simulated closed network. Meanwhile a clerk calls the counter with its old
- * and new keys, whether it is admitted or not; {@link RulesAudit} checks which of these calls came into blocks.
+ * Performs upgrades, membership changes and key rotations in a simulated closed network. Meanwhile a clerk calls the counter
+ * with its old and new keys, whether or not it is admitted; {@link RulesAudit} checks which of these calls were included in
+ * blocks.
  */
 public final class SimOperators {
     private static final int FIRST_KEY = 3_000;
@@ -48,7 +49,7 @@ public final class SimOperators {
         return SimClient.accountId(clerkKey(cluster.crypto(), 0));
     }
 
-    /** Releases the next version of the counter, for some blocks later. */
+    /** Releases the next version of the counter, effective a few blocks later. */
     public void upgradeContract() {
         if (version < SimContracts.LAST_VERSION) {
             Release release = SimContracts.release(++version, cluster.checks().head() + random.nextInt(12));
@@ -84,7 +85,7 @@ public final class SimOperators {
                 Optional::isPresent);
     }
 
-    /** The clerk changes to its other key. */
+    /** Rotates the clerk to its other key. */
     public void changeKeys() {
         key = 1 - key;
         AccountsContract.Keys keys = new AccountsContract.Keys(
@@ -113,7 +114,7 @@ public final class SimOperators {
         });
     }
 
-    /** Lets connections follow admissions, and consents to code: when a node has stopped for it, seldom before. */
+    /** Updates connections to match admissions, and approves code, usually only after a node has halted waiting for it. */
     private void watch() {
         cluster.scheduler().after(POLL_INTERVAL, this::watch);
         cluster.network().linksChanged(false);
@@ -140,7 +141,7 @@ public final class SimOperators {
         }
     }
 
-    /** Stops the node of a machine whose operator withholds consent, and gives it for the next start. */
+    /** Stops a node whose operator has not approved the code, and approves it for the next start. */
     static void install(SimCluster cluster, SimMachine machine) {
         if (!machine.consents()) {
             cluster.crash(machine.number());

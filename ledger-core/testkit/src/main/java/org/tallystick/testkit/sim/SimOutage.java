@@ -21,7 +21,7 @@ import org.tallystick.model.Parameters;
 public record SimOutage(Kind kind, long number, long duration, List<Integer> dead, long seed) {
     /** The type of network failure. */
     public enum Kind {
-        /** No machine reaches more than one other. */
+        /** Each machine can reach at most one other. */
         PARTED,
         /** As {@code PARTED}, but the pairs change continually. */
         SHUFFLED,
@@ -37,7 +37,7 @@ public record SimOutage(Kind kind, long number, long duration, List<Integer> dea
             1_800 * SECOND; // simulated time is expensive while messages flow
     private static final long LIFETIME_MS = 30L * 86_400_000;
 
-    /** Copies the list, and rejects what is shorter than a nanosecond. */
+    /** Copies the list, and rejects durations below one nanosecond. */
     public SimOutage {
         if (duration < 1 || number < 0) {
             throw new IllegalArgumentException("an outage lasts at least 1 ns, not " + duration + ", by " + number);
@@ -97,10 +97,10 @@ public record SimOutage(Kind kind, long number, long duration, List<Integer> dea
     }
 
     /**
-     * Reads what {@link #text} wrote.
+     * Parses the output of {@link #text}.
      *
-     * @param validators how many there are
-     * @throws IllegalArgumentException if it is anything else
+     * @param validators the number of validators
+     * @throws IllegalArgumentException if the text is malformed
      */
     static SimOutage parse(String text, int validators) {
         String[] parts = text.split("[=~:#]", -1);

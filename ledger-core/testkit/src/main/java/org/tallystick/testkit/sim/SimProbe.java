@@ -7,13 +7,13 @@ import org.tallystick.spi.consensus.EngineEvent;
 
 /** Observes the engine events, effects and commits of honest nodes, for measurements. */
 public interface SimProbe {
-    /** An engine is about to handle an event. */
+    /** Called before an engine handles an event. */
     default void event(int machine, long now, EngineEvent event) {}
 
     /** An engine has emitted an effect. */
     default void effect(int machine, long now, Effect effect) {}
 
-    /** An honest node has a block on its disk. */
+    /** Called when an honest node has persisted a block. */
     default void committed(int machine, long now, BlockHeader header, Hash hash) {}
 
     /** A client has received a receipt, {@code nanos} after first submitting the transaction. */

@@ -2,16 +2,16 @@ package org.tallystick.testkit.sim;
 
 /** The latency and bandwidth of a fault-free network. Stateless; runs may share an instance. */
 public interface SimProfile {
-    /** Its name and numbers, as {@link ScenarioText} reads them. */
+    /** The profile's name and parameters, in the format that {@link ScenarioText} parses. */
     String text();
 
-    /** Sets the delays of one direction between two machines. */
+    /** Sets the delays of the one-way link between two machines. */
     void apply(SimLink link, int from, int to);
 
-    /** Nanoseconds that a small message usually takes from one machine to another; 0 to itself. */
+    /** The typical one-way latency of a small message in nanoseconds; 0 from a machine to itself. */
     long oneWay(int from, int to);
 
-    /** Bytes that a machine can send in a second; 0 for no limit. */
+    /** A machine's outbound bandwidth in bytes per second; 0 for no limit. */
     default long bytesPerSecond() {
         return 0;
     }

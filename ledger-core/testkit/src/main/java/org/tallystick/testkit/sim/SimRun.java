@@ -180,7 +180,7 @@ public final class SimRun {
     }
 
     private void run() {
-        // Every assertion below is a violation; whichever comes first ends the run.
+        // Any failed assertion below is a violation; the first one ends the run.
         if (grow() && recover() && settle() && audit() && nodes.isQuiescentWhenIdle()) {
             idle();
         }
@@ -232,7 +232,7 @@ public final class SimRun {
         long bound = nodes.recoveryBound(scenario.shape(), scenario.missing()) + RECOVERY_SLACK;
         boolean grew = cluster.runUntil(() -> cluster.checks().head() > height, bound);
         recovery = cluster.scheduler().now() - healed;
-        cluster.startAll(); // those whom the outage killed
+        cluster.startAll(); // restart the nodes that the outage killed
         return grew || violation("LIVENESS: no block since everything was healed, at height " + height + health());
     }
 

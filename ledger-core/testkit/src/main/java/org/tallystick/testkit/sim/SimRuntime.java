@@ -92,7 +92,7 @@ public final class SimRuntime implements NodeRuntime {
         }
     }
 
-    /** Stops everything for a while, as a long garbage collection or a suspended machine does. */
+    /** Pauses everything, simulating a long garbage collection or a suspended machine. */
     public void pause(long nanos) {
         pausedUntil = Math.max(pausedUntil, scheduler.now() + nanos);
     }

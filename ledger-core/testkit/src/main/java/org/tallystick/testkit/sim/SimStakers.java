@@ -27,7 +27,7 @@ final class SimStakers {
     private static final int DELEGATOR = SimStaking.CLIENTS - 1;
     private static final long RETRY_DELAY = 400_000_000;
 
-    /** Elections follow each other as fast as they may. No validator is suspended, as that could give the suspects a third. */
+    /** Elections run as often as allowed. No validator is suspended, as that could give the suspects a third of the power. */
     static final StakingTerms TERMS = new StakingTerms(
             16,
             Amount.of(StakeScenario.MIN_STAKE),
@@ -83,7 +83,7 @@ final class SimStakers {
         }
     }
 
-    /** No delegation is taken back before the first election, so that power goes up and down. */
+    /** Nothing is undelegated before the first election, so that voting power both rises and falls. */
     private boolean isDue(Move move, SimMachine machine) {
         return move.atHeight() <= cluster.checks().head()
                 && (move.kind() != StakeScenario.Kind.UNDELEGATE

@@ -21,14 +21,14 @@ import org.tallystick.testkit.MockVerifier;
  * every observer can register. Their nodes run rounds and report evidence automatically.
  */
 public final class SimStaking {
-    /** Rounds of two seconds, an election at most every four, five missed rounds, and ten minutes of unbonding. */
+    /** Two-second rounds, at most one election every four seconds, five missed rounds, and ten minutes of unbonding. */
     public static final StakingTerms TERMS = new StakingTerms(
             7, Amount.of(1_000), Duration.ofMinutes(10), Duration.ofSeconds(4), Duration.ofSeconds(2), 5, 10);
 
-    /** How many accounts of {@link SimCrypto#account} have tokens, from 0. */
+    /** The number of funded {@link SimCrypto#account} accounts, starting at index 0. */
     public static final int CLIENTS = 16;
 
-    /** What each of those, each operator and each governor holds at the start. */
+    /** The initial balance of each client, operator and governor. */
     public static final Amount BALANCE = Amount.of(1_000_000_000_000_000L);
 
     /** The commission of all operators, in percent. */
@@ -39,9 +39,9 @@ public final class SimStaking {
     private SimStaking() {}
 
     /**
-     * A cluster of the engine {@code bft}, with all machines down.
+     * Creates a {@code bft} cluster with all machines down.
      *
-     * @param stakes of each validator of the shape
+     * @param stakes the stake of each validator in the shape
      */
     public static SimCluster cluster(
             SimCluster.Shape shape,
@@ -76,12 +76,12 @@ public final class SimStaking {
         return crypto.account(FIRST_OPERATOR + machine);
     }
 
-    /** The account of that key, by which the contract knows the candidate. */
+    /** The operator's account, which identifies the candidate in the contract. */
     public static AccountId operatorId(SimCrypto crypto, int machine) {
         return SimClient.accountId(operator(crypto, machine));
     }
 
-    /** The call with which the operator of an observer registers it, under the name {@code v} and its number. */
+    /** The operator's call that registers an observer as a candidate, named {@code v} plus its number. */
     public static Register register(SimCluster cluster, int machine, long stake) {
         SimCrypto crypto = cluster.crypto();
         Signer nodeKey = SimCrypto.nodeKey(machine);

@@ -31,7 +31,7 @@ public final class SimTrace {
         GOSSIP,
         /** A message was lost in transit; the node is the sender. */
         LOST,
-        /** Records were put in the vote journal. */
+        /** Records were appended to the vote journal. */
         JOURNAL,
         /** A batch was committed. */
         COMMIT,
@@ -70,17 +70,17 @@ public final class SimTrace {
         }
     }
 
-    /** How often something of a kind has happened. */
+    /** The number of events of the given kind. */
     public long count(Kind kind) {
         return counts[kind.ordinal()];
     }
 
-    /** How many messages and gossiped items were handled and timers fired. */
+    /** The total number of messages handled, gossip items handled and timers fired. */
     public long events() {
         return count(Kind.MESSAGE) + count(Kind.GOSSIP) + count(Kind.TIMER);
     }
 
-    /** Whether a log listens, so that a description is worth making. */
+    /** Whether a log is attached, so that building a description is worthwhile. */
     public boolean isLogged() {
         return log != null;
     }
@@ -103,7 +103,7 @@ public final class SimTrace {
         return lastDigest;
     }
 
-    /** The hash of all that has happened. */
+    /** The hash of the trace so far. */
     public Hash hash() {
         flush();
         try {

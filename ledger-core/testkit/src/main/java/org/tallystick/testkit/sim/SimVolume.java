@@ -45,8 +45,9 @@ public final class SimVolume {
 
     private final SimScheduler scheduler;
     private final SplittableRandom random;
-    private final Set<DataFile> withLiveKey = new HashSet<>(); // also deleted files, of which a copy would still open
-    private final Map<Hash, Long> lastSeen = new HashMap<>(); // in steps of the scheduler
+    // includes deleted files whose copies could still be decrypted
+    private final Set<DataFile> withLiveKey = new HashSet<>();
+    private final Map<Hash, Long> lastSeen = new HashMap<>(); // in scheduler steps
     private final Set<String> corrupted = new HashSet<>();
     private InMemoryAttachments medium = new InMemoryAttachments();
     private boolean failing;
@@ -64,7 +65,7 @@ public final class SimVolume {
         failing = fails;
     }
 
-    /** Without its mount, neither reads nor writes succeed. */
+    /** While the volume is unmounted, all reads and writes fail. */
     public void setMounted(boolean isMounted) {
         mounted = isMounted;
     }
@@ -111,7 +112,7 @@ public final class SimVolume {
                 .anyMatch(file -> withLiveKey.contains(file) && !corrupted.contains(file.name()));
     }
 
-    /** Whether a file of an attachment, or a key that opens a copy of one, was here at a step of the scheduler or later. */
+    /** Whether an attachment's file, or a key that decrypts a copy of it, was present at or after the given scheduler step. */
     public boolean hadTraceSince(Hash commitment, long step) {
         recordContents();
         return lastSeen.getOrDefault(commitment, Long.MIN_VALUE) >= step;
@@ -124,7 +125,7 @@ public final class SimVolume {
                 .forEach(name -> lastSeen.put(DataFile.named(name).commitment(), scheduler.steps()));
     }
 
-    /** Reads the keys as an investigator would who has the volume and the vault. */
+    /** Reads the keys like a forensic investigator with access to the volume and the vault. */
     private void pruneDestroyedKeys() throws IOException {
         KeyRing ring = new KeyRing(medium, medium, medium.open());
         for (DataFile file : List.copyOf(withLiveKey)) {
@@ -173,7 +174,7 @@ public final class SimVolume {
             }
         }
 
-        /** Sorted, since names have random parts that must not decide any order. */
+        /** Sorted, since the random parts of names must not affect ordering. */
         @Override
         public Map<String, Long> open() {
             return new TreeMap<>(medium.open());

@@ -42,12 +42,12 @@ public final class SimWorkload {
         maliciousClients.forEach(SimMaliciousClient::start);
     }
 
-    /** From now on clients pause up to this long, or as long as before if that was longer; in nanoseconds. */
+    /** Raises the clients' maximum pause to the given nanoseconds; never lowers it. */
     public void slowDown(long nanos) {
         clients.forEach(client -> client.slowDown(nanos));
     }
 
-    /** No client waits any longer before its next transaction. */
+    /** Ends every client's pause before its next transaction. */
     public void skipPauses() {
         clients.forEach(SimClient::skipPause);
     }

@@ -24,7 +24,7 @@ public final class StakeRun {
     /** Allows for reconnection and retransmission. */
     private static final long RECOVERY_SLACK = 5 * SECOND;
 
-    /** For connections to come back after a fork, and for several exchanges of certificates. */
+    /** Long enough to reconnect after a fork and exchange certificates several times. */
     private static final long EVIDENCE_EXCHANGE_TIMEOUT = 15 * SECOND;
 
     /** The nodes must find the evidence themselves, so no messages are collected. */
@@ -111,7 +111,7 @@ public final class StakeRun {
         return new StakeResult(result, List.copyOf(epochs.values()), evidence);
     }
 
-    /** Of k validators with less than a third of the power, fewer than 5k lead in a row; and one timeout may be running. */
+    /** k validators with less than a third of the power lead fewer than 5k consecutive views; one more timeout may be running. */
     private long roundOfTimeouts() {
         return (5L * scenario.suspects() + 1) * scenario.shape().parameters().maxViewTimeoutMs() * 1_000_000;
     }
@@ -150,7 +150,7 @@ public final class StakeRun {
                 || stall(followsStake() ? "the nodes do not converge" : "no election follows the stake");
     }
 
-    /** Whether two elections have taken effect, the last without a validator that has left. */
+    /** Whether two elections have taken effect, and the latest excludes any validator that has left. */
     private boolean followsStake() {
         ValidatorSet latest = epochs.lastEntry().getValue();
         return latest.epoch() > 1
@@ -214,7 +214,7 @@ public final class StakeRun {
         int twins = scenario.shape().twins();
         connectAll();
         IntStream.range(twins, machines)
-                .forEach(cluster::start); // the copies first: all others must confirm their journals
+                .forEach(cluster::start); // start the copies first: all other nodes must confirm their journals
         cluster.run(3 * SECOND);
         IntStream.range(validators, machines).forEach(cluster::crash);
         IntStream.range(0, twins).forEach(cluster::start);
@@ -246,7 +246,7 @@ public final class StakeRun {
         }
     }
 
-    /** The twins may leave one side at once, and go on into the next epoch. Returns the best evidence of a survivor. */
+    /** The twins may abandon one side immediately and continue into the next epoch. Returns a survivor's best evidence. */
     private List<Evidence> exchangeEvidence() {
         int twins = scenario.shape().twins();
         int[] firstOfSide = {0, scenario.shape().validators()};

@@ -41,11 +41,11 @@ public record StakeScenario(
     private static final int[] SIZES = {4, 4, 4, 5, 5, 7};
     private static final int MAX_FAULT_MS = 15_000;
 
-    /** What a move does. */
+    /** The type of a move. */
     public enum Kind {
         /** A delegator bonds stake. */
         DELEGATE,
-        /** It unbonds what it has delegated. */
+        /** The delegator unbonds its stake. */
         UNDELEGATE,
         /** An observer registers as a candidate. */
         JOIN,
@@ -54,9 +54,9 @@ public record StakeScenario(
     }
 
     /**
-     * A change of stake. It is sent once the chain has a height, and the move before it is final.
+     * A stake change. It is submitted once the chain reaches the given height and the previous move is final.
      *
-     * @param machine whose validator it is about
+     * @param machine the machine of the affected validator
      */
     public record Move(long atHeight, Kind kind, int machine, long amount) {}
 
@@ -107,8 +107,8 @@ public record StakeScenario(
     }
 
     /**
-     * A scenario without faults, in which twins hold 34 to 60 percent of the stake. The other validators are two sides of
-     * equal stake, the even machines and the odd ones; each side has a quorum with the twins.
+     * A scenario without faults, in which twins hold 34 to 60 percent of the stake. The other validators form two sides with
+     * equal stake, the even and the odd machines; each side has a quorum together with the twins.
      */
     public static StakeScenario forking(long seed, SimEngine engine) {
         SplittableRandom random = Scenario.randomSource(seed, 7);
@@ -145,7 +145,7 @@ public record StakeScenario(
         return 1 + random.nextLong(HEIGHTS - 5);
     }
 
-    /** Uneven parts of a sum, none below a fifth of another; together they lack at most a unit each. */
+    /** Splits a sum into uneven parts, none below a fifth of another; rounding loses at most one unit per part. */
     private static List<Long> split(long sum, int parts, SplittableRandom random) {
         long[] weights =
                 LongStream.range(0, parts).map(part -> 20 + random.nextInt(81)).toArray();
@@ -153,7 +153,7 @@ public record StakeScenario(
         return LongStream.of(weights).mapToObj(weight -> sum * weight / total).toList();
     }
 
-    /** Stake of a validator that has left elects nothing, so one that stays always gets a delegation, for two elections. */
+    /** Stake on a departed validator triggers no election, so a remaining one always gets a delegation to ensure two elections. */
     private static List<Move> moves(
             SplittableRandom random,
             SimCluster.Shape shape,

@@ -160,7 +160,7 @@ public abstract class AbstractAttachmentStoreContractTest {
         }
     }
 
-    /** Writes a file that has its name as its content, and ends it only once all writers have begun. */
+    /** Writes a file whose content is its name, and completes it only after all writers have started. */
     private String putConcurrently(String name, CountDownLatch allWriting) throws IOException {
         store.put(out -> {
             out.write(name.getBytes(UTF_8));

@@ -178,7 +178,7 @@ public abstract class AbstractVoteJournalContractTest {
         return new VoteJournal.Entry(position, data);
     }
 
-    /** The content of a record, for messages. */
+    /** Formats a record's content for assertion messages. */
     protected static String hex(VoteJournal.Entry entry) {
         return HexFormat.of().formatHex(entry.data());
     }

@@ -42,7 +42,7 @@ public final class ChainWorkload {
         return new SoloLedger().genesis();
     }
 
-    /** The block after another. */
+    /** Builds the child of a block. */
     public static BlockState next(BlockState parent) {
         Random random = new Random(parent.height());
         Generators generators = new Generators(parent.height());
@@ -77,7 +77,7 @@ public final class ChainWorkload {
         return new BlockState(parent, header, hash, BlockCodec.encodeBody(transactions), transactions, executed);
     }
 
-    /** An empty block after another that ends its epoch. */
+    /** Builds an empty child block that ends its epoch. */
     public static BlockState lastOfEpoch(BlockState parent, LedgerConfig next) {
         BlockHeader before = parent.header();
         BlockState.Executed executed = new BlockState.Executed(
@@ -109,7 +109,7 @@ public final class ChainWorkload {
             byte[] key = ByteBuffer.allocate(Integer.BYTES)
                     .putInt(random.nextInt(KEYS))
                     .array();
-            // Some are large enough to be kept apart.
+            // Some values are large enough to be stored separately.
             byte[] value = new byte[random.nextInt(60) + (random.nextInt(8) == 0 ? 1_000 : 0)];
             random.nextBytes(value);
             Optional<Bytes> change = random.nextInt(5) == 0 ? Optional.empty() : Optional.of(Bytes.wrap(value));
@@ -118,7 +118,7 @@ public final class ChainWorkload {
         return changes;
     }
 
-    /** Makes the next block final, or the next two at once. */
+    /** Finalizes the next block, or the next two together. */
     public static void step(FinalChain chain) {
         BlockState head = chain.head();
         BlockState next = next(head);

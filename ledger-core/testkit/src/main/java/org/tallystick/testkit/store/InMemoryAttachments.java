@@ -19,10 +19,10 @@ public final class InMemoryAttachments implements AttachmentStore, KeyVault {
     /** The files, for a test to inspect or corrupt. */
     public final Map<String, byte[]> files = new ConcurrentHashMap<>();
 
-    /** The steps until all fail; each change has one before its effect and one after. */
+    /** The steps left before every step fails; each change takes one step before its effect and one after. */
     public final AtomicLong stepsLeft = new AtomicLong(Long.MAX_VALUE);
 
-    /** The bytes that the files may take together. */
+    /** The maximum total size of the files. */
     public final AtomicLong capacity = new AtomicLong(1L << 40);
 
     private volatile Optional<byte[]> root = Optional.empty();

@@ -42,7 +42,7 @@ public final class InMemoryStorage implements Storage {
         this(StorageFaults.NONE);
     }
 
-    /** An empty medium with faults. */
+    /** Creates an empty medium with fault injection. */
     public InMemoryStorage(StorageFaults faults) {
         this.faults = Objects.requireNonNull(faults, "faults");
     }
@@ -177,7 +177,7 @@ public final class InMemoryStorage implements Storage {
         journalCorrupt = false;
     }
 
-    /** A closed medium with the same durable contents and no faults: a backup, to be put in place of this one. */
+    /** Returns a backup that can replace this medium: closed, with the same durable contents and no faults. */
     public synchronized InMemoryStorage copy() {
         InMemoryStorage copy = new InMemoryStorage();
         columns.forEach((column, cells) -> copy.columns.put(column, cells.copy()));
@@ -188,7 +188,7 @@ public final class InMemoryStorage implements Storage {
         return copy;
     }
 
-    // What follows is for the open store, its snapshots and its journal, which hold the lock of this object.
+    // The methods below are for the open store, its snapshots and its journal, which hold this object's lock.
 
     StorageFaults faults() {
         return faults;
@@ -198,7 +198,7 @@ public final class InMemoryStorage implements Storage {
         return columns.computeIfAbsent(column, unused -> new VersionedColumn());
     }
 
-    /** Counts the batches that were ever applied. */
+    /** The total number of batches applied. */
     long version() {
         return version;
     }

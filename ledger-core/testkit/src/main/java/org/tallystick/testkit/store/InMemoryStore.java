@@ -136,7 +136,7 @@ final class InMemoryStore implements LedgerStore {
         return copy;
     }
 
-    /** What the store held at a version. */
+    /** A view of the store at a given version. */
     private final class View implements Snapshot {
         private final long at;
         private final String what;

@@ -16,9 +16,9 @@ public interface StorageFaults {
     enum Commit {
         /** It is applied. */
         APPLIED,
-        /** It throws, and the medium holds nothing of it. */
+        /** The write throws, and nothing is persisted. */
         FAILS_LOST,
-        /** It throws, and yet it is there after opening again. */
+        /** The write throws, but its data is present after reopening. */
         FAILS_KEPT
     }
 
@@ -28,9 +28,9 @@ public interface StorageFaults {
         record Durable() implements Append {}
 
         /**
-         * It throws.
+         * The append throws.
          *
-         * @param kept how many of its leading records are there after opening again; the rest is torn off
+         * @param kept the number of leading records that survive reopening; the rest are lost
          */
         record Fails(int kept) implements Append {}
     }
@@ -40,7 +40,7 @@ public interface StorageFaults {
         return Commit.APPLIED;
     }
 
-    /** Whether the medium takes no writes, as {@link org.tallystick.spi.storage.Storage#probe} finds. */
+    /** Whether {@link org.tallystick.spi.storage.Storage#probe} finds the medium unwritable. */
     default boolean onProbe() {
         return false;
     }

@@ -15,7 +15,7 @@ final class VersionedColumn {
     /** Sees everything. */
     static final long LATEST = Long.MAX_VALUE;
 
-    /** A value since a version; null is "deleted". */
+    /** A value as of a version; null means deleted. */
     private static final class Cell {
         private long version;
         private byte[] value;
@@ -31,7 +31,7 @@ final class VersionedColumn {
             return cell == null ? null : cell.value;
         }
 
-        /** The newest of this and the older ones that a snapshot of a version can see, or null. */
+        /** Returns the newest cell in this chain that is visible to a snapshot, or null. */
         Cell seenBy(long snapshot) {
             Cell cell = this;
             while (cell != null && cell.version > snapshot) {
@@ -69,13 +69,13 @@ final class VersionedColumn {
     private static final int MAX_UNREAD = 1_024;
 
     private final List<Change> unread = new ArrayList<>();
-    private boolean unreadHasHistory; // whether there was a snapshot when any of it was set
-    private final Map<Key, Cell> cells = new HashMap<>(); // in no order, as nearly all access is by key
+    private boolean unreadHasHistory; // whether a snapshot existed when any of these changes was made
+    private final Map<Key, Cell> cells = new HashMap<>(); // unordered, as nearly all access is by key
     private final List<Key> keysWithHistory = new ArrayList<>();
-    private List<byte[]> order; // of all keys, and perhaps some that are gone; null when it has to be made anew
+    private List<byte[]> order; // all keys, possibly including deleted ones; null if it must be rebuilt
     private long bytes;
 
-    /** Sets or, with null, deletes a key as of a version. The arrays become this object's own. */
+    /** Sets a key as of a version, or deletes it if the value is null. Takes ownership of the arrays. */
     void set(byte[] key, byte[] value, long version, long newestSnapshot) {
         unread.add(new Change(key, value, version, newestSnapshot));
         unreadHasHistory |= newestSnapshot >= 0;
@@ -135,7 +135,7 @@ final class VersionedColumn {
         }
     }
 
-    /** Keeps the order where a key comes after all others, as heights do. */
+    /** Keeps the sorted list valid if the key sorts last, as heights do. */
     private void added(byte[] key) {
         if (order != null && (order.isEmpty() || Arrays.compareUnsigned(order.get(order.size() - 1), key) < 0)) {
             order.add(key);
@@ -150,7 +150,7 @@ final class VersionedColumn {
         return cell == null ? null : cell.at(version);
     }
 
-    /** The first key at or after (or only after) another that has a value at a version, with that value, or null. */
+    /** Returns the first entry at or after (or strictly after) a key that has a value at the given version, or null. */
     Map.Entry<byte[], byte[]> next(byte[] from, boolean inclusive, long version) {
         applyBuffered();
         if (order == null) {

@@ -39,8 +39,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractTestHarness;
 
 /**
- * Seeded random play. One officer with two devices and two further logins, the relay, the registrar and an outsider send whatever
- * they can make up, and replay what a colleague has signed. The outsider is registrar and staff of a scope of its own.
+ * Seeded fuzz test. An officer with two devices and two extra logins, the relay, the registrar and a third party send any calls
+ * they can forge, and replay a colleague's signed statements. The third party is registrar and staff in its own scope.
  */
 @Tag("slow")
 class LoneOfficerTest {

@@ -40,7 +40,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.ContractTestHarness;
 
-/** An office of a closed ledger that may pay, with a registrar, a relay and two officers who are guests. */
+/** An office authorised to pay on a closed ledger, with a registrar, a relay and two non-member officers. */
 final class StaffedOffice {
     static final String SCOPE = "delft";
     static final Office OFFICE = new Office("officer", SCOPE);

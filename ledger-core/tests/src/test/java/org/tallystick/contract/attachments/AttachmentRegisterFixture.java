@@ -124,7 +124,7 @@ abstract class AttachmentRegisterFixture extends GovernedHarnessFixture {
         return new Deposit(terms, Hash.ZERO, custody);
     }
 
-    /** Registers a deposit as its terms say, and returns its commitment. */
+    /** Registers a deposit according to its terms, and returns its commitment. */
     Hash register(Deposit deposit) throws ContractRevert {
         DepositTerms terms = deposit.terms();
         harness.call(

@@ -10,7 +10,7 @@ import org.tallystick.contract.Deposit;
 final class Desks {
     private Desks() {}
 
-    /** The call that names a deposit in a field of some kind and class, whatever its terms say. */
+    /** Builds a call that references a deposit in a field of the given kind and class, regardless of the deposit's terms. */
     static Call<Void> naming(Deposit deposit, String kind, String className) {
         return switch (kind + " in " + className) {
             case "Bill in bills" -> new BillDesk.KeepBill(attached(new BillDesk.Bill(""), deposit));

@@ -27,7 +27,7 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.MockSigner;
 
-/** Governors change their seats and thresholds, and delay their decisions. Governor 0 makes the proposals. */
+/** Tests changes to governors, thresholds and the execution delay. Governor 0 submits the proposals. */
 class GovernorChangesTest {
     private static final Duration DAY = Duration.ofDays(1);
 

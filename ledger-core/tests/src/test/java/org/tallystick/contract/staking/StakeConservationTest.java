@@ -141,7 +141,7 @@ class StakeConservationTest {
         assertThat(promised()).as(when).isLessThanOrEqualTo(inContract);
     }
 
-    /** What the contract's tables say that it holds. */
+    /** The contract's holdings according to its tables. */
     private long booked() {
         StakingTables tables = chain.contract().tables();
         long sum = tables.exits().entries(chain.staking()).first(StateMap.MAX_LIST).stream()
@@ -155,7 +155,7 @@ class StakeConservationTest {
         return sum;
     }
 
-    /** What its queries tell the accounts that they have. */
+    /** The accounts' holdings according to the contract's queries. */
     private long promised() {
         long sum = 0;
         for (int player = 0; player <= PLAYERS; player++) {

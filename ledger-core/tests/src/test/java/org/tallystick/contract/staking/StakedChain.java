@@ -306,7 +306,7 @@ public final class StakedChain {
                 .ifPresent(call -> assertThat(asNode(candidate, call)).isEqualTo("done"));
     }
 
-    /** Holds a round, which must be due, an election interval from now. All sign who are asked, but the absent. */
+    /** Runs a round one election interval from now; it must be due. All requested signers sign, except the absent ones. */
     void round(Integer... absent) {
         advance(terms().electionInterval());
         takeStep();

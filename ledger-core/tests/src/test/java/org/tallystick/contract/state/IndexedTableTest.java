@@ -15,7 +15,7 @@ import org.tallystick.testkit.NativeHarness;
 
 /** A table lists what it has, whatever its contract makes of errors. */
 class IndexedTableTest {
-    /** Goes on after a text that is too long. */
+    /** Continues executing after a string exceeds its size limit. */
     public static final class Diary extends RecordContract {
         /** What the table holds. */
         public record Page(@MaxBytes(5) String text) {}

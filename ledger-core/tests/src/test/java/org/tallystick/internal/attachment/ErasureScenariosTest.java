@@ -102,7 +102,7 @@ class ErasureScenariosTest extends CustodianScenarioFixture {
         Hash goes = deposit(0);
         cluster.start(ARCHIVE);
         until(() -> service(ARCHIVE).usage().missing() == 1);
-        sim.on(TOWN).volume().corrupt(goes); // so that the archive turns to the neighbour, which answers late
+        sim.on(TOWN).volume().corrupt(goes); // makes the archive fall back to the neighbour, which responds late
         cluster.machine(NEIGHBOUR).pause(A_WHILE.toNanos());
         pass(Duration.ofMillis(2_500));
 

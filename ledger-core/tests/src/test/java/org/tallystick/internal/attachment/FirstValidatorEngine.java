@@ -14,7 +14,7 @@ import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.testkit.node.SequencerEngine;
 import org.tallystick.testkit.sim.SimEngine;
 
-/** Stands in for consensus, which this module lacks: validator 0 orders all calls, and the other nodes fetch its blocks. */
+/** Stub consensus engine, as this module has no real one: validator 0 orders all calls, and other nodes fetch its blocks. */
 final class FirstValidatorEngine implements SimEngine, ConsensusEngine {
 
     private final SequencerEngine sequencer = new SequencerEngine();

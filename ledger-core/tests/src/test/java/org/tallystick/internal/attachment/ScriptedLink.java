@@ -56,7 +56,7 @@ final class ScriptedLink implements AttachmentLink {
     static final Custodian TOWN = new Custodian(SELF.publicKey(), "town", Optional.empty());
     static final Custodian ARCHIVE = new Custodian(OTHER_CUSTODIAN.publicKey(), "archive", Optional.empty());
 
-    /** The calls that the node has made. Each is final at once, in a block of its own. */
+    /** The calls submitted by the node. Each is finalized immediately in its own block. */
     final List<Call<?>> calls = new ArrayList<>();
 
     /** The messages that the node has sent. */
@@ -134,7 +134,7 @@ final class ScriptedLink implements AttachmentLink {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // each answer has the type that its query declares
+    @SuppressWarnings("unchecked") // each result has the type declared by its query
     public <R> R query(Query<R> query) {
         if (query instanceof DutiesOf) {
             Totals totals = new Totals(0, orders.size(), orders.size());

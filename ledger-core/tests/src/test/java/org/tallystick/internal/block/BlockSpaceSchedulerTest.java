@@ -16,7 +16,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
 import org.tallystick.testkit.MockSigner;
 
-/** The order in which payers get into a block. A letter stands for a transaction of a payer. */
+/** Tests the order in which payers get block space. Each letter represents one transaction from a payer. */
 class BlockSpaceSchedulerTest {
     private static final Resources LIMIT = new Resources(128, 1_000_000, 128, 1_000_000, 1_000_000);
     private static final double ANY_LEAD = Double.POSITIVE_INFINITY;

@@ -35,7 +35,7 @@ class ChangeLogTest {
         return FinalChain.open(store, GENESIS, Retention.ALL_BLOCKS, task -> {}, 0, logsChanges);
     }
 
-    /** Makes some blocks final at once. */
+    /** Finalizes several blocks in one step. */
     private void grow(FinalChain chain, int blocks) {
         BlockState target = chain.head();
         for (int i = 0; i < blocks; i++) {

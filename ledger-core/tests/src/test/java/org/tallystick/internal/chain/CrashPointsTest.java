@@ -23,8 +23,8 @@ import org.tallystick.testkit.store.InMemoryStorage;
 import org.tallystick.testkit.store.StorageFaults;
 
 /**
- * Every commit of a workload of two hundred blocks is made to fail once with the batch lost and once with it kept, and
- * the machine to stop before and after it; each time the store must verify in full and go on to the same chain.
+ * Injects faults at every commit of a 200-block workload: a failure that loses the batch, a failure that persists it, and a
+ * crash before and after. Each time, the store must pass full verification and resume to produce the same chain.
  */
 @Tag("slow")
 class CrashPointsTest {

@@ -22,13 +22,13 @@ import org.tallystick.testkit.Generators;
 import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-/** Damaged configurations of old epochs, in a chain of which every second block ends one. */
+/** Tests corrupt configurations of past epochs, on a chain where every second block ends an epoch. */
 class EpochRecordsTest {
     private static final Genesis GENESIS = ChainWorkload.genesis();
     private static final Bytes CERTIFICATE = Bytes.utf8("because I say so");
     private static final int EPOCHS = 5;
 
-    /** That with which an epoch begins. */
+    /** The epoch under test. */
     private static final long EPOCH = 2;
 
     private static final long LAST = 2 * EPOCH;

@@ -13,7 +13,7 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-/** Old blocks are removed from a store in which some of them are damaged. */
+/** Tests pruning of a store in which some old blocks are corrupt. */
 class PrunerTest {
     private static final Genesis GENESIS = ChainWorkload.genesis();
 

@@ -53,7 +53,7 @@ class StateHistoryTest {
         store.close();
     }
 
-    /** Makes blocks final until a height, some of them one by one and some several at once. */
+    /** Finalizes blocks up to a height, some individually and some in batches. */
     private void grow(long height, Random random) {
         while (chain.head().height() < height) {
             BlockState target = chain.head();

@@ -58,7 +58,7 @@ import org.tallystick.testkit.node.SoloLedger;
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BatchTest {
-    /** Adds numbers, and tells what it sees of its caller. */
+    /** Adds numbers and reports information about its caller. */
     public static final class Abacus extends RecordContract {
         public record Add(long number) implements Call<Long> {}
 
@@ -183,7 +183,7 @@ class BatchTest {
 
     @Test
     void eventsResultsAndCallsAreBoundedTogether() {
-        // The list and each of its items have two bytes of length, and so has an answer of the type Bytes.
+        // The list, each item, and a result of type Bytes all have a two-byte length prefix.
         Abacus.Noise fills = new Abacus.Noise(32, 2_043);
         assertThat(revertOf(ASSEN, fills, fills)).isNull();
         assertThat(revertOf(ASSEN, fills, new Abacus.Noise(33, 0)).reason()).contains(new BatchContract.ReceiptFull());

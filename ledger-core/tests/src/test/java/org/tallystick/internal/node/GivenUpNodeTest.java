@@ -112,7 +112,7 @@ class GivenUpNodeTest {
         CompletableFuture<SubmitResult> waiting = issue(account);
         ledger.state()
                 .nextSequence(account.id(), 1)
-                .get(); // asked after the call did, so the call has been rejected by now
+                .get(); // queued after the call's own request, so the call has been rejected by now
         ledger.close();
         assertThat(waiting.get())
                 .isInstanceOfSatisfying(

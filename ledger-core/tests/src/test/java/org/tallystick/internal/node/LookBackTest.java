@@ -25,7 +25,7 @@ import org.tallystick.testkit.RawContract;
 import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-/** A contract that asks for the hashes of old blocks, while one of these is damaged. */
+/** Tests a contract that reads old block hashes while one of those blocks is corrupt. */
 @Timeout(30)
 class LookBackTest {
     private static final ContractId READER = new ContractId("reader");

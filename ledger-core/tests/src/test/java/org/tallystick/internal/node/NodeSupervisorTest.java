@@ -72,7 +72,7 @@ class NodeSupervisorTest {
                 && stalled.report() instanceof StallReport.StorageUnavailable);
     }
 
-    /** Everything acknowledged is there, listeners heard each block once, and the store fits together. */
+    /** Asserts that no acknowledged data is lost, listeners received each block once, and the store is consistent. */
     private void assertWhole() throws Exception {
         await().until(() -> heard.size() == ledger.head().height() + 1);
         assertThat(heard)

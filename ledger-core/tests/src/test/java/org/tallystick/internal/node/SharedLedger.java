@@ -67,7 +67,7 @@ final class SharedLedger implements AutoCloseable {
         /** Reads the state a number of times. */
         public record Browse(int times) implements Call<Void> {}
 
-        /** Holds up the block until the test lets it go on. */
+        /** Blocks execution until the test releases it. */
         public record Pause() implements Call<Void> {}
 
         /** The reason of {@link Fail}. */

@@ -59,7 +59,7 @@ class SoloNodeTest {
     private final Hash asset = TokenContract.assetId(aliceId, "EUR");
     private final List<Ledger> opened = new ArrayList<>();
 
-    /** A contract whose calls misbehave as they say. */
+    /** A contract that misbehaves in the way each call specifies. */
     private static final class OddContract implements Contract<String> {
         @Override
         public ContractId id() {

@@ -117,7 +117,7 @@ class AccountClientTest {
                 new AccountLanes(ledger, () -> new LedgerClock(runtime, () -> 0), pauses),
                 pauses,
                 aliceId,
-                List.of(alice)); // hears of no submission
+                List.of(alice)); // is never notified of submissions
         for (int i = 0; i < 3 * LANES; i++) {
             SignedTransaction signed = await(elsewhere.signTransaction(TokenContract.ID, issue, MINUTE), MINUTE);
             assertFinal(ledger.submit(signed), Duration.ofSeconds(1));

@@ -115,7 +115,8 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
             members.add(new Validator("v" + i, MockSigner.numbered(100 + i).publicKey(), peer(i)));
         }
         ValidatorSet validators = new ValidatorSet(0, members, List.of(1L, 1L, 1L, 10L, 1L, 1L));
-        for (int i = 0; i < 4; i++) { // three light liars, who also say that they hear validator 4
+        // three low-power Byzantine validators, which also claim to be in contact with validator 4
+        for (int i = 0; i < 4; i++) {
             claims.connected(peer(i));
             claims.reportHeight(peer(i), i < 3 ? 1L << 50 : 70);
             presence.connected(peer(i));

@@ -25,7 +25,7 @@ import org.tallystick.testkit.store.ChainWorkload;
 @Timeout(60)
 @Tag("slow")
 class OldBlocksTest extends RepairTestBase {
-    /** What a node has that began with a snapshot of a block, and has set aside the store that it had. */
+    /** Simulates a node that restarted from a snapshot and quarantined its previous store. */
     private void beginAnewFrom(long snapshot) {
         node.close();
         Hash chainId = GenesisCodec.chainId(GENESIS);

@@ -24,7 +24,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.transport.MessageKind;
 
-/** Damaged records of a running node. */
+/** Tests repair of corrupt records on a running node. */
 @Timeout(60)
 class RepairTest extends RepairTestBase {
     @Test
@@ -105,7 +105,7 @@ class RepairTest extends RepairTestBase {
         assertThat(report.left())
                 .extracting(finding -> ((StoreReport.BadBlock) finding).height())
                 .containsExactlyInAnyOrder(20L, 30L);
-        assertThat(report.repaired()).isEqualTo(1); // a later certificate proves what the damaged one did
+        assertThat(report.repaired()).isEqualTo(1); // a later certificate covers the corrupt one's block
         assertThat(node.health()).isNotInstanceOf(Health.Failed.class);
         peers.connect(FIRST, RepairTestBase::honestly);
         assertThat(repair().isClean()).isTrue();

@@ -77,7 +77,7 @@ class SnapshotServerTest {
         assertThat(serves(HOSTILE, finished)).isFalse();
     }
 
-    /** Three large certificates stand for thousands of epochs with many validators. */
+    /** Three large certificates simulate thousands of epochs with many validators. */
     @Test
     @Tag("slow")
     void aProofThatFitsNoMessageIsNotOffered() {

@@ -133,7 +133,7 @@ public final class BinaryTrie implements StateTree {
             return node instanceof Leaf leaf && leaf.key().equals(key);
         }
 
-        /** A leaf stands for its whole subtree, so one level further down it is the child on its key's side. */
+        /** A leaf represents its entire subtree, so one level down it is the child on its key's side. */
         private static Node child(Node node, int depth, int side) {
             if (node instanceof Branch branch) {
                 return side == 0 ? branch.left() : branch.right();

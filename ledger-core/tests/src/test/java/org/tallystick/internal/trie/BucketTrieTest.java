@@ -152,7 +152,7 @@ class BucketTrieTest {
         }
     }
 
-    /** One that works at once, one beside the caller, or one that never comes to it. */
+    /** Returns an executor that runs tasks inline, concurrently or never. */
     private static Executor helper(long seed) {
         return switch ((int) (seed % 3)) {
             case 0 -> Runnable::run;
@@ -172,7 +172,7 @@ class BucketTrieTest {
         }
     }
 
-    /** Blocks fork, are given up, and become final several at once; whichever is built on has the root of its content. */
+    /** Blocks fork, are abandoned and are finalised in batches. Every block that is extended has the correct root for its content. */
     @Test
     @LongRun
     @Tag("slow")

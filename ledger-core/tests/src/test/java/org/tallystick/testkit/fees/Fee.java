@@ -6,7 +6,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateValue;
 
-/** Takes a percentage of each sale; its settings say which, and as which version. */
+/** Takes a percentage of each sale; the settings select the percentage and the version. */
 public final class Fee extends RecordContract {
     /** What a release fixes. */
     public record Settings(int version, int percent) {}

@@ -18,7 +18,7 @@ public final class Neighbours {
         }
     }
 
-    /** Answers a query of {@link Fee} too. */
+    /** Also handles one of the queries of {@link Fee}. */
     public static final class Namesake extends RecordContract {
         public Namesake() {
             super("namesake", 1);

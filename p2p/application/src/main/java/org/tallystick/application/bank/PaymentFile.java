@@ -124,7 +124,7 @@ public record PaymentFile(String id, Instant created, LocalDate execution, Debto
     }
 
     /**
-     * Reads the rejections in a payment status report (pain.002), or a ZIP of them. Other statuses are left out.
+     * Reads the rejections in a payment status report (pain.002), or a ZIP of reports. Other statuses are ignored.
      *
      * @throws UnreadableFileException if the file is invalid or holds no report
      */

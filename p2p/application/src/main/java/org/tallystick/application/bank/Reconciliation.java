@@ -61,7 +61,7 @@ public record Reconciliation(List<Finding> findings, List<Ordered> transfers, Li
     public enum Conclusion {
         /** The transfer has left the account as ordered. */
         DEBITED,
-        /** The debited transfer has come back in full. */
+        /** The debited transfer was returned in full. */
         RETURNED,
         /** This booking was recorded before, or appears in another bank statement of the same upload. */
         ALREADY_KNOWN,
@@ -69,22 +69,22 @@ public record Reconciliation(List<Finding> findings, List<Ordered> transfers, Li
         NOT_OURS,
         /** The entry is pending or for information; a later statement will book it. */
         NOT_BOOKED,
-        /** The amount or currency is not the ordered one. */
+        /** The amount or currency differs from the order. */
         OTHER_AMOUNT,
-        /** The money went to, or came back from, another account than the ordered one. */
+        /** The money was sent to, or returned from, an account other than the one in the order. */
         OTHER_CREDITOR,
         DEBITED_TWICE,
         RETURNED_TWICE,
         /** A rejected or withdrawn transfer was paid after all. */
         DEBITED_THOUGH_CANCELLED,
-        /** The total or count of a batch is not that of its transactions or of our file. */
+        /** A batch's total or count does not match its transactions or our file. */
         BATCH_DIFFERS,
         RETURN_WITHOUT_DEBIT,
-        /** A credit names our transfer but is not marked as a return, or a debit is marked as one. */
+        /** A credit references our transfer but is not marked as a return, or a debit is marked as a return. */
         UNCLEAR_DIRECTION,
-        /** The entry names no single transfer, but has our file's id, an unpaid total, or a creditor and its amount. */
+        /** The entry identifies no single transfer, but matches our file id, an unpaid total, or a creditor and amount. */
         LOOKS_LIKE_OURS,
-        /** The statement is of another account; its entries were not matched. */
+        /** The statement is for a different account; its entries were not matched. */
         OTHER_ACCOUNT,
         /** The statement's balances do not add up; none of its entries changes a transfer. */
         BALANCES_DIFFER,
@@ -116,14 +116,14 @@ public record Reconciliation(List<Finding> findings, List<Ordered> transfers, Li
     /**
      * Matches statements with transfers. It is a pure function.
      *
-     * @param transfers the open ones, and the settled and cancelled ones that a statement may still name
+     * @param transfers the open transfers, plus settled and cancelled ones that a statement may still reference
      * @throws IllegalArgumentException if two transfers have the same reference, or there are over a million findings
      */
     public static Reconciliation of(Iban account, List<Ordered> transfers, List<BankStatement> statements) {
         return new Reconciler(account, transfers).reconcile(statements);
     }
 
-    /** The number of findings with a conclusion. */
+    /** Returns the number of findings with the given conclusion. */
     public long count(Conclusion conclusion) {
         return findings.stream()
                 .filter(finding -> finding.conclusion() == conclusion)
@@ -137,7 +137,7 @@ public record Reconciliation(List<Finding> findings, List<Ordered> transfers, Li
                 .toList();
     }
 
-    /** The transfers that still wait for their debit. Show them: a statement without tasks may have paid nothing. */
+    /** Returns the transfers not yet debited. Display them: a bank statement that raises no tasks may still have paid nothing. */
     public List<Ordered> stillOpen() {
         return transfers.stream()
                 .filter(transfer -> !transfer.cancelled() && transfer.debited().isEmpty())

@@ -46,14 +46,14 @@ final class TransferIndex {
             }
         }
         openAmounts.addAll(openTotals.values());
-        // A bank may pay a rejected file after all, and give nothing but its total.
+        // A bank may still pay a rejected file, and report only its total.
         cancelledTotals.forEach((fileId, cents) -> {
             openAmounts.add(cents);
             openAmounts.add(cents + openTotals.getOrDefault(fileId, 0L));
         });
     }
 
-    /** The transfers that a transaction names in its references, else in its text. */
+    /** The transfers identified by a transaction's references or, failing that, by its text. */
     List<Ordered> named(Detail detail) {
         List<Ordered> found = lookUp(detail.references().stream());
         return found.isEmpty() ? lookUp(words(detail.text())) : found;
@@ -76,7 +76,7 @@ final class TransferIndex {
         return valid.isEmpty() ? all : valid;
     }
 
-    /** Whether a transaction that names none of our transfers could still be one, or the return of one. */
+    /** Whether a transaction that references none of our transfers could still be one, or the return of one. */
     boolean resembles(Detail detail, Optional<Long> signedCents, boolean isReversal) {
         long cents = Math.abs(signedCents.orElse(0L));
         if (payees.contains(new Payee(detail.creditorAccount(), cents))

@@ -39,7 +39,7 @@ final class ApplicationDefinition implements Application.Definition {
         }
     }
 
-    /** A task of {@link #every}. */
+    /** A task registered with {@link #every}. */
     record TaskDefinition(Duration delay, Consumer<Clerk> task) {}
 
     private final RunningKit kit;
@@ -144,7 +144,7 @@ final class ApplicationDefinition implements Application.Definition {
         knownCallers.add(callers);
     }
 
-    /** Whether a key has a role of the staff now. May block. */
+    /** Whether a key currently has a staff role. May block. */
     boolean hasStaffRole(AccountId caller) {
         return staffRoles.stream().anyMatch(role -> kit.hasRole(caller, role));
     }

@@ -40,7 +40,7 @@ import org.tallystick.projection.SqlProjection;
 public final class ApplicationService implements LedgerService, WebApplication {
     private static final Logger LOG = LoggerFactory.getLogger(ApplicationService.class);
     private static final int WORKERS = OperationDispatcher.WORKERS;
-    static final int MAX_WORKERS_PER_KEY = 16; // and for all keys of a person together
+    static final int MAX_WORKERS_PER_KEY = 16; // also the limit across all of a person's keys
     private static final int DOCUMENT_WORKERS = 4;
     private static final int MAX_QUEUED = 1_024;
     private static final int IDLE_SECONDS = 60;
@@ -109,7 +109,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
         new BuiltInOperations(kit, definition, runner::wake).register();
         definition.seal();
         periodicTasks.add(new ApplicationTask("follow erasures", POLL_INTERVAL, () -> {
-            kit.lists().database().closeIdle(); // whatever the node's health
+            kit.lists().database().closeIdle(); // regardless of the node's health
             return kit.ledger().health().isRunning() && purgeErased();
         }));
         kit.indexes()

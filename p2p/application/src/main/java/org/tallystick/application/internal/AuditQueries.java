@@ -88,7 +88,7 @@ record AuditQueries(RunningKit kit, ProjectedSqlTables lists, OrderStore orders)
                 next(numbers));
     }
 
-    /** The first dossiers of each entry, the wanted one before all others. An order's own dossier is left out. */
+    /** The first dossiers of each entry, with the requested one first. Omits an order's own dossier. */
     private Map<Long, List<TouchRow>> touchesOf(List<Long> entries, Optional<Hash> wanted) {
         if (entries.isEmpty()) {
             return Map.of();

@@ -37,7 +37,7 @@ import org.tallystick.model.Hash;
 
 /** Registers the {@link KitOperations}. */
 record BuiltInOperations(RunningKit kit, ApplicationDefinition definition, Runnable wakeRunner) {
-    /** Call this after the application's own definition, which names the roles. */
+    /** Must be called after the application's definition, which declares the roles. */
     void register() {
         Access oversight = Access.staff(definition.oversightRoles().toArray(String[]::new));
         Access signatories = Access.staff(definition.orderRoles().toArray(String[]::new));

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /**
  * A part of an application that only some staff oversee.
  *
- * @param kinds the names of its kinds of dossier
+ * @param kinds the names of its dossier kinds
  */
 record Department(Set<String> roles, Set<String> kinds, Set<String> operations) {
     /** Returns the union of the departments that a staff member does not belong to. */

@@ -129,7 +129,7 @@ final class DossierIndex {
         throw new LedgerBusyException("the index of dossiers is being built; " + lag + " changes are left");
     }
 
-    /** Indexes one batch unless the cursor has reached a change, and returns the cursor. */
+    /** Indexes one batch unless the cursor has already reached the given change, and returns the cursor. */
     long advance(long wanted) {
         lock();
         try {

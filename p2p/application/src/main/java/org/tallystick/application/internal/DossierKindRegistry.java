@@ -50,7 +50,7 @@ final class DossierKindRegistry {
         }
     }
 
-    /** Whether a shelf can have a kind that is, or implements, a type. */
+    /** Whether a shelf can hold a kind that is assignable to the given type. */
     boolean canBeOn(Shelf shelf, Class<?> type) {
         return kinds.values().stream().anyMatch(kind -> shelfOf(kind) == shelf && type.isAssignableFrom(kind.type()));
     }

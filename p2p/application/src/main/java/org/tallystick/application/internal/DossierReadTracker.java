@@ -6,10 +6,10 @@ import org.tallystick.model.Hash;
 
 /** Tracks the private dossiers that a handler reads on its thread, so that reads are journalled automatically. */
 final class DossierReadTracker {
-    @SuppressWarnings("ThreadLocalUsage") // one for each application, and set only while its handlers run
+    @SuppressWarnings("ThreadLocalUsage") // one per application, set only while its handlers run
     private final ThreadLocal<Set<Hash>> seen = new ThreadLocal<>();
 
-    /** Runs some work, and adds what it reads to a set. */
+    /** Runs the work, and adds the dossiers that it reads to the set. */
     <T> T into(Set<Hash> dossiers, Supplier<T> work) {
         Set<Hash> outer = seen.get();
         seen.set(dossiers);

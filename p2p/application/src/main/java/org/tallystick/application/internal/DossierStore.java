@@ -199,7 +199,7 @@ record DossierStore(
         return position -> searchable().rows(term, List.of(), position, max + 1);
     }
 
-    /** @param rowsFrom gives at most one row more than {@code max} */
+    /** @param rowsFrom returns at most {@code max + 1} rows */
     private <T> Page<T> page(
             Class<T> kind,
             LongFunction<List<TermRow>> rowsFrom,

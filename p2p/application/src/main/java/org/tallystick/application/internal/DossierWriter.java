@@ -95,7 +95,8 @@ final class DossierWriter {
             throw new IllegalArgumentException(kind.type().getSimpleName() + " is not shared; use Kind.shared");
         }
         Operation.require(!asDraft || filer.nonStaffCaller().isEmpty() || kind.isSelfRegistered(), "NotAllowed");
-        store.searchable().terms().all(kind, edit.value()); // if the kind's functions throw, they would stop the index
+        // fail early: an exception from the kind's functions would stall the index
+        store.searchable().terms().all(kind, edit.value());
         Optional<VersionStatus> current = store.reader().status(store.idOf(edit.id()), 0);
         int base = current.map(status -> status.id().number()).orElse(0);
         boolean isGone = current.filter(store.reader()::isRetained).isEmpty();

@@ -13,7 +13,7 @@ import org.tallystick.contract.batch.BatchContract.Part;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
-/** The listed dossier of an order, under the order's id. Its file has the steps. */
+/** The listed dossier of an order, stored under the order's id. Its file contains the steps. */
 record FiledOrder(PrepareOrder statement, AccountId preparer) {
     private static final int MAX_CONTRACT_BYTES = 64;
 

@@ -50,13 +50,13 @@ final class FilingQuotas {
     /** Beyond this many keys with failures, the oldest is evicted. */
     private static final int MAX_FAILING_KEYS = 50_000;
 
-    /** The attachment of a version, with the bytes of its file. */
+    /** The attachment of a version, with its file size. */
     record FiledSheet(Attachment<?> sheet, long bytes) {}
 
     /** The party whose quota a filing is charged to. */
     sealed interface FilingPayer {}
 
-    /** A member of staff, with all keys. */
+    /** A staff member, across all of their keys. */
     record StaffPayer(Hash person) implements FilingPayer {}
 
     /** A key that the organisation has admitted, or reserves capacity for. */

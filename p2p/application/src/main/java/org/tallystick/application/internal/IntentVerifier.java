@@ -29,9 +29,9 @@ final class IntentVerifier {
     private final SignatureVerifier verifier = SignatureProvider.PORTABLE.verifier();
 
     /**
-     * The statement, if the caller has signed it.
+     * Returns the signed statement, provided that the caller signed it.
      *
-     * @param keys of the caller's account; empty if it has only its first one
+     * @param keys the keys of the caller's account; empty if it has only its initial key
      */
     Signed<Intent> require(
             Hash chainId,

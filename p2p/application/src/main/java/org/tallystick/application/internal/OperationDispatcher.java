@@ -131,7 +131,8 @@ final class OperationDispatcher {
                 return personBulkhead.serve(caller.person().orElseThrow(), work);
             }
             return isAdmitted(account)
-                    ? admittedBulkhead.serve(account, () -> whileInSync(operation, work)) // it may have waited
+                    // the request may have been queued
+                    ? admittedBulkhead.serve(account, () -> whileInSync(operation, work))
                     : publicBulkhead.serve(from.origin(), () -> isKnownCaller.test(account), work);
         });
     }
@@ -183,7 +184,7 @@ final class OperationDispatcher {
         });
     }
 
-    /** Returns whether a rule accepts the caller, who is otherwise admitted as anyone. */
+    /** Returns whether a rule accepts the caller; otherwise the caller is admitted under public access. */
     private boolean admit(RegisteredOperation operation, Caller caller) {
         Access access = operation.access();
         boolean isKnown = guarded(operation, caller, () -> access.accepts(kit, caller.caller()));
@@ -322,7 +323,7 @@ final class OperationDispatcher {
         return operation.access().isSequential() ? handlerLocks.withLock(caller.isStaff(), handler) : handler.get();
     }
 
-    /** The future is complete, unless the handler is that of a long poll. */
+    /** The returned future is already complete, except for long polls. */
     private CompletableFuture<Bytes> run(
             RegisteredOperation operation, Object payload, Request request, Set<Hash> seen) {
         return kit.seen().into(seen, () -> {

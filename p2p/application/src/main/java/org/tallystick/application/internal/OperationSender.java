@@ -141,7 +141,7 @@ public final class OperationSender {
                 return Optional.empty();
             } catch (HttpRetryException rejection) {
                 throw reasonOf(rejection);
-            } catch (IOException unreachable) { // also a certificate that has expired or is not trusted
+            } catch (IOException unreachable) { // includes expired or untrusted certificates
                 lastFailure.set(UNREACHABLE + ": " + unreachable);
                 return Optional.empty();
             }

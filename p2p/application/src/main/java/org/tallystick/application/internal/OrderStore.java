@@ -17,7 +17,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.Signatory;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The {@link Orders} of one organisation: their state from the contract {@code approvals}, their calls from a dossier. */
+/** The {@link Orders} of one organisation. Their state comes from the {@code approvals} contract, and their calls from a dossier. */
 final class OrderStore implements Orders {
     private static final long CACHE_BYTES = 2L * Dossiers.MAX_FILE_BYTES;
 

@@ -72,7 +72,7 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
                 order.summary(), true, number, totals.totals(), created, adopted.size() - created, fields, notes);
     }
 
-    /** Whether a step that erases will revert, since one of its dossiers has got a version after the order was drafted. */
+    /** Whether an erasure step will revert because one of its dossiers gained a version after the order was drafted. */
     private boolean isOvertaken(OrderContent order) {
         return !order.summary().state().hasEnded()
                 && order.calls(WhileLast.class).stream()
@@ -167,7 +167,7 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
                     text.put(language, decoder.schema().describe(decoder.reason(failure.reverted()), language));
                 }
             } catch (MalformedException e) {
-                text.clear(); // a reason of the ledger itself has only its code
+                text.clear(); // a built-in ledger reason has only a code
             }
         });
         return new FailureView(failure.call(), failure.code(), text);

@@ -72,7 +72,7 @@ record ProjectedSqlTables(
         }
     }
 
-    /** The head is read before the lag, so their difference is never above the height that the database has. */
+    /** The head is read before the lag, so their difference never exceeds the database's height. */
     private void awaitHeight(long height) {
         for (int poll = 0; poll < MAX_POLLS && !Thread.currentThread().isInterrupted(); poll++) {
             long head = link.ledger().head().height();
@@ -95,7 +95,7 @@ record ProjectedSqlTables(
                                 + " so histories and totals can be incomplete. Restore a backup of a node that has all blocks.");
     }
 
-    /** The name of a table of the projection, such as {@code approvals_orders}, with its prefix. */
+    /** Returns the prefixed name of a projection table, such as {@code approvals_orders}. */
     String table(String name) {
         return projection.prefix() + name;
     }

@@ -50,7 +50,7 @@ record SearchTerms(String organisation, Function<String, Hash> secret) {
         return term(index.type(), "index " + index.name(), TypedJson.write(value));
     }
 
-    /** All terms of a value but {@link #ofDrafts}. */
+    /** All terms of a value except {@link #ofDrafts}. */
     <T extends Record> Set<String> all(Kind<T> kind, T value) {
         Set<String> terms = new LinkedHashSet<>();
         terms.add(ofKind(kind.type()));

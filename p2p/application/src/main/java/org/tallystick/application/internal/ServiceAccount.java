@@ -27,7 +27,7 @@ import org.tallystick.node.NodeApplication;
 
 /** The service's access to the ledger: its account, its secrets and blocking queries. Thread-safe. */
 final class ServiceAccount {
-    /** The signer whose setting is {@link Application#FIRST_SERVICE_KEY}. */
+    /** The signer configured by {@link Application#FIRST_SERVICE_KEY}. */
     private static final String FIRST_SIGNER = "first-service";
 
     private final String organisation;
@@ -108,7 +108,7 @@ final class ServiceAccount {
         return ledger().state();
     }
 
-    /** The bytes that the quotas of the service and of its organisation still allow today; without quotas, the largest number. */
+    /** The bytes left today under the service's and its organisation's quotas; the maximum value if there are no quotas. */
     long quotaLeft() {
         if (!ledger().genesis().lists(MembersContract.ID)) {
             return Long.MAX_VALUE;

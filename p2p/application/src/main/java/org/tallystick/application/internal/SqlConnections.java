@@ -38,7 +38,7 @@ final class SqlConnections implements AutoCloseable {
         T run(Connection connection) throws SQLException;
     }
 
-    /** A connection with the settings that it had, since not every pool restores them. */
+    /** A connection with its original settings, since not every pool restores them. */
     private record Borrowed(Connection connection, boolean autoCommit, int networkTimeoutMillis) {}
 
     private final DataSource source;
@@ -197,7 +197,7 @@ final class SqlConnections implements AutoCloseable {
         }
     }
 
-    /** A value as the projection writes it. */
+    /** Converts a value to the projection's column format. */
     private static Object column(Object value) {
         if (value instanceof Hash || value instanceof AccountId) {
             return value.toString();

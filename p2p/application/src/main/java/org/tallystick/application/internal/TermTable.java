@@ -155,7 +155,7 @@ record TermTable(SqlConnections database) {
         }
     }
 
-    /** The rows of a term after a filing, in order, of versions that also have some other terms. */
+    /** Returns a term's rows after a filing, in order, restricted to versions that also have the other given terms. */
     List<TermRow> rows(String term, List<String> alsoTerms, long after, int max) throws SQLException {
         WhereClause where = new WhereClause().and("t.term = ?", term).and("t.filing > ?", after);
         alsoTerms.forEach(also ->
@@ -170,7 +170,7 @@ record TermTable(SqlConnections database) {
         return database.read(sql -> SqlConnections.select(sql, query, TermTable::row, term, before));
     }
 
-    /** All rows of some terms. */
+    /** Returns all rows for the given terms. */
     List<TermRow> rows(List<String> terms) throws SQLException {
         List<TermRow> rows = new ArrayList<>();
         for (List<String> some : Chunks.of(terms, TERMS_PER_QUERY)) {

@@ -47,7 +47,7 @@ public final class TransactionSender {
 
     private record SubmitResponse(String status, Optional<Executed> receipt) {}
 
-    /** @param height of the block with its last transaction; 0 for none */
+    /** @param height the height of the block with the lane's last transaction; 0 if none */
     private record FreeLane(int number, long height) {}
 
     private final OperationSender sender;
@@ -151,7 +151,7 @@ public final class TransactionSender {
         return bound;
     }
 
-    /** A call that is free gets no fee. */
+    /** Adds no fee to a free call. */
     private Transaction withFee(Transaction.Builder draft, Fee bound) {
         Transaction bare = draft.build();
         String question =

@@ -27,12 +27,12 @@ public final class TypedJson {
 
     private TypedJson() {}
 
-    /** The JSON of a value. */
+    /** Serializes a value to JSON. */
     public static String write(Object value) {
         return JsonText.compact(plain(value));
     }
 
-    /** Reads a request; a member that the record lacks is an error. */
+    /** Parses a request; unknown JSON members are an error. */
     public static Object read(Type type, String json) throws MalformedException {
         return new TypedJsonReader(true).read(type, json);
     }

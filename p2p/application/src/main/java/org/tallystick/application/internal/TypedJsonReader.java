@@ -61,7 +61,7 @@ record TypedJsonReader(boolean isStrict) {
             Map.entry(PublicKey.class, Basic.KEY),
             Map.entry(TransactionSignature.class, Basic.SIGNATURE));
 
-    /** A type as it is declared, with the arguments of the type variables in it. */
+    /** A declared type, with the bindings of its type variables. */
     private record Declared(Type type, Map<Type, Declared> variables) {
         Declared resolved() {
             return variables.containsKey(type) ? variables.get(type).resolved() : this;

@@ -35,7 +35,7 @@ final class VersionReader {
         this.kinds = kinds;
     }
 
-    /** A version by its number; the current one for 0. */
+    /** Looks up a version by number; 0 selects the current version. */
     Optional<VersionStatus> status(DossierId dossier, int number) {
         return serviceAccount.query(new StatusOf(new VersionId(dossier, number)));
     }
@@ -115,7 +115,7 @@ final class VersionReader {
         Optional<LedgerAttachments.OpenAttachment> opened;
         try {
             opened = open(commitment);
-        } catch (RevertedException e) { // the sender decides on the grants of its class
+        } catch (RevertedException e) { // the sender controls the grants of its class
             throw isReceived(status) ? new LedgerBusyException("the sender withholds a shared dossier") : e;
         }
         if (opened.isEmpty()) {

@@ -53,7 +53,7 @@ public final class CellValues {
     /** The assumption made to parse a date. Show all except NONE to the user who uploads the file. */
     public enum Assumption {
         NONE,
-        /** A year of two digits: the last such date that is not after the latest possible one. */
+        /** Two-digit year: the most recent matching date that is not after the latest allowed date. */
         CENTURY,
         /** Day 00: the 16th of the month. */
         DAY,
@@ -63,7 +63,7 @@ public final class CellValues {
         DAY_COUNT
     }
 
-    /** A date, and what was assumed for it. */
+    /** A date, and the assumption made when parsing it. */
     public record ListedDate(LocalDate date, Assumption assumption) {}
 
     /**
@@ -177,7 +177,7 @@ public final class CellValues {
                 Duration.ofSeconds(seconds.setScale(0, RoundingMode.HALF_UP).longValueExact()));
     }
 
-    /** Percent, from 0 to below 1,000. A number between 0 and 10 needs its sign, since 1,05 could mean 105 %. */
+    /** Parses a percentage from 0 to below 1,000. A number between 0 and 10 needs a percent sign, since 1,05 could mean 105 %. */
     public static Optional<BigDecimal> percentage(String cell) {
         String text = bounded(cell);
         if (!text.matches("\\d{1,3}([.,]\\d{1,15})? ?%|0|[1-9]\\d{1,2}([.,](\\d\\d?|\\d{4,15}))?")) {

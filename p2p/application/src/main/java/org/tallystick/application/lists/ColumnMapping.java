@@ -29,10 +29,10 @@ public record ColumnMapping(int headingLine, Map<String, List<Source>> sources) 
         Map<String, List<Source>> copy = new HashMap<>();
         sources.forEach((key, columns) -> copy.put(key, List.copyOf(columns)));
         copy.values().removeIf(List::isEmpty);
-        sources = Collections.unmodifiableMap(copy); // Map.copyOf is quadratic for keys with one hash code
+        sources = Collections.unmodifiableMap(copy); // Map.copyOf is quadratic for keys with colliding hash codes
     }
 
-    /** A column, counted from 0, and the text that joins it to the columns before it. */
+    /** A zero-based column, and the separator that joins it to the preceding columns. */
     public record Source(int column, String joiner) {
         /** Rejects a negative column, or a joiner longer than three characters. */
         public Source {
@@ -44,10 +44,10 @@ public record ColumnMapping(int headingLine, Map<String, List<Source>> sources) 
     }
 
     /**
-     * A piece of a field that may have a column of its own.
+     * A part of a field that may have its own column.
      *
-     * @param essential the field is not suggested without it
-     * @param headings its synonyms, the best first; case, accents, spaces and punctuation do not matter
+     * @param essential whether the field is suggested only if this part is present
+     * @param headings alternative headings, best first; case, accents, spaces and punctuation are ignored
      */
     public record Piece(boolean essential, String joiner, List<String> headings) {
         /** Copies the list. */
@@ -63,7 +63,7 @@ public record ColumnMapping(int headingLine, Map<String, List<Source>> sources) 
             pieces = List.copyOf(pieces);
         }
 
-        /** A required field of one column. */
+        /** Creates a required single-column field. */
         public static ListField of(String key, String... headings) {
             return new ListField(key, true, List.of(new Piece(true, " ", List.of(headings))));
         }
@@ -163,7 +163,7 @@ public record ColumnMapping(int headingLine, Map<String, List<Source>> sources) 
                 .toList();
     }
 
-    /** The lines below the headings, without repetitions of the headings. */
+    /** Returns the lines below the header row, skipping repeated header rows. */
     public List<Line> dataLines(ListSheet sheet) {
         List<String> headings = sheet.lines().stream()
                 .filter(line -> line.number() == headingLine)
@@ -175,7 +175,7 @@ public record ColumnMapping(int headingLine, Map<String, List<Source>> sources) 
                 .toList();
     }
 
-    /** The text of a field in a line: its filled columns, joined. Empty if the field is not mapped. */
+    /** Returns a field's value in a line by joining its non-empty columns. Empty if the field is not mapped. */
     public String value(Line line, String key) {
         StringBuilder value = new StringBuilder();
         for (Source source : sources.getOrDefault(key, List.of())) {

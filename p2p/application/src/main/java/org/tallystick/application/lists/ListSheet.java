@@ -5,12 +5,12 @@ import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.internal.files.ListReader;
 
 /**
- * A CSV file, or one sheet of a workbook, as text. Date cells are ISO dates, time cells are such as {@code 7:30},
+ * A CSV file, or one sheet of a workbook, as text. Date cells are ISO dates, time cells look like {@code 7:30},
  * percentage cells end in {@code %}, and other numbers have a decimal point and no exponent.
  *
  * @param name empty for CSV
  * @param hidden the workbook does not show this sheet
- * @param lines those that are not empty, titles and headings included
+ * @param lines the non-empty lines, including titles and headings
  */
 public record ListSheet(String name, boolean hidden, List<Line> lines) {
     /** Copies the list. */
@@ -31,7 +31,7 @@ public record ListSheet(String name, boolean hidden, List<Line> lines) {
             cells = List.copyOf(cells);
         }
 
-        /** The text in a column, counted from 0; empty beyond the line's end. */
+        /** Returns the text in a zero-based column; empty past the end of the line. */
         public String cell(int column) {
             return column < cells.size() ? cells.get(column) : "";
         }

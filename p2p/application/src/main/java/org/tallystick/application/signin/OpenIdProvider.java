@@ -75,26 +75,27 @@ public final class OpenIdProvider implements IdentityProvider {
         }
 
         /**
-         * Authenticates the client by {@code private_key_jwt} with PS256.
+         * Authenticates the client using {@code private_key_jwt} with PS256.
          *
-         * @param pem an RSA key of at least 2048 bits, as {@code openssl genpkey} writes it; it is read now, and for each sign-in
-         * @throws UncheckedIOException when the file cannot be read, or is open to every user
+         * @param pem an RSA key of at least 2048 bits, as written by {@code openssl genpkey}; read immediately and on each
+         *     sign-in
+         * @throws UncheckedIOException if the file cannot be read, or is accessible to all users
          */
         public Builder clientKey(Path pem) {
             client = Optional.of(ClientCredentials.inFile(pem, text -> ClientCredentials.ofKey(clientId, text)));
             return this;
         }
 
-        /** Authenticates the client by {@code client_secret_basic}, for a provider that takes no key. */
+        /** Authenticates the client using {@code client_secret_basic}, for providers that do not support keys. */
         public Builder clientSecret(String secret) {
             client = Optional.of(credentialsOf(secret));
             return this;
         }
 
         /**
-         * As {@link #clientSecret}, with the text of a file. It is read now, and for each sign-in.
+         * Like {@link #clientSecret}, but reads the secret from a file, immediately and on each sign-in.
          *
-         * @throws UncheckedIOException when the file cannot be read, or is open to every user
+         * @throws UncheckedIOException if the file cannot be read, or is accessible to all users
          */
         public Builder clientSecretFile(Path file) {
             client = Optional.of(ClientCredentials.inFile(file, text -> credentialsOf(text.strip())));
@@ -118,8 +119,8 @@ public final class OpenIdProvider implements IdentityProvider {
         }
 
         /**
-         * The claims that describe a person; by default {@code sub}, {@code name} and {@code groups}. Each can be a path, such
-         * as {@code realm_access.roles}. What the ID token lacks is taken from the user info.
+         * Sets the claims that describe a person; by default {@code sub}, {@code name} and {@code groups}. Each can be a path,
+         * such as {@code realm_access.roles}. Claims missing from the ID token are taken from the user info.
          *
          * @param subject must never change, and no person may be able to choose it; not an e-mail address
          */

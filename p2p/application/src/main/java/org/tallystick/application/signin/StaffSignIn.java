@@ -85,9 +85,9 @@ public final class StaffSignIn {
             implements Operation.Write<SignedIn> {}
 
     /**
-     * The caller's key has these roles from now until a time, both by the node's clock.
+     * The caller's key has these roles from {@code now} to {@code until}, both by the node's clock.
      *
-     * @param signOut the address that ends the session at the provider; it can hold a token, so keep it out of logs
+     * @param signOut the URL that ends the session at the provider; it may contain a token, so do not log it
      */
     public record SignedIn(
             Staff staff, List<String> roles, Instant now, Instant until, boolean madeUp, Optional<String> signOut) {
@@ -107,10 +107,10 @@ public final class StaffSignIn {
     /** Lifts another user's lockout ({@link ShutOut}) early. */
     public record LetBackIn(Hash person) implements Operation.Write<Void> {}
 
-    /** Relays that the browser's device vouches for the caller's key. */
+    /** Relays the signed statement in which the browser's device vouches for the caller's key. */
     public record SubmitVouching(Signed<VouchFor> signed) implements Operation.Write<Void> {}
 
-    /** Relays that the caller confirms a device. */
+    /** Relays the caller's confirmation of a device. */
     public record SubmitConfirmation(Signed<ConfirmDevice> signed) implements Operation.Write<Void> {}
 
     /** Withdraws a device of the caller, or of a user who was locked out by a third user. */
@@ -120,18 +120,18 @@ public final class StaffSignIn {
     public record StaffDevice(AccountId device, DeviceState state, Instant since) {}
 
     /**
-     * Lists the 5,000 persons who have last enrolled a key.
+     * Lists the 5,000 people who most recently enrolled a key.
      *
      * @param ofAudited whether an auditor's node lists the audited organisation's staff instead of its own
      */
     public record ListStaff(boolean ofAudited) implements Operation.Read<List<StaffMember>> {}
 
     /**
-     * A person who has been enrolled.
+     * An enrolled person.
      *
-     * @param since the first sign-in
-     * @param keys how many have been enrolled, devices included
-     * @param roles those that a key of the person has now; empty while signed out
+     * @param since the time of the first sign-in
+     * @param keys the number of enrolled keys, including devices
+     * @param roles the roles currently held by any of the person's keys; empty while signed out
      */
     public record StaffMember(
             Staff staff,
@@ -141,7 +141,7 @@ public final class StaffSignIn {
             Optional<Instant> shutOutUntil,
             List<StaffDevice> devices) {}
 
-    /** Lists the last 200 roles that the keys of a person have got, the newest first. */
+    /** Lists the last 200 roles granted to a person's keys, newest first. */
     public record ListSignIns(boolean ofAudited, Hash person) implements Operation.Read<List<PastSignIn>> {}
 
     /**
@@ -173,7 +173,7 @@ public final class StaffSignIn {
     }
 
     /**
-     * The sign-in that the {@link #OPTIONS} and the key {@link #SIGNER} describe.
+     * Configures sign-in from the {@link #OPTIONS} and the {@link #SIGNER} key.
      *
      * @throws org.tallystick.node.SettingException for a value that is missing or cannot be used
      */
@@ -188,7 +188,7 @@ public final class StaffSignIn {
         return role;
     }
 
-    /** Gives the members of one of the provider's groups a role, in the organisation's scope. */
+    /** Grants a role, in the organisation's scope, to the members of a provider group. */
     public StaffSignIn role(String group, String role) {
         if (!groupsByRole.containsKey(requireStaffRole(role)) && groupsByRole.size() == MAX_ROLES) {
             throw new IllegalArgumentException("staff may have at most " + MAX_ROLES + " roles");

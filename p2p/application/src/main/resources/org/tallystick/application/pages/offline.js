@@ -1,7 +1,7 @@
 // A service worker that serves pages offline from the cache that kit/install.js fills. It is in this folder because a
 // service worker's scope is limited to its own path.
 
-/** A proxy answers with this status or a higher one while the gateway behind it is down. */
+/** A proxy responds with this status or higher while the upstream gateway is down. */
 const BAD_GATEWAY = 502;
 
 /** The server counts as unreachable after this long without any response. Browsers would wait for minutes. */
@@ -48,7 +48,7 @@ async function unlessSilent(reply) {
 }
 
 /**
- * The server's response, or the copy if the server cannot be reached.
+ * Returns the server's response, or the cached copy if the server is unreachable.
  * @param {Request} request
  * @returns {Promise<Response>}
  */

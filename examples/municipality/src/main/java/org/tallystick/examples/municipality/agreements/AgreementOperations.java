@@ -32,19 +32,19 @@ public final class AgreementOperations {
     public enum AgreementStanding {
         /** Exists only in a pending order. */
         DRAFT,
-        /** Its first version lacks a signature. */
+        /** The first version is not fully signed. */
         PROPOSED,
-        /** A party has declined or withdrawn it. */
+        /** Declined or withdrawn by a party. */
         DECLINED,
-        /** Its first day is yet to come. */
+        /** Signed, but not yet started. */
         SIGNED,
         /** Work statements can be submitted. */
         RUNNING,
-        /** Its maximum is spent. */
+        /** The maximum amount has been spent. */
         EXHAUSTED,
-        /** Its last day has passed. */
+        /** The end date has passed. */
         ENDED,
-        /** Another organisation has taken this party's place. */
+        /** Another organisation has replaced this party. */
         TRANSFERRED
     }
 
@@ -80,20 +80,20 @@ public final class AgreementOperations {
             AgreementStanding standing,
             SigningTurn turn) {}
 
-    /** Counts the proposals that lack the signature of the caller's party. */
+    /** Counts the proposals that the caller's party has yet to sign. */
     public record CountProposals() implements Operation.Read<Integer> {}
 
-    /** Shows an agreement in one version; by default the one that waits for a signature, or else the newest that was signed. */
+    /** Returns one version of an agreement. Defaults to the version awaiting signature, or else the latest signed version. */
     public record ShowAgreement(Hash id, Optional<Integer> version) implements Operation.Read<AgreementView> {}
 
     /**
-     * An agreement as one party sees it.
+     * One party's view of an agreement.
      *
-     * @param row absent for a draft, and for a party that has left it
-     * @param versions those that this party has signed or was asked to, the oldest first
-     * @param order the order of this organisation that waits
-     * @param maySign whether the caller is a budget holder or an outside supplier
-     * @param yearWithoutBudget the year of the next work, if the client has set no budget for it
+     * @param row absent for a draft, or if the party has left the agreement
+     * @param versions the versions this party has signed or been asked to sign, oldest first
+     * @param order this organisation's pending order
+     * @param maySign whether the caller is a budget holder or an external supplier
+     * @param yearWithoutBudget the year in which the next work falls, if the client has not set a budget for it
      */
     public record AgreementView(
             Hash id,
@@ -108,7 +108,7 @@ public final class AgreementOperations {
             Optional<Integer> yearWithoutBudget,
             LocalDate today) {}
 
-    /** A version, and the one before it if the caller's party has signed that. */
+    /** A version, plus the previous version if the caller's party signed it. */
     public record TermsChange(Optional<TermsView> before, TermsView after) {}
 
     /**
@@ -130,13 +130,13 @@ public final class AgreementOperations {
     /**
      * A party to a version.
      *
-     * @param particulars as they were at the proposal; absent for another organisation's outside supplier
-     * @param persons the two who signed its order. A node has only the names of its own staff
+     * @param particulars the party's details at proposal time; absent for another organisation's external supplier
+     * @param persons the two signers of the party's order. A node knows only the names of its own staff
      */
     public record SigningParty(
             Party party, Optional<Particulars> particulars, Optional<TermsConsent> consent, List<String> persons) {}
 
-    /** Shows the text for a call of an order: of these terms, or without them of the version on the ledger. */
+    /** Returns the text for a call in an order, using the given terms or, if absent, the on-chain version. */
     public record ShowTerms(Hash agreement, int version, Optional<AgreementTerms> terms)
             implements Operation.Read<TermsChange> {}
 
@@ -149,7 +149,7 @@ public final class AgreementOperations {
     /** Validates and copies the wording of the proposal with this hash, and prepares the order that signs it. */
     public record SignAgreement(Hash agreement, int version, Hash hash) implements Operation.Write<Draft> {}
 
-    /** Declines a proposal, or withdraws one's own. One budget holder may, since it binds no party. */
+    /** Declines or withdraws a proposal. A single budget holder can do this, since it creates no obligation. */
     public record DeclineAgreement(Hash agreement, int version, Hash hash) implements Operation.Write<Void> {}
 
     /** Prepares the order that terminates an agreement on a given day, or after its notice period if that is later. */

@@ -53,7 +53,7 @@ final class AgreementViews {
             return order.flatMap(OpenTermsOrder::proposal);
         }
 
-        /** The newest version that was not declined, or else the newest. */
+        /** Returns the latest version that was not declined, falling back to the latest version. */
         Map.Entry<Integer, TermsVersion> newest() {
             return versions.descendingMap().entrySet().stream()
                     .filter(version -> version.getValue().state() != TermsState.DECLINED)
@@ -61,7 +61,7 @@ final class AgreementViews {
                     .orElse(versions.lastEntry());
         }
 
-        /** The row, while the party is client or supplier. */
+        /** Returns the row if the party is still the client or supplier. */
         Optional<AgreementRow> ownRow() {
             return row.filter(
                     found -> found.client().equals(party) || found.supplier().equals(party));
@@ -147,7 +147,7 @@ final class AgreementViews {
         return party.isOutside() ? Map.of() : orders.waiting();
     }
 
-    /** Empty if the agreement does not concern the party. */
+    /** Returns empty if the party is not involved in the agreement. */
     private Optional<PartyAgreement> fileOf(Hash id, Party party, Map<Hash, OpenTermsOrder> waiting) {
         Optional<AgreementRow> row = organisation.kit().query(new AgreementOf(id));
         NavigableMap<Integer, TermsVersion> versions = new TreeMap<>();

@@ -34,8 +34,8 @@ public final class Agreements {
     /**
      * One version of an agreement.
      *
-     * @param row the agreement as it stands now, whichever version this is
-     * @param wording checked against the commitment in the terms
+     * @param row the agreement's current state, regardless of this version
+     * @param wording the wording, verified against the commitment in the terms
      */
     public record Agreed(Hash id, int version, AgreementRow row, TermsVersion signed, Wording wording) {
         /** Returns the numeric terms of this version. */
@@ -56,7 +56,7 @@ public final class Agreements {
         this.directory = new PartyDirectory(organisation);
     }
 
-    /** The names and particulars of the parties. */
+    /** Returns the directory of party names and details. */
     public PartyDirectory directory() {
         return directory;
     }
@@ -98,7 +98,7 @@ public final class Agreements {
                 .toList();
     }
 
-    /** The proposals that lack the signature of a party. */
+    /** Returns the proposals awaiting a party's signature. */
     public List<TermsId> awaiting(Party party) {
         return versionsOf(party, " and state = 'PROPOSED'").stream()
                 .filter(id -> version(id.agreement(), id.version())

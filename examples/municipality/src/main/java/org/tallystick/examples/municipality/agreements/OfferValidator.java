@@ -50,7 +50,7 @@ final class OfferValidator {
         return signers;
     }
 
-    /** The client and the supplier of terms that are not on the ledger yet, and then the party that they would replace. */
+    /** Returns the client and supplier of terms that are not yet on-chain, followed by any party being replaced. */
     List<Party> signersOf(Hash agreement, int version, AgreementTerms terms) {
         Stream<Party> before = agreements.version(agreement, version - 1).stream()
                 .flatMap(old -> Stream.of(old.terms().client(), old.terms().supplier()));

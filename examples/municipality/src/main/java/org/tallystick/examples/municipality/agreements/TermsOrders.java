@@ -31,7 +31,7 @@ final class TermsOrders {
 
     private final Organisation organisation;
 
-    /** An order that is signed and has not ended, with its call if it proposes terms. */
+    /** A signed order that is still open, with its call if it proposes terms. */
     record OpenTermsOrder(Summary summary, Optional<ProposeTerms> proposal) {}
 
     TermsOrders(Organisation organisation) {

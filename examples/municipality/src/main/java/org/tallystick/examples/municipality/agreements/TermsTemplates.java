@@ -24,13 +24,13 @@ public final class TermsTemplates {
 
     private final Organisation organisation;
 
-    /** The values of the form by the names of its fields. One without values has been removed. */
+    /** Form values keyed by field name. A template with no values has been deleted. */
     public record TermsTemplate(String name, Map<String, String> values) {}
 
     /** Lists the templates by name. */
     public record ListTemplates() implements Operation.Read<List<TermsTemplate>> {}
 
-    /** Saves a template in place of any of that name. Without values it removes that one. */
+    /** Saves a template, replacing any with the same name. Saving with no values deletes it. */
     public record SaveTemplate(TermsTemplate template) implements Operation.Write<Void> {}
 
     TermsTemplates(Organisation organisation) {

@@ -38,7 +38,7 @@ final class TermsTexts {
         return ofDraft(offer.agreement(), offer.version(), offer.terms(), Optional.of(offer.wording()));
     }
 
-    /** The text for a call of one of this organisation's orders. */
+    /** Returns the text for a call in one of this organisation's orders. */
     TermsChange ofCall(ShowTerms show) {
         Optional<TermsVersion> known = agreements
                 .version(show.agreement(), show.version())

@@ -40,7 +40,7 @@ public record Wording(
 
     private static final String HMAC = "HmacSHA256";
 
-    /** What a rate is the price of. */
+    /** The unit a rate applies to. */
     public enum Unit {
         /** An hour. */
         HOUR("HUR"),
@@ -57,7 +57,7 @@ public record Wording(
             this.code = code;
         }
 
-        /** Its code in UN/ECE Recommendation 20, for an invoice. */
+        /** Returns the UN/ECE Recommendation 20 code, used on invoices. */
         public String code() {
             return code;
         }
@@ -66,7 +66,7 @@ public record Wording(
     /** A rate's label and unit, such as "Policy adviser" per hour. */
     public record RateName(String name, Unit unit) {}
 
-    /** Where one side books the work: its ledger account and its cost centre. Each may be empty. */
+    /** The general ledger account and cost centre to which one side books the work. Either may be empty. */
     public record Codes(String account, String costCentre) {
         /** Both empty. */
         public static final Codes NONE = new Codes("", "");
@@ -78,7 +78,7 @@ public record Wording(
         milestones = List.copyOf(milestones);
     }
 
-    /** SHA-256 of all fields, each after its length in UTF-16 units. {@code agreements/commitment.js} computes the same. */
+    /** SHA-256 of all fields, each prefixed with its length in UTF-16 units. Must match {@code agreements/commitment.js}. */
     public Hash commitment() {
         List<String> fields = new ArrayList<>(List.of("wording", salt.toHex(), secret.toHex(), title, description));
         fields.add(Integer.toString(rates.size()));

@@ -32,7 +32,10 @@ record WordingRenewal(Organisation organisation, Agreements agreements) {
                 .ifPresent(copy -> clerk.file(copy.revise(copy.value())));
     }
 
-    /** The last copy is filed at least two calendar years after the end, since the last invoice can be of the year between. */
+    /**
+     * The last copy is filed at least two calendar years after the end, since the last invoice may be dated in the intervening
+     * year.
+     */
     static boolean isDue(LocalDate filed, LocalDate lastDay, LocalDate today) {
         return !today.isBefore(filed.plusYears(AFTER_YEARS)) && filed.getYear() < lastDay.getYear() + AFTER_YEARS;
     }

@@ -46,7 +46,10 @@ final class Wordings {
         this.organisation = organisation;
     }
 
-    /** The dossier in which one organisation gets a wording. A commitment that is borrowed from another agreement finds nothing. */
+    /**
+     * Returns the id of the dossier that delivers a wording to one organisation. A commitment reused from another agreement
+     * does not match.
+     */
     static Hash dossierOf(Hash agreement, Hash commitment, String reader) {
         return Sha256.hash(Bytes.utf8("wording " + agreement.toHex() + " " + commitment.toHex() + " for " + reader));
     }
@@ -87,7 +90,7 @@ final class Wordings {
                 before.map(old -> old.secret().equals(wording.secret())).orElse(true), "SecretChanged");
     }
 
-    /** Files a wording for the nodes of some parties, in one transaction. Leaves out those that have it. */
+    /** Files a wording for the given parties' nodes in one transaction, skipping those that already have it. */
     void file(Clerk clerk, Hash agreement, Wording wording, List<Party> parties) {
         List<Edit<Wording>> edits = new ArrayList<>();
         for (String reader : parties.stream().map(Party::host).distinct().toList()) {

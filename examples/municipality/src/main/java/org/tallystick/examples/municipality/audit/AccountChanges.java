@@ -16,7 +16,7 @@ import org.tallystick.examples.municipality.audit.AuditOperations.ListAccountCha
 import org.tallystick.examples.municipality.audit.AuditOperations.Party;
 import org.tallystick.examples.municipality.audit.AuditOperations.ShownAccount;
 
-/** Lists the changes of payees' accounts. */
+/** Lists changes to payees' bank accounts. */
 record AccountChanges(Town town) {
     AccountChangePage list(ListAccountChanges query) {
         AuditYear year = AuditYear.upTo(query.until(), town.today());

@@ -75,7 +75,10 @@ final class AccountFindings {
                 .toList();
     }
 
-    /** A family's account is private, but its commitment changes exactly when it does. After a return it has to change. */
+    /**
+     * A family's account is private, but its commitment changes if and only if the account does. It must change after a
+     * returned payout.
+     */
     private static List<AuditFinding> ofRight(List<PayoutTrail> payouts) {
         List<AuditFinding> found = new ArrayList<>();
         for (int i = 1; i < payouts.size(); i++) {

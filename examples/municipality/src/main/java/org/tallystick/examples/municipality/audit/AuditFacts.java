@@ -30,7 +30,7 @@ final class AuditFacts {
         }
     }
 
-    /** A shop with the versions of its dossier; at least one. */
+    /** A shop and its dossier versions (at least one). */
     record ShopTrail(AccountId account, List<ShopState> states) {
         ShopState first() {
             return states.get(0);
@@ -40,7 +40,7 @@ final class AuditFacts {
             return states.get(states.size() - 1);
         }
 
-        /** The first version, and each that has another IBAN than the one before. */
+        /** Returns the first version and every version that changed the IBAN. */
         List<ShopState> accounts() {
             return IntStream.range(0, states.size())
                     .filter(i -> i == 0
@@ -49,7 +49,7 @@ final class AuditFacts {
                     .toList();
         }
 
-        /** The account that a payout names, if the dossier had it at that moment. */
+        /** Returns the account a payout refers to, if it was in the dossier at the time. */
         Optional<BankAccount> accountOf(PayoutTrail payout) {
             return IntStream.range(0, states.size())
                     .filter(i -> !states.get(i).since().isAfter(payout.at()))
@@ -61,7 +61,7 @@ final class AuditFacts {
         }
     }
 
-    /** A payout, with what has happened to it since it was ordered. */
+    /** A payout and its history since it was ordered. */
     record PayoutTrail(
             long period,
             Scheme scheme,
@@ -92,10 +92,10 @@ final class AuditFacts {
     record FamilyEvent(Instant at, Hash order) {}
 
     /**
-     * A private dossier, of which the auditor knows only when it changed, and which rights were granted in the same step.
+     * A private dossier. The auditor sees only when it changed and which rights were granted in the same step.
      *
-     * @param changes the adoptions after its first
-     * @param means the paper and the new letters of its rights
+     * @param changes all adoptions except the first
+     * @param means the paper cards, coupons and replacement letters issued for its rights
      */
     record FamilyTrail(
             List<AccountId> rights,

@@ -57,7 +57,7 @@ public record AuditFinding(
                 .withOrders(payouts.stream().map(PayoutTrail::order));
     }
 
-    /** Joins the findings of one rule that have the same key. */
+    /** Merges a rule's findings that share a key. */
     static List<AuditFinding> merged(List<AuditFinding> findings, Function<AuditFinding, Object> key) {
         return AuditFacts.groups(findings, key).stream()
                 .map(group -> of(group.get(0).rule(), AuditFacts.latest(group, AuditFinding::at))

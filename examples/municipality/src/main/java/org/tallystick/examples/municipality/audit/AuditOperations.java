@@ -32,13 +32,13 @@ public final class AuditOperations {
     public record ListFindings(Optional<LocalDate> until, Optional<FindingRule> rule, int skip)
             implements Operation.Read<FindingPage> {}
 
-    /** How many findings a rule has. */
+    /** The number of findings for a rule. */
     public record RuleCount(FindingRule rule, int count) {}
 
-    /** A finding, with the names behind the first ten of its accounts, orders and persons. */
+    /** A finding, with names resolved for its first ten accounts, orders and persons. */
     public record ShownFinding(AuditFinding finding, List<Party> parties, List<Summary> orders, List<Staff> persons) {}
 
-    /** Some findings, the counts of all rules, and what to skip for the next page of one rule. */
+    /** A page of findings, the count for each rule, and the offset of the next page when listing a single rule. */
     public record FindingPage(
             LocalDate from,
             LocalDate until,
@@ -46,7 +46,7 @@ public final class AuditOperations {
             List<ShownFinding> findings,
             Optional<Integer> next) {}
 
-    /** Adds up the rights, the payees' accounts and the payouts of a scheme, each from its own table. */
+    /** Totals a scheme's rights, payee accounts and payouts, each from its own table. */
     public record ShowBooks(Scheme scheme) implements Operation.Read<SchemeBooks> {}
 
     /**
@@ -76,7 +76,7 @@ public final class AuditOperations {
         }
     }
 
-    /** A total of a scheme's plan. */
+    /** One of the totals in a scheme's plan. */
     public enum Posting {
         /** Grants and their corrections. */
         GRANTED,
@@ -89,15 +89,15 @@ public final class AuditOperations {
     /** Breaks down a total as of the block of its proof. */
     public record DivideTotal(Scheme scheme, Posting posting, long height) implements Operation.Read<List<TotalPart>> {}
 
-    /** The lines of one month, such as {@code 2027-03}, one shop and one basis. Grants have neither, and bills no shop. */
+    /** The subtotal for one month (such as {@code 2027-03}), shop and basis. Grants have no shop or basis; bills have no shop. */
     public record TotalPart(String month, Optional<Party> shop, Optional<Basis> basis, long lines, long cents) {}
 
     /**
-     * Lists the lines of a total up to a block, the oldest first.
+     * Lists the lines that make up a total as of a block, oldest first.
      *
      * @param month such as {@code 2027-03}
-     * @param after the key of the last line that the caller has
-     * @param max from 1 to 5,000
+     * @param after the key of the last line already received
+     * @param max the page size, from 1 to 5,000
      */
     public record ListLines(
             Scheme scheme,
@@ -114,9 +114,10 @@ public final class AuditOperations {
     /**
      * A grant, payment or refund.
      *
-     * @param key of its event
-     * @param opening the transaction that began the payment, and has the consent
-     * @param order for a sale the order that made the paper or the phone's letter; else that of the line, such as a claim's approval
+     * @param key the event key
+     * @param opening the transaction that opened the payment and contains the consent
+     * @param order for a sale, the order that issued the paper or the phone's letter; otherwise the line's own order, such as a
+     *     claim approval
      */
     public record BookLine(
             Bytes key,
@@ -131,17 +132,17 @@ public final class AuditOperations {
             Optional<Hash> opening,
             Optional<Hash> order) {}
 
-    /** Some lines, with the shops and orders that they name. */
+    /** A page of lines, with the shops and orders they refer to. */
     public record LinePage(List<BookLine> lines, List<Party> shops, List<Summary> orders, boolean hasMore) {}
 
-    /** Lists 50 periods of payouts, the latest first. */
+    /** Lists up to 50 payout periods, newest first. */
     public record ListPeriodTotals(Optional<Long> before) implements Operation.Read<List<PeriodTotals>> {}
 
-    /** A period with the cents of its payouts: in all, without a debit, and returned or rejected. */
+    /** A period's payout amounts in cents: total, not yet debited, and returned or rejected. */
     public record PeriodTotals(
             long period, Optional<Instant> closed, long payouts, long total, long ordered, long undone) {}
 
-    /** Lists 500 payouts of a period, of a payee or of both; the latest period first. */
+    /** Lists up to 500 payouts, filtered by period, payee or both, newest period first. */
     public record ListAuditedPayouts(Optional<Long> period, Optional<AccountId> payee, int skip)
             implements Operation.Read<PayoutPage> {}
 
@@ -155,7 +156,7 @@ public final class AuditOperations {
     /** A settlement, with the marker of the bank entry. Without an order, the service recorded it from a bank statement. */
     public record BankStep(Settlement settlement, Instant at, Hash transaction, Hash entry, Optional<Hash> order) {}
 
-    /** A payout. It has an account only if it is a shop's, and names the account that the shop's dossier had then. */
+    /** A payout. The account is present only for a shop payout that matches the account in the shop's dossier at the time. */
     public record AuditedPayout(
             long period,
             Scheme scheme,
@@ -166,14 +167,17 @@ public final class AuditOperations {
             Instant at,
             List<BankStep> steps) {}
 
-    /** Some payouts, with the orders that they name. */
+    /** A page of payouts, with the orders they refer to. */
     public record PayoutPage(List<AuditedPayout> payouts, List<Summary> orders, Optional<Integer> next) {}
 
-    /** Lists the changes of accounts in the year up to a day, or all those of one shop; the latest first. */
+    /** Lists account changes in the year ending on a given day, or all changes for one shop, newest first. */
     public record ListAccountChanges(Optional<LocalDate> until, Optional<AccountId> shop)
             implements Operation.Read<AccountChangePage> {}
 
-    /** A shop's first or next account. For a family: a payout, with its order, that went elsewhere than the one before. */
+    /**
+     * A shop's initial or changed account. For a family: a payout, with its order, sent to a different account from the
+     * previous one.
+     */
     public record AccountChange(
             Instant at,
             Party payee,
@@ -181,12 +185,12 @@ public final class AuditOperations {
             Optional<ShownAccount> after,
             Optional<Summary> order) {}
 
-    /** The changes from one day to another. */
+    /** The account changes in a date range. */
     public record AccountChangePage(LocalDate from, LocalDate until, List<AccountChange> changes) {}
 
     /** Finds the officers' orders for at most 100 erasures. Erasures on retention expiry have none. */
     public record WhoErased(List<Long> numbers) implements Operation.Read<List<ErasedBy>> {}
 
-    /** The order behind an erasure. */
+    /** The order that authorised an erasure. */
     public record ErasedBy(long number, Summary order) {}
 }

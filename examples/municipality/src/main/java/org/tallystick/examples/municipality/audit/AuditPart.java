@@ -46,7 +46,7 @@ public final class AuditPart {
         }
     }
 
-    /** An event belongs to an order if its transaction has a step of that, which is why queries join on transactions. */
+    /** An event belongs to an order if its transaction executes one of the order's steps, so queries join on the transaction. */
     private static void addIndexes(Application.Definition application) {
         application.index("ledger_approvals_step_done_events", "transaction_id");
         application.index("ledger_approvals_orders", "progress_at");

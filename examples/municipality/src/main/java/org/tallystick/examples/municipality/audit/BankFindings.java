@@ -76,7 +76,7 @@ final class BankFindings {
         return settled.step().settlement() == Settlement.DEBITED;
     }
 
-    /** The first payout that can hold the amount again. */
+    /** Returns the first payout that could include the amount again. */
     private static Optional<PayoutTrail> repetition(Settled undone, List<PayoutTrail> ofPayee) {
         return ofPayee.stream()
                 .filter(later -> later.scheme().equals(undone.payout().scheme()))

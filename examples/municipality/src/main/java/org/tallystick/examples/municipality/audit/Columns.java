@@ -33,7 +33,7 @@ final class Columns {
         return Optional.ofNullable(row.getObject(column, OffsetDateTime.class)).map(OffsetDateTime::toInstant);
     }
 
-    /** The pattern for {@code like} that the names of a town's schemes match. */
+    /** Returns the {@code like} pattern that matches a town's scheme names. */
     static String schemesOf(Town town) {
         return town.id().name().replace("_", "\\_") + "/%";
     }

@@ -14,7 +14,7 @@ import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** The rules about families' dossiers. The auditor cannot read these, and sees only when they change. */
+/** Audit rules for family dossiers. The auditor cannot read them and sees only when they change. */
 final class FamilyFindings {
     static final Duration BEFORE_ERASURE = Duration.ofDays(90);
 

@@ -26,7 +26,7 @@ import org.tallystick.examples.municipality.audit.AuditOperations.ErasedBy;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Reads what the ledger shows of families' dossiers: when they were adopted or erased, and which rights came with them. */
+/** Reads the on-chain metadata of family dossiers: when they were adopted or erased, and which rights were granted with them. */
 record FamilyTrails(Town town) {
     private static final int MAX_REQUESTED = 100;
     private static final String BY_ORDER =

@@ -60,7 +60,7 @@ record FindingList(Town town) {
 
     private Stream<AuditFinding> all(AuditYear year) {
         YearRecords records = new YearRecords(town, year);
-        // The payouts are read first, so that the account of each is among those of the shops.
+        // Read the payouts first, so that the shop data read next includes every payout's account.
         List<PayoutTrail> payouts = new PayoutTrails(town).of(year);
         Map<AccountId, ShopTrail> shops = new ShopTrails(town).all();
         return Stream.<Supplier<List<AuditFinding>>>of(
@@ -91,7 +91,7 @@ record FindingList(Town town) {
                 .toList();
     }
 
-    /** Each names the officers who have fetched the payment file. */
+    /** Each finding lists the officers who downloaded the payment file. */
     private List<AuditFinding> notReceived(List<PayoutTrail> payouts) {
         Map<PayoutId, PayoutTrail> byId = payouts.stream()
                 .collect(Collectors.toMap(
@@ -135,7 +135,7 @@ record FindingList(Town town) {
                 .withPersons(complaint.involved().stream());
     }
 
-    /** The audited service files the names. One that cannot be read must not hide the finding. */
+    /** Names are filed by the audited service, so an unreadable name must not suppress the finding. */
     private ShownFinding shown(AuditFinding finding) {
         try {
             return named(finding);

@@ -2,27 +2,27 @@ package org.tallystick.examples.municipality.audit;
 
 /** The audit rules, most severe first. {@code docs/audit.md} gives each rule's thresholds. */
 public enum FindingRule {
-    /** Some rules could not be applied, as when a list is too long. The others were. */
+    /** Some rules could not be evaluated, for example because a list was too long. The others ran normally. */
     RULES_NOT_APPLIED,
-    /** A shop was paid on an account that its adopted dossier did not have then. */
+    /** A shop was paid into an account that was not in its adopted dossier at the time. */
     PAID_TO_UNKNOWN_ACCOUNT,
-    /** A payee says that a payout which is booked as debited has not arrived. */
+    /** A payee reports not receiving a payout that is booked as debited. */
     PAYOUT_NOT_RECEIVED,
-    /** An order was approved whose calls the service has not filed. */
+    /** An order was approved, but the service has not filed its calls. */
     ORDER_NOT_FILED,
     /** A payee's account was changed, and changed back. */
     ACCOUNT_CHANGED_BACK,
-    /** A family was erased soon after paper, a new letter or a change of its dossier. */
+    /** A family was erased soon after paper or a replacement letter was issued, or its dossier changed. */
     ERASED_SOON,
-    /** Paper or a new letter went mostly to one new shop. */
+    /** Funds on paper or a replacement letter were spent mostly at one new shop. */
     SPENT_AT_NEW_SHOP,
-    /** A shop took most of its money from paper and new letters. */
+    /** Most of a shop's revenue came from paper and replacement letters. */
     SHOP_LIVES_ON_PAPER,
     /** Two firms have nearly the same name. */
     LOOK_ALIKE_SHOPS,
-    /** Two firms have had the same account. */
+    /** Two businesses have used the same bank account. */
     SHARED_ACCOUNT,
-    /** A family says that a payment, paper, a letter or a change was not theirs. */
+    /** A family disputes a payment, a paper card or coupon, a letter or a change. */
     COMPLAINT,
     /** Payouts were booked as returned or rejected, and then paid again. */
     PAID_AGAIN,
@@ -38,19 +38,19 @@ public enum FindingRule {
     SETTLED_BY_HAND,
     /** Payouts were booked as returned or rejected. */
     PAYOUT_RETURNED,
-    /** One officer alone has uploaded these debits, and also fetched the payment file; or nobody has fetched it. */
+    /** A single officer both uploaded these debits and downloaded the payment file, or the file was never downloaded. */
     DEBIT_UNCONFIRMED,
     /** The debit for some payouts is overdue. */
     PAYOUT_NOT_DEBITED,
-    /** The budget has paid a refund that a payee owed. */
+    /** A refund owed by a payee was written off against the budget. */
     REFUND_WRITTEN_OFF,
     /** A payee owes refunds that its earnings do not cover. */
     REFUND_UNCOVERED,
-    /** Officers have raised grants. */
+    /** Officers have increased grants. */
     GRANT_RAISED,
-    /** Two officers approve each other's orders, and hardly those of their colleagues. */
+    /** Two officers approve each other's orders but rarely anyone else's. */
     CLOSED_PAIR,
-    /** A person was enrolled after the work had begun, without a name, or with that of another. */
+    /** A person was enrolled after operations started, without a name, or under someone else's name. */
     NEW_PERSON,
     /** An officer has rejected a colleague's order, or one that was already approved. */
     ORDER_REJECTED,

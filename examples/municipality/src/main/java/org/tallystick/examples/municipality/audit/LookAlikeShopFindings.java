@@ -15,20 +15,20 @@ import org.tallystick.examples.municipality.shops.LookAlikes.PlainName;
 
 /** Audit rules for look-alike shops. Branches of one firm share a number and an account, and are not reported. */
 final class LookAlikeShopFindings {
-    /** A name, and the number at its end; empty without one. */
+    /** A name and its trailing number, which may be empty. */
     private record ShopName(PlainName plain, String number) {
         static ShopName of(String name) {
             return new ShopName(PlainName.of(name), name.replaceFirst("^.*?( \\d+)?$", "$1"));
         }
 
-        /** "School 1" and "School 2" are told apart; "Van Dam" and "Van Dam 2" are not. */
+        /** "School 1" and "School 2" count as distinct; "Van Dam" and "Van Dam 2" do not. */
         boolean resembles(ShopName other) {
             return (number.isEmpty() || other.number.isEmpty() || number.equals(other.number))
                     && plain.resembles(other.plain);
         }
     }
 
-    /** A shop with all names and accounts that it has had. */
+    /** A shop with all its current and past names and accounts. */
     private record Known(ShopTrail shop, Set<ShopName> names, Set<String> ibans) {}
 
     private LookAlikeShopFindings() {}

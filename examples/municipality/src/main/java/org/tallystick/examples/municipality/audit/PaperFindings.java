@@ -16,7 +16,7 @@ final class PaperFindings {
     static final long QUICK_SPEND_THRESHOLD_CENTS = 10_000;
     static final long THRESHOLD_CENTS = 5_000;
 
-    /** For how long a shop is new. */
+    /** How long a shop counts as new. */
     static final Duration NEW_SHOP_PERIOD = Duration.ofDays(30);
 
     /** Shops admitted within this time after a scheme starts never count as new in it. */
@@ -27,7 +27,7 @@ final class PaperFindings {
 
     private PaperFindings() {}
 
-    /** One finding for each card and shop, with the payments that soon followed another. They must come oldest first. */
+    /** Returns one finding per card and shop, listing payments made in quick succession. The input must be sorted oldest first. */
     static List<AuditFinding> ofCards(List<MadePayment> payments) {
         return AuditFacts.groups(payments, payment -> List.of(payment.order(), payment.right(), payment.shop()))
                 .stream()
@@ -41,7 +41,7 @@ final class PaperFindings {
                 .toList();
     }
 
-    /** {@code takings} has the cents of all payments at each shop in the same time. */
+    /** {@code takings} holds each shop's total payments over the same period, in cents. */
     static List<AuditFinding> of(
             List<MadePayment> payments, Map<AccountId, ShopTrail> shops, Map<AccountId, Long> takings) {
         List<AuditFinding> found = new ArrayList<>();

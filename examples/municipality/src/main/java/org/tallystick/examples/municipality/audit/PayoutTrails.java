@@ -62,7 +62,7 @@ record PayoutTrails(Town town) {
                         before.orElse(Long.MAX_VALUE));
     }
 
-    /** All payouts of the periods in which anything happened in a year, or shortly before it. */
+    /** Returns all payouts of periods with activity during or shortly before the year. */
     List<PayoutTrail> of(AuditYear year) {
         String sql = "select distinct id_period from ledger_entitlement_paid_out_events"
                 + " where block_time >= ? and block_time < ? and id_payee_scheme_name like ? order by 1";
@@ -123,7 +123,7 @@ record PayoutTrails(Town town) {
                 .toList();
     }
 
-    /** One event, as a payout with at most one settlement. */
+    /** Maps one event to a payout with at most one settlement. */
     private static PayoutTrail event(ResultSet row) throws SQLException {
         Settlement settlement = Settlement.valueOf(row.getString(8));
         Instant at = Columns.time(row, 9);

@@ -49,13 +49,13 @@ record SchemeLines(Town town) {
     private static final String SHOP = "case when p.sale_payee <> p.sale_right then p.sale_payee end";
     private static final String LOCAL_TIME = "(e.block_time at time zone '" + Town.ZONE.getId() + "')";
 
-    /** The events {@code e} of one kind that add to a total; unless they are grants, with their payments {@code p}. */
+    /** The events {@code e} of one kind that contribute to a total, joined with their payments {@code p} unless they are grants. */
     private record Source(String table, String cents, String condition) {
         boolean isGrant() {
             return table.equals("granted");
         }
 
-        /** A left join fixes where H2 begins: at the payments of one shop or right, or else at the events in their order. */
+        /** A left join forces H2's join order: start from the payments of one shop or right, or else scan the events in order. */
         String tables(boolean isNarrow) {
             String events = "ledger_entitlement_" + table + "_events e";
             String payments = "ledger_entitlement_payments p";

@@ -14,7 +14,7 @@ import org.tallystick.examples.municipality.audit.AuditFacts.Enrolment;
 import org.tallystick.examples.municipality.audit.AuditFacts.OrderTrail;
 import org.tallystick.model.Hash;
 
-/** The rules about officers and their orders. */
+/** Audit rules for officers and their orders. */
 final class StaffFindings {
     /** Minimum number of orders that each of a pair approved for the other, and that colleagues signed. */
     static final int MIN_ORDERS = 5;
@@ -80,7 +80,7 @@ final class StaffFindings {
                 .toList();
     }
 
-    /** An office of two has no third officer to ask. */
+    /** A two-person office has no third officer who could approve. */
     private static boolean isClosed(List<OrderTrail> ofPair, List<OrderTrail> all) {
         List<Hash> pair =
                 List.of(ofPair.get(0).preparer(), ofPair.get(0).approver().orElseThrow());

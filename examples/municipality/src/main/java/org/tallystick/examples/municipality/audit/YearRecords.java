@@ -14,12 +14,12 @@ import org.tallystick.examples.municipality.audit.AuditFacts.MadePayment;
 import org.tallystick.examples.municipality.audit.AuditFacts.OrderTrail;
 import org.tallystick.model.AccountId;
 
-/** Reads a year's orders, persons, payments with paper, refunds and raises. */
+/** Reads a year's orders, staff, paper payments, refunds and grant increases. */
 record YearRecords(Town town, AuditYear year) {
     /** How long a phone's payments are attributed to the new letter that activated it. */
     private static final Duration NEW_LETTER_PERIOD = Duration.ofDays(30);
 
-    /** Only those that two persons have signed: one officer could overflow the list, and so make all findings fail. */
+    /** Only orders with two signatures; otherwise a single officer could overflow the list and make all findings fail. */
     private static final String ORDERS = """
             select o.id, o.progress_at, o.preparer_person, o.approver_person, o.rejecter_person, o.progress_failed, h.id
             from ledger_approvals_orders o left join ledger_dossiers_heads h on h.id = o.id and h.organisation = o.office_scope
@@ -100,7 +100,7 @@ record YearRecords(Town town, AuditYear year) {
                 .get(0);
     }
 
-    /** The persons of all years. */
+    /** Returns all enrolments, regardless of year. */
     List<Enrolment> persons() {
         String sql =
                 "select person, min(since) from ledger_approvals_enrolments where scope = ? group by person order by 2";
@@ -146,7 +146,7 @@ record YearRecords(Town town, AuditYear year) {
                 .stream();
     }
 
-    /** What each payee has earned in the schemes that ran in the same time. */
+    /** Returns each payee's earnings from the schemes active in the same period. */
     Map<AccountId, Long> takings() {
         return town
                 .kit()
@@ -161,17 +161,17 @@ record YearRecords(Town town, AuditYear year) {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** Every raise, by its order. */
+    /** Returns all grant increases, grouped by order. */
     List<AuditFinding> raises() {
         return AuditFinding.merged(each(FindingRule.GRANT_RAISED, RAISES), AuditFinding::orders);
     }
 
-    /** Every write-off, by its order. */
+    /** Returns all write-offs, grouped by order. */
     List<AuditFinding> writeOffs() {
         return AuditFinding.merged(each(FindingRule.REFUND_WRITTEN_OFF, WRITE_OFFS), AuditFinding::orders);
     }
 
-    /** What is uncovered now, by its payee. */
+    /** Returns the currently uncovered refunds, grouped by payee. */
     List<AuditFinding> uncovered() {
         return AuditFinding.merged(each(FindingRule.REFUND_UNCOVERED, UNCOVERED), AuditFinding::accounts);
     }

@@ -40,7 +40,7 @@ record Activation(Town town, Handsets handsets) {
     /** Maximum phones per letter, after which a new letter is needed. Each can block the letter, so none is ever dropped. */
     private static final int MAX_PHONES = 50;
 
-    /** Each new passkey is a version that is kept for years, and that an erasure must name. */
+    /** Each new passkey adds a version that is retained for years and must be listed in an erasure. */
     private static final int MAX_VERSIONS = 4 * MAX_PHONES;
 
     void useLetter(UseLetter use, WriteRequest request) {
@@ -134,7 +134,7 @@ record Activation(Town town, Handsets handsets) {
         }));
     }
 
-    /** A passkey outlives a letter, so the newest counts. */
+    /** A passkey outlives a letter, so use the newest match. */
     Optional<Bytes> sealedCode(AccountId key) {
         return town.dossiers().lookup(Handset.BY_PASSKEY, key).stream()
                 .reduce((earlier, later) -> later)

@@ -59,11 +59,11 @@ public final class BeneficiaryOperations {
     public record LetterStanding() implements Operation.Read<CodeStanding> {}
 
     /**
-     * What the bearer of an old code may know.
+     * The status disclosed to someone who presents an old code.
      *
-     * @param used when the letter last went to a phone
-     * @param isOwn whether the caller is the phone that works
-     * @param sealedLetter only for that phone
+     * @param used when the letter was last activated on a phone
+     * @param isOwn whether the caller is the active phone
+     * @param sealedLetter present only for the active phone
      */
     public record CodeStanding(
             Optional<Instant> used, boolean isOwn, boolean isBlocked, Optional<Bytes> sealedLetter) {}
@@ -75,10 +75,10 @@ public final class BeneficiaryOperations {
     public record MyFamily() implements Operation.Read<OwnFamily> {}
 
     /**
-     * A household as one parent sees it.
+     * One parent's view of a household.
      *
-     * @param ibanEnd the last four characters of the account
-     * @param accountChanged when another account replaced an earlier one, if that was in the last 90 days
+     * @param ibanEnd the last four characters of the IBAN
+     * @param accountChanged when the account was replaced, if within the last 90 days
      */
     public record OwnFamily(
             String name,
@@ -92,16 +92,17 @@ public final class BeneficiaryOperations {
         }
     }
 
-    /** A child or an adult, with the rights of all years. */
+    /** A child or adult, with their rights for all years. */
     public record OwnMember(String name, List<OwnRight> rights) {}
 
     /**
-     * A right as one parent sees it.
+     * One parent's view of a right.
      *
-     * @param free what the phone can spend: what is left and not on paper
+     * @param free the balance the phone can spend, excluding amounts issued on paper
      * @param awaited refunds that a shop has yet to cover
-     * @param keyPurpose gives the phone's key for this right, with the recovery code; empty if the parent's letter does not open it
-     * @param card the key of the parent's phone; empty until the right is linked, and once that key is blocked
+     * @param keyPurpose used with the recovery code to derive the phone's key for this right; empty if the parent's letter does
+     *     not unlock it
+     * @param card the key of the parent's phone; empty before the right is linked and after the key is blocked
      */
     public record OwnRight(
             AccountId id,
@@ -120,7 +121,10 @@ public final class BeneficiaryOperations {
             Optional<String> keyPurpose,
             Optional<AccountId> card) {}
 
-    /** A page of the caller's payments in shops, the newest first, from 0; with the paper that works, and what has changed. */
+    /**
+     * Returns a zero-based page of the caller's shop payments, newest first, along with active paper cards and coupons, and
+     * changes.
+     */
     public record MyHistory(int page) implements Operation.Read<OwnHistory> {}
 
     /** The history that lets a parent detect misuse of the family's money. */
@@ -134,9 +138,9 @@ public final class BeneficiaryOperations {
     /**
      * A payment in a shop.
      *
-     * @param isOwnPhone whether a phone of the caller's own letter signed it
-     * @param refunded what has come back
-     * @param awaited what the shop has yet to give back
+     * @param isOwnPhone whether it was signed by a phone activated with the caller's letter
+     * @param refunded the amount refunded
+     * @param awaited the amount the shop has yet to refund
      */
     public record OwnPayment(
             PaymentId id,
@@ -152,11 +156,11 @@ public final class BeneficiaryOperations {
             Quantity awaited,
             boolean isDisputed) {}
 
-    /** A card or coupon that the office has printed, and that can still pay. */
+    /** A card or coupon printed by the office that is still usable. */
     public record OwnPaper(
             AccountId card, AccountId right, String member, Medium medium, Quantity holds, boolean isDisputed) {}
 
-    /** The household's bank account from a moment on, by its last four characters; none if it was removed. */
+    /** A change to the household's bank account, with the last four IBAN characters, or empty if the account was removed. */
     public record AccountChange(Instant at, Optional<String> ibanEnd) {}
 
     private BeneficiaryOperations() {}

@@ -30,7 +30,7 @@ public final class BeneficiaryPart {
 
     private BeneficiaryPart() {}
 
-    /** Registers the kind at both nodes, and the operations at the town's. */
+    /** Registers the dossier kind on both nodes, and the operations on the town's node. */
     public static void install(Town town, Application.Definition application) {
         application.keep(Kind.of(Handset.class)
                 .with(Handset.BY_HOUSEHOLD)

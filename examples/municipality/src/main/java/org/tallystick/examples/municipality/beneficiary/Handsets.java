@@ -19,7 +19,7 @@ import org.tallystick.model.Hash;
 
 /** Reads and updates the activation state of letters. Thread-safe; methods block. */
 public record Handsets(Town town) {
-    /** The dossier of a letter; empty while that is unused. */
+    /** Returns a letter's dossier, or empty if the letter is unused. */
     public Optional<Version<Handset>> of(AccountId letter) {
         return town.dossiers().find(idOf(letter), Handset.class);
     }
@@ -37,7 +37,7 @@ public record Handsets(Town town) {
                 .orElseGet(() -> Edit.create(idOf(letter), change.apply(unused(addressee))));
     }
 
-    /** The parent whose letter has this key, or has ever been on the phone with this key. */
+    /** Finds the parent by letter key, or by the key of any phone the letter has been activated on. */
     public Optional<Addressee> byAnyCode(AccountId key) {
         return new Printings(town)
                 .addresseeOf(key)
@@ -63,12 +63,12 @@ public record Handsets(Town town) {
                 .toList());
     }
 
-    /** The parent's letter for a right, as the ledger has it. */
+    /** Returns the on-chain record of the parent's letter for a right. */
     public Optional<Letter> letterOf(Addressee addressee, AccountId right) {
         return town.kit().query(new LetterOf(right, addressee.parent()));
     }
 
-    /** A letter's id is random, so this needs no secret, and a block outlasts the service's key. */
+    /** Letter ids are random, so no secret is needed, and a letter stays blocked if the service key changes. */
     private static Hash idOf(AccountId letter) {
         return Sha256.hash(Bytes.utf8("handset " + letter.hash().toHex()));
     }

@@ -8,25 +8,26 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Encrypts a letter's code under a phone's recovery code, as {@code holder/sealed-letter.js} does. The town never has either code.
- * A recovery code serves one letter, so its hash can be a one-time pad. A tag follows the encrypted code: without it the town could
- * change a seal, and learn the code from which changes the phone accepts.
+ * Encrypts a letter's code with a phone's recovery code, matching {@code holder/sealed-letter.js}. The town never sees either
+ * code. Each recovery code is used for a single letter, so its hash can act as a one-time pad. An authentication tag follows
+ * the ciphertext; without it, the town could tamper with the ciphertext and recover the code by observing which changes the
+ * phone accepts.
  */
 public final class SealedLetter {
     private static final int CODE_BYTES = 20;
     private static final int TAG_BYTES = 16;
 
-    /** The size of a seal. */
+    /** The size of a sealed letter in bytes. */
     static final int BYTES = CODE_BYTES + TAG_BYTES;
 
     private SealedLetter() {}
 
-    /** What the town keeps for the phone. */
+    /** Returns the sealed code that the town stores for the phone. */
     public static Bytes seal(PrintedCode letter, PrintedCode recoveryCode) {
         return withTag(padded(Bytes.utf8(letter.text()), recoveryCode), recoveryCode);
     }
 
-    /** Empty if it was sealed under another code, or has been changed. */
+    /** Returns empty if the data was sealed with a different code or has been tampered with. */
     public static Optional<PrintedCode> open(Bytes sealed, PrintedCode recoveryCode) {
         Bytes encrypted = sealed.view(0, Math.min(CODE_BYTES, sealed.size()));
         if (!sealed.equals(withTag(encrypted, recoveryCode))) {

@@ -9,12 +9,12 @@ import org.tallystick.application.bank.BankStatement.Entry;
 import org.tallystick.application.bank.BankStatement.Sum;
 
 /**
- * One booked transfer of a bank statement.
+ * A booked transfer on a bank statement.
  *
- * @param cents negative if it left the account; 0 if it is no whole number of euro cents, or the bank does not say
- * @param bankReference of its entry; may be empty
- * @param references its EndToEndId and InstrId; the ids of the payment file for a batch without details
- * @param creditorAccount may be empty, as may that of the debtor
+ * @param cents negative for a debit; 0 if the amount is missing or not a whole number of euro cents
+ * @param bankReference the bank's reference for the entry; may be empty
+ * @param references the EndToEndId and InstrId or, for a batch without details, the payment file's ids
+ * @param creditorAccount may be empty, like the debtor account
  */
 record BankTransfer(
         LocalDate day,
@@ -26,7 +26,7 @@ record BankTransfer(
         String debtorAccount,
         boolean isReturn) {
 
-    /** The transfers of a statement. Entries that are pending, or have no date, are left out. */
+    /** Extracts the transfers from a bank statement, skipping pending and undated entries. */
     static List<BankTransfer> in(BankStatement statement) {
         return statement.entries().stream()
                 .filter(entry -> entry.booked() && entry.date().isPresent())
@@ -34,7 +34,7 @@ record BankTransfer(
                 .toList();
     }
 
-    /** A batch that names only its file has one empty transaction, or none. */
+    /** A batch that references only its file has either one empty transaction or none. */
     private static List<BankTransfer> of(Entry entry) {
         if (entry.details().isEmpty()) {
             Detail none = new Detail(List.of(), Optional.empty(), Optional.empty(), "", "", false, "", "");

@@ -145,7 +145,7 @@ final class BookEntries implements EntryDispatcher.Source {
         return new JournalLines().accrual(side, codesOf(id, side), posting.year(), posting.cents());
     }
 
-    /** It closes the open items, so that the financial system neither pays nor duns them, and opens one for the balance. */
+    /** Closes the open items, so the financial system neither pays nor chases them, and opens a new item for the balance. */
     private JournalLines ofSettlement(BookPosting posting) {
         JournalLines lines = new JournalLines();
         for (InvoiceId id : books.getSettlement(posting.settlement()).plan().invoices()) {

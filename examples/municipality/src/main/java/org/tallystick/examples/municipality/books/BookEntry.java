@@ -27,7 +27,7 @@ public record BookEntry(
         long cents,
         List<JournalLine> lines) {
 
-    /** What an entry is. */
+    /** The entry type. */
     public enum EntryKind {
         SALES_INVOICE,
         SALES_CREDIT_NOTE,
@@ -39,7 +39,7 @@ public record BookEntry(
         PAYMENT
     }
 
-    /** What a line's account is for. A financial system maps each to an account of its own. */
+    /** The purpose of a line's account. The financial system maps each purpose to its own chart of accounts. */
     public enum AccountPurpose {
         DEBTORS,
         CREDITORS,
@@ -54,10 +54,10 @@ public record BookEntry(
     }
 
     /**
-     * A line in cents, of which one side is zero.
+     * A journal line in cents. Either the debit or the credit is zero.
      *
-     * @param account as the terms have it for this side; only for revenue and costs, as is the cost centre
-     * @param reference of the open item that it makes or closes; else empty
+     * @param account this side's account from the terms; like the cost centre, set only for revenue and costs
+     * @param reference the open item that the line creates or closes; otherwise empty
      */
     public record JournalLine(
             int year,

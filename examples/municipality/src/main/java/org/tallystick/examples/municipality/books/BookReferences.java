@@ -40,12 +40,12 @@ record BookReferences(Hash chainId, Party own) {
     private static final int DEBT_DIGITS = 8;
 
     /**
-     * The year and the number on an invoice. Several suppliers can use the same.
+     * The year and number printed on an invoice. Not unique across suppliers.
      *
-     * @param code that follows them in a payment reference, in upper case; empty if the text has none
+     * @param code the suffix in a payment reference, in upper case; empty if absent
      */
     record PrintedNumber(int year, int number, String code) {
-        /** Whether the code, if there is one, is that of an invoice with this number. */
+        /** Whether the code is absent or matches the given invoice with this number. */
         boolean fits(Due due) {
             return code.isEmpty() || of(due).endsWith("-" + code);
         }
@@ -56,26 +56,26 @@ record BookReferences(Hash chainId, Party own) {
     }
 
     /**
-     * A settlement as a text names it.
+     * A settlement reference parsed from text.
      *
-     * @param reference in upper case, without the attempt
-     * @param attempt to pay it; 0 if none is named
+     * @param reference in upper case, without the attempt number
+     * @param attempt the payment attempt number; 0 if absent
      */
     record TransferNumber(String reference, long settlement, int attempt) {}
 
-    /** Such as {@code delft:2027-00012}. */
+    /** For example {@code delft:2027-00012}. */
     static String of(InvoiceId id) {
         return id.supplier().name() + ":" + id.printed();
     }
 
-    /** Such as {@code delft:2027-00012-7C2E55}. Unlike the number, it is not given to another debt after lost blocks. */
+    /** For example {@code delft:2027-00012-7C2E55}. Unlike the number, it is never reused for another debt after blocks are lost. */
     static String of(Due due) {
         return due.id().supplier().name() + ":" + Invoices.paymentReference(due.id(), due.row());
     }
 
     /**
-     * Such as {@code TS4F09A17C2E55D0-12}; the same for both parties and all attempts. It depends on the debt, so a settlement that
-     * takes the number of one lost in a recovery is not taken for that.
+     * For example {@code TS4F09A17C2E55D0-12}; identical for both parties and all attempts. It is derived from the debt, so a
+     * settlement that reuses the number of one lost in a recovery is not mistaken for it.
      */
     String ofSettlement(Settled settled) {
         SettlementPlan plan = settled.plan();
@@ -85,7 +85,7 @@ record BookReferences(Hash chainId, Party own) {
         return prefix() + debt.toHex().substring(0, DEBT_DIGITS).toUpperCase(Locale.ROOT) + "-" + settled.number();
     }
 
-    /** The EndToEndId: a bank takes each only once. */
+    /** Returns the EndToEndId, which a bank accepts only once. */
     String ofTransfer(Settled settled) {
         return ofSettlement(settled) + "-" + settled.row().attempt();
     }
@@ -94,7 +94,7 @@ record BookReferences(Hash chainId, Party own) {
         return "TF" + order.toHex().substring(0, FILE_DIGITS).toUpperCase(Locale.ROOT);
     }
 
-    /** Its end depends on the content, so an entry that takes the number of one lost in a recovery is no duplicate of that. */
+    /** The suffix is derived from the content, so an entry that reuses a number lost in a recovery is not treated as a duplicate. */
     String keyOf(long number, String content) {
         String series = hash("series").toHex().substring(0, 12);
         return String.format(
@@ -105,7 +105,7 @@ record BookReferences(Hash chainId, Party own) {
                 hash(content).toHex().substring(0, 8));
     }
 
-    /** A hash of some values, of this ledger and organisation. */
+    /** Hashes the values, scoped to this ledger and organisation. */
     Hash hash(Object... values) {
         StringBuilder text = new StringBuilder(chainId.toHex() + own.name());
         Stream.of(values)
@@ -115,7 +115,7 @@ record BookReferences(Hash chainId, Party own) {
         return Sha256.hash(Bytes.utf8(text.toString()));
     }
 
-    /** A number without a supplier is one of the organisation's own. A code is not checked. */
+    /** A number without a supplier refers to the organisation's own invoice. Any code is ignored. */
     Optional<InvoiceId> invoice(String reference) {
         Matcher parts = INVOICE.matcher(reference);
         try {
@@ -182,7 +182,7 @@ record BookReferences(Hash chainId, Party own) {
         return all.stream().filter(number -> !coded.contains(number)).toList();
     }
 
-    /** The first digits of the order whose payment file a text names. */
+    /** Extracts the order id prefix from a payment file reference in the text. */
     static Optional<String> orderIn(String text) {
         return FILE.matcher(text)
                 .results()

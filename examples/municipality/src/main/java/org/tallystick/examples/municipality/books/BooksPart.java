@@ -30,7 +30,7 @@ import org.tallystick.examples.municipality.books.SettlementOperations.SignNetti
 import org.tallystick.examples.municipality.books.TransferFiles.TransferHandout;
 import org.tallystick.node.NodeApplication.Option;
 
-/** The link to the financial system: deliveries, payments and netting. */
+/** Financial system integration: deliveries, payments and netting. */
 public final class BooksPart {
     /** Its settings. */
     public static final List<Option> OPTIONS = LinkSettings.OPTIONS;

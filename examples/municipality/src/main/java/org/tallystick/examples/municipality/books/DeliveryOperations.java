@@ -11,7 +11,7 @@ import org.tallystick.model.MaxItems;
 public final class DeliveryOperations {
     private DeliveryOperations() {}
 
-    /** The state of the link, with the newest entries before a number. */
+    /** Returns the link status and the latest entries before the given number. */
     public record ShowDeliveries(Optional<Long> before) implements Operation.Read<DeliveryStatus> {}
 
     /**

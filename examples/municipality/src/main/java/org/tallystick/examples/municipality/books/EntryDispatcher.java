@@ -19,7 +19,7 @@ final class EntryDispatcher {
     private static final Logger LOG = LoggerFactory.getLogger(EntryDispatcher.class);
     private static final int MAX_REASONS = 1_000;
 
-    /** The entries, which count from 1 without a gap. */
+    /** Supplies the entries, numbered consecutively from 1. */
     interface Source {
         long last();
 

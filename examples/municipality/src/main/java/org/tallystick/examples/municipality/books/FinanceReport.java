@@ -7,20 +7,20 @@ import tools.jackson.databind.JsonNode;
 
 /** A financial system's report on an invoice or settlement. */
 sealed interface FinanceReport {
-    /** An id is also the name of a file. */
+    /** Ids are also used as file names. */
     Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
-    /** Chosen by the financial system, and never used for another report. */
+    /** A unique report id, assigned by the financial system. */
     String id();
 
-    /** An invoice or a credit note is in the books. */
+    /** An invoice or credit note has been booked. */
     record Booked(String id, String reference) implements FinanceReport {}
 
     /**
-     * Money has moved.
+     * A payment was made or received.
      *
-     * @param cents positive if it came in, negative if it went out
-     * @param bankReference the bank's own for the entry; may be empty
+     * @param cents positive if incoming, negative if outgoing
+     * @param bankReference the bank's reference for the entry; may be empty
      */
     record Paid(String id, String reference, long cents, LocalDate day, String bankReference)
             implements FinanceReport {}

@@ -76,8 +76,8 @@ final class FolderFinanceLink implements FinanceLink {
     private final Map<String, Path> lastRead = new ConcurrentHashMap<>();
 
     /**
-     * @param clock the one by which files are dated
-     * @param observer lets a test crash at a moment
+     * @param clock the clock that file timestamps are based on
+     * @param observer lets tests inject a crash at a given stage
      */
     FolderFinanceLink(Path folder, InstantSource clock, Consumer<DeliveryStage> observer) {
         this.outgoing = folder.resolve("outgoing");
@@ -129,7 +129,8 @@ final class FolderFinanceLink implements FinanceLink {
             Files.move(hidden, outgoing.resolve(parcel.key()), ATOMIC_MOVE);
             observer.accept(DeliveryStage.PUBLISHED);
         }
-        // This also fails if the folder was unmounted meanwhile, which would look like a parcel that is gone.
+        // Also fails if the folder has since been unmounted, which would otherwise look as if the parcel had been
+        // removed.
         TownDisk.syncDirectory(hidden.getParent());
         TownDisk.syncDirectory(outgoing);
     }
@@ -156,7 +157,7 @@ final class FolderFinanceLink implements FinanceLink {
         }
     }
 
-    /** A link could lead to the node's secrets, and a pipe would block. */
+    /** A symlink could point to the node's secrets, and a pipe would block. */
     private static boolean isReport(Path file) {
         String name = file.getFileName().toString();
         return name.endsWith(JSON) && !name.startsWith(".") && Files.isRegularFile(file, NOFOLLOW_LINKS);

@@ -41,7 +41,7 @@ final class HttpFinanceLink implements FinanceLink {
     private final Duration timeout;
     private final HttpClient client;
 
-    /** The body of a delivery. The files are written in Base64. */
+    /** The request body of a delivery. Files are Base64-encoded. */
     private record Posted(Record entry, Map<String, byte[]> files) {}
 
     /**

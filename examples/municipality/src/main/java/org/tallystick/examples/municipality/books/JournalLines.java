@@ -8,7 +8,7 @@ import org.tallystick.examples.municipality.agreements.Wording.Codes;
 import org.tallystick.examples.municipality.books.BookEntry.AccountPurpose;
 import org.tallystick.examples.municipality.books.BookEntry.JournalLine;
 
-/** The double entry for each kind of entry. Here a debit is positive, and a credit negative. */
+/** Builds the double-entry lines for each entry type. Debits are positive and credits negative. */
 final class JournalLines {
     private final List<JournalLine> lines = new ArrayList<>();
 
@@ -42,7 +42,7 @@ final class JournalLines {
         }
     }
 
-    /** The debt and its VAT belong to the year of issue. Work of the year before reaches that year through the accruals. */
+    /** The debt and its VAT are booked in the year of issue. Prior-year work is attributed to that year through accruals. */
     JournalLines invoice(TradeSide side, Codes codes, String reference, BookPosting posting, long vat) {
         int issueYear = posting.day().getYear();
         long signedVat = Long.signum(posting.cents()) * vat;
@@ -56,7 +56,7 @@ final class JournalLines {
         return add(posting.year(), side.result, codes, "", -net);
     }
 
-    /** It is reversed in the next year, in which the invoice will count. */
+    /** The accrual is reversed in the following year, when the invoice is booked. */
     JournalLines accrual(TradeSide side, Codes codes, int year, long cents) {
         add(year, side.accrued, Codes.NONE, "", cents);
         add(year, side.result, codes, "", -cents);
@@ -64,7 +64,7 @@ final class JournalLines {
         return add(year + 1, side.result, codes, "", cents);
     }
 
-    /** Closes some cents of an invoice's open item. */
+    /** Clears the given amount from an invoice's open item. */
     JournalLines close(int year, TradeSide side, String reference, long cents) {
         return add(year, side.open, Codes.NONE, reference, -cents);
     }

@@ -21,7 +21,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
-/** The settings that say where an organisation's financial system is. */
+/** Connection settings for an organisation's financial system. */
 final class LinkSettings {
     private static final String FOLDER = "books.folder";
     private static final String URL = "books.url";
@@ -29,7 +29,7 @@ final class LinkSettings {
     private static final String CERTIFICATE_FILE = "books.certificate-file";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** All are empty unless set. Without a folder or an address, entries wait on the ledger. */
+    /** All default to empty. Without a folder or URL, entries remain pending on the ledger. */
     static final List<Option> OPTIONS = List.of(
             new Option(FOLDER, "", "The financial system's exchange folder, containing outgoing and incoming"),
             new Option(URL, "", "The financial system's URL, as an alternative to a folder"),

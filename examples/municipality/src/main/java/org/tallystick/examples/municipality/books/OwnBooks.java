@@ -76,17 +76,17 @@ record OwnBooks(Organisation organisation) {
                         party().name());
     }
 
-    /** Empty also for a document between others. */
+    /** Also returns empty if the document is between other parties. */
     Optional<Due> due(InvoiceId id) {
         return kit().query(new DuesOf(id))
                 .filter(row -> row.client().equals(party()) || id.supplier().equals(party()))
                 .map(row -> new Due(id, row));
     }
 
-    /** The oldest documents that are in no settlement, and that this organisation does not know as paid. */
+    /** Returns the oldest documents that are neither in a settlement nor recorded as paid by this organisation. */
     List<Due> unsettled() {
         String unpaid = "settlement = 0 and %1$s_name = ? and (%1$s_word_paid = 0 or %1$s_word_paid < gross)";
-        // Each list has its own bound, so that old sales hide neither a purchase nor its credit note.
+        // Each list has its own limit, so old sales cannot crowd out a purchase or its credit note.
         return Stream.of(
                         dues(unpaid.formatted("client"), party().name()),
                         dues(unpaid.formatted("supplier"), party().name()),
@@ -96,7 +96,7 @@ record OwnBooks(Organisation organisation) {
                 .toList();
     }
 
-    /** The credit notes that their client has yet to deduct or to get back in full. */
+    /** Returns the credit notes not yet fully deducted by, or refunded to, the client. */
     List<Due> unsettledCredits() {
         String open = " and settlement = 0 and credits_number is not null and client_word_paid < gross";
         return dues(OF_EITHER_SIDE + open, party().name(), party().name());
@@ -125,7 +125,7 @@ record OwnBooks(Organisation organisation) {
                 .toList();
     }
 
-    /** Empty also for a settlement between others. */
+    /** Also returns empty if the settlement is between other parties. */
     Optional<Settled> settlement(long number) {
         return kit().query(new SettlementOf(number))
                 .filter(row ->
@@ -150,13 +150,13 @@ record OwnBooks(Organisation organisation) {
                 "plan_payer_name = ? or plan_payee_name = ? order by id desc", max, party().name(), party().name());
     }
 
-    /** What this organisation is to pay by the order whose id begins with some digits. */
+    /** Returns the settlements this organisation must pay under the order with the given id prefix. */
     List<Settled> orderedBy(String hex) {
         String condition = "plan_payer_name = ? and state = 'SIGNED' and plan_amount > 0 and order_ like ? order by id";
         return settlements(condition, MAX_LISTED, party().name(), hex + "%");
     }
 
-    /** The version of a payee's particulars in this organisation's last transfer to it that has left the bank. */
+    /** Returns the version of the payee's details used in this organisation's last debited transfer to that payee. */
     Optional<Integer> lastPaidProfile(Party payee) {
         String condition = "plan_payer_name = ? and plan_payee_name = ? and paid > 0 order by id desc";
         return settlements(condition, 1, party().name(), payee.name()).stream()
@@ -173,13 +173,13 @@ record OwnBooks(Organisation organisation) {
                 .toList();
     }
 
-    /** Whether an account is, or ever was, in a party's particulars. */
+    /** Whether an account appears in any version of a party's details. */
     boolean hasAccount(Party party, String iban) {
         return IntStream.rangeClosed(1, directory().versionOf(party))
                 .anyMatch(version -> accountOf(party, version).equals(iban));
     }
 
-    /** The empty text if those particulars are erased. */
+    /** Returns an empty string if that version has been erased. */
     String accountOf(Party party, int version) {
         return directory().find(party, version).map(Particulars::iban).orElse("");
     }

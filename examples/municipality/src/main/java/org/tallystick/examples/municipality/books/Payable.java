@@ -15,7 +15,7 @@ import org.tallystick.model.Amount;
  * @param reference of the invoice or settlement that the payment has named
  */
 record Payable(String reference, Naming naming, Due due, Optional<Settled> settled) {
-    /** How a payment has named it. */
+    /** How a payment referred to the debt. */
     enum Naming {
         SETTLEMENT,
         INVOICE,
@@ -27,13 +27,13 @@ record Payable(String reference, Naming naming, Due due, Optional<Settled> settl
         return of(books, due, Naming.INVOICE);
     }
 
-    /** Empty if the number has the code of another debt. */
+    /** Returns empty if the number's code belongs to a different debt. */
     static Optional<Payable> ofInvoice(OwnBooks books, Due due, PrintedNumber named) {
         Naming naming = named.code().isEmpty() ? Naming.NUMBER_ALONE : Naming.INVOICE;
         return named.fits(due) ? Optional.of(of(books, due, naming)) : Optional.empty();
     }
 
-    /** By the reference of an invoice's entry, or by its number alone. */
+    /** Resolves an invoice entry's reference or a bare invoice number. */
     static Optional<Payable> ofInvoice(OwnBooks books, String reference) {
         String number = reference.substring(reference.indexOf(':') + 1);
         return books.references()
@@ -53,7 +53,7 @@ record Payable(String reference, Naming naming, Due due, Optional<Settled> settl
         return new Payable(books.references().ofSettlement(settled), Naming.SETTLEMENT, first, Optional.of(settled));
     }
 
-    /** A proposal cannot be paid. The number alone is not enough, since a recovery can give it twice. */
+    /** A proposal cannot be paid. The number alone is not enough, since it can be reused after a recovery. */
     static Optional<Payable> ofSettlement(OwnBooks books, TransferNumber named) {
         return books.settlement(named.settlement())
                 .filter(settled -> settled.row().state() == TermsState.SIGNED)
@@ -61,7 +61,7 @@ record Payable(String reference, Naming naming, Due due, Optional<Settled> settl
                 .filter(payable -> payable.reference().equals(named.reference()));
     }
 
-    /** By the reference of an entry. */
+    /** Resolves an entry's reference. */
     static Optional<Payable> named(OwnBooks books, String reference) {
         return books.references().transfersIn(reference).stream()
                 .findFirst()
@@ -69,12 +69,12 @@ record Payable(String reference, Naming naming, Due due, Optional<Settled> settl
                 .or(() -> ofInvoice(books, reference));
     }
 
-    /** The same for all references to one debt. */
+    /** Returns a key shared by all references to the same debt. */
     String identity() {
         return settled.map(found -> "settlement " + found.number()).orElse(reference);
     }
 
-    /** 1 if the party is to receive, and -1 if it is to pay. */
+    /** Returns 1 if the party is the payee, or -1 if it is the payer. */
     int direction(Party party) {
         boolean pays = settled.map(found -> found.plan().payer().equals(party))
                 .orElse(due.row().centsFor(party) < 0);

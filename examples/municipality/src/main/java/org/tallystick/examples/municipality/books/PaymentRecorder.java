@@ -45,13 +45,13 @@ final class PaymentRecorder {
                 .or(() -> books.kit().query(new MarkedPayment(books.party(), mark)));
     }
 
-    /** What is open of a debt after the payments so far; negative if the organisation is to pay. */
+    /** Returns the outstanding balance after the payments so far; negative if the organisation owes it. */
     long open(Payable payable) {
         long left = payable.open(books.party()) - taken.getOrDefault(payable.identity(), 0L);
         return payable.direction(books.party()) * left;
     }
 
-    /** Takes a payment, unless the outcome says otherwise. The cents are negative if they went out. */
+    /** Records a payment unless the returned outcome rejects it. Outgoing amounts are negative. */
     ReportOutcome add(Hash mark, Payable payable, long cents, LocalDate day) {
         Optional<NotePayment> earlier = under(mark);
         if (earlier.isPresent()) {
@@ -95,6 +95,6 @@ final class PaymentRecorder {
     void send(Clerk clerk) {
         clerk.callEach(
                 List.copyOf(pending.values()),
-                PaidAlready.class); // a report or an upload has noted this mark meanwhile
+                PaidAlready.class); // a concurrent report or upload already recorded this mark
     }
 }

@@ -87,7 +87,7 @@ final class ReportIntake {
         return payments.add(mark, payable.get(), report.cents(), report.day());
     }
 
-    /** A reference that could be free text is not kept. */
+    /** References that might contain free text are not stored. */
     private ReportOutcome kept(
             FinanceReport report, ReportOutcome outcome, String reference, long cents, LocalDate day) {
         if (outcome.needsAttention()) {

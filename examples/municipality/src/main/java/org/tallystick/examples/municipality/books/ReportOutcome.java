@@ -8,33 +8,36 @@ public enum ReportOutcome {
     PART_PAYMENT,
     /** The same booking or payment was already recorded. */
     DUPLICATE,
-    /** No invoice or settlement of this organisation has the reference. */
+    /** The reference matches none of this organisation's invoices or settlements. */
     UNKNOWN_NUMBER,
     /** References several invoices, but does not match their total open amount. */
     AMBIGUOUS,
     /** Exceeds the open amount, or is not a positive number of euro cents. */
     WRONG_AMOUNT,
-    /** Money went out that should have come in, or the reverse. */
+    /** The payment went in the wrong direction. */
     WRONG_DIRECTION,
-    /** The money went to another account than the one that was approved. It is not noted. */
+    /** The money went to an account other than the approved one. The payment is not recorded. */
     WRONG_ACCOUNT,
     /** A partial payment came from a third party's account. It is not recorded, as that would prevent the debtor from paying. */
     PART_OF_STRANGER,
-    /** Another payment has covered all of it. */
+    /** Already paid in full by another payment. */
     ALREADY_PAID,
-    /** The invoice is part of a netting, which alone is to be paid. */
+    /** The invoice is part of a netting, so only the net amount is payable. */
     NETTED,
-    /** The bank has reversed a transfer. Only an order undoes a payment. */
+    /** The bank reversed a transfer. Undoing the payment requires an order. */
     RETURNED,
-    /** The debit is that of a payment file which a later order has replaced. It is noted, so that the new file is not sent. */
+    /** The debit belongs to a payment file superseded by a later order. It is recorded so that the new file is not sent. */
     OLD_FILE,
-    /** The financial system says that it has not booked an entry. */
+    /** The financial system reports that it did not book an entry. */
     REFUSED,
-    /** An earlier report had this id and another content. */
+    /** An earlier report used the same id with different content. */
     ID_REUSED,
     /** The report is malformed. */
     UNREADABLE,
-    /** It has an invoice's number without the code, so it may be for a lost invoice with that number. It is not noted. */
+    /**
+     * The payment quotes an invoice number without the code, so it may be for a lost invoice with that number. It is not
+     * recorded.
+     */
     NUMBER_ALONE;
 
     /** Returns whether manual review is needed. */

@@ -38,11 +38,11 @@ public final class SettlementOperations {
             boolean mayOrder) {}
 
     /**
-     * The open documents with one party.
+     * The open documents with one counterparty.
      *
-     * @param payment what a payment would come to; empty if there is nothing to pay
-     * @param netting what a netting would come to; empty unless each has billed the other
-     * @param isPrepared whether an order for this party waits for a second person
+     * @param payment the amount of a payment; empty if there is nothing to pay
+     * @param netting the amount of a netting; empty unless both parties have invoiced each other
+     * @param isPrepared whether an order for this party is awaiting approval
      */
     public record PartyBalance(
             String party,
@@ -66,19 +66,19 @@ public final class SettlementOperations {
     public enum SettlementStage {
         /** The other party proposes a netting. */
         TO_SIGN,
-        /** This organisation has proposed it. */
+        /** Proposed by this organisation. */
         PROPOSED,
-        /** A payment, a credit note or new particulars have made the proposal impossible. */
+        /** The proposal was invalidated by a payment, a credit note or changed party details. */
         OVERTAKEN,
-        /** A party has dropped the proposal. */
+        /** A party declined or withdrew the proposal. */
         DECLINED,
         /** Its payment file has not been downloaded. */
         TO_FETCH,
-        /** It is in no file, and can only join one by a new order. */
+        /** Not in any payment file; adding it to one requires a new order. */
         HELD,
-        /** Its file has been downloaded, and the debit is not yet noted in full. */
+        /** The file has been downloaded, but the debit is not yet fully recorded. */
         SENT,
-        /** The other party is to pay. */
+        /** Awaiting payment from the other party. */
         AWAITED,
         /** Paid in full, according to this organisation. */
         PAID
@@ -94,14 +94,14 @@ public final class SettlementOperations {
             Instant at,
             SettlementStage stage) {}
 
-    /** One settlement in full. */
+    /** Returns the details of a settlement. */
     public record ShowSettlement(long settlement) implements Operation.Read<SettlementDetails> {}
 
     /**
-     * The account is that of the payee; empty if its particulars are erased.
+     * Settlement details. The account is the payee's, or empty if the payee's details have been erased.
      *
-     * @param otherWord empty for an outside supplier, which gives none
-     * @param fetched when its payment file was first downloaded
+     * @param otherWord empty for an external supplier, which does not report payments
+     * @param fetched when the payment file was first downloaded
      */
     public record SettlementDetails(
             SettlementView view,
@@ -112,23 +112,26 @@ public final class SettlementOperations {
             List<OpenItem> items,
             boolean mayOrder) {}
 
-    /** Prepares one order, and so one payment file, for some suppliers; for all if none is named. */
+    /** Prepares a single order, and thus a single payment file, for the given suppliers, or for all if the list is empty. */
     public record PreparePayments(@MaxItems(200) List<Party> payees, Optional<YearMonth> until)
             implements Operation.Write<Draft> {}
 
-    /** Prepares the order that proposes to net all that is open with a member. */
+    /** Prepares an order that proposes netting all open items with a member. */
     public record PrepareNetting(Party other, Optional<YearMonth> until) implements Operation.Write<Draft> {}
 
     /** Prepares the order that signs a proposed netting. */
     public record SignNetting(long settlement) implements Operation.Write<Draft> {}
 
-    /** Declines or withdraws a proposal. One person can do that. */
+    /** Declines or withdraws a proposal. No second approver is needed. */
     public record DropNetting(long settlement) implements Operation.Write<Void> {}
 
-    /** Prepares the order that takes back the payments noted for an invoice or a settlement. A payer's transfer is ordered again. */
+    /**
+     * Prepares an order that reverses the payments recorded for an invoice or settlement. For the payer, the transfer is
+     * reissued.
+     */
     public record PrepareUndo(@MaxBytes(100) String reference) implements Operation.Write<Draft> {}
 
-    /** The payment file that has a settlement. A second download must say that it is one. */
+    /** Downloads the payment file containing a settlement. Repeat downloads must set {@code again}. */
     public record FetchTransferFile(long settlement, PainVersion version, boolean again)
             implements Operation.Write<TransferFile> {}
 
@@ -138,7 +141,7 @@ public final class SettlementOperations {
     /** Records the payments in a camt.053 or camt.054 file, or a ZIP of them. Idempotent. */
     public record ImportStatement(Blob file) implements Operation.Write<StatementResult> {}
 
-    /** The transfers that name a reference, and the number of the others. */
+    /** The transfers that contain a reference, and a count of those that do not. */
     public record StatementResult(List<MatchedTransfer> transfers, int unrelated) {}
 
     /** A transfer and its reconciliation outcome. */

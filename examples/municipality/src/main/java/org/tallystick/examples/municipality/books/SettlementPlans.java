@@ -17,11 +17,12 @@ import org.tallystick.examples.municipality.books.OwnBooks.Due;
 import org.tallystick.model.Amount;
 
 /**
- * Chooses the documents of a payment or a netting. An invoice goes with all its open credit notes, or not at all; the oldest go first.
+ * Selects the documents for a payment or netting, oldest first. An invoice is included only together with all its open credit
+ * notes.
  *
- * @param unsettled the organisation's documents that are in no settlement, the oldest first
- * @param profileOf the version of a party's present particulars
- * @param isReceived whether the organisation has got the money for an invoice of its own
+ * @param unsettled the organisation's documents that are not in a settlement, oldest first
+ * @param profileOf returns the current version of a party's details
+ * @param isReceived whether the organisation has received payment for an invoice it issued
  */
 record SettlementPlans(
         Party own, List<Due> unsettled, ToIntFunction<Party> profileOf, Predicate<InvoiceId> isReceived) {
@@ -29,7 +30,7 @@ record SettlementPlans(
         return new SettlementPlans(books.party(), books.unsettled(), books.directory()::versionOf, books::hasReceived);
     }
 
-    /** The same for the work up to a period, if one is given. */
+    /** Returns a copy limited to work up to the given period, if any. */
     SettlementPlans until(Optional<YearMonth> last) {
         List<Due> dues = unsettled.stream()
                 .filter(due -> last.isEmpty() || !due.row().period().isAfter(last.get()))
@@ -47,7 +48,7 @@ record SettlementPlans(
                 .toList();
     }
 
-    /** Purchases, and own credit notes on invoices that have been paid. Empty if the other party owes on balance. */
+    /** Covers purchases and our own credit notes on paid invoices. Returns empty if the other party is the net debtor. */
     Optional<SettlementPlan> payment(Party payee) {
         List<Due> chosen = choose(
                 payee,
@@ -59,7 +60,7 @@ record SettlementPlans(
         return chosen.isEmpty() || balance > 0 ? Optional.empty() : Optional.of(plan(own, payee, chosen, false));
     }
 
-    /** Empty unless each has billed the other. */
+    /** Returns empty unless both parties have invoiced each other. */
     Optional<SettlementPlan> netting(Party other) {
         List<Due> chosen = choose(other, List.of(own, other), group -> true);
         if (chosen.stream().map(due -> due.id().supplier()).distinct().count() < 2) {

@@ -116,7 +116,7 @@ record SettlementViews(OwnBooks books) {
                 : SettlementStage.HELD;
     }
 
-    /** Whether the contract would take a plan now. */
+    /** Whether the contract would currently accept the plan. */
     boolean isPossible(SettlementPlan plan) {
         Set<InvoiceId> listed = Set.copyOf(plan.invoices());
         List<Due> dues = duesOf(plan);

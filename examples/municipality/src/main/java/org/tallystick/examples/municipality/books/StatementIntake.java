@@ -73,7 +73,7 @@ final class StatementIntake {
         }
     }
 
-    /** A payer's own EndToEndId may look like a number of ours, so numbers count there only if the text has none. */
+    /** A payer's EndToEndId may resemble one of our numbers, so it is searched only if the text contains no number. */
     private void reconcile(BankTransfer transfer) {
         String references = String.join(" ", transfer.references());
         List<TransferNumber> ours = books.references().transfersIn(references);
@@ -136,7 +136,7 @@ final class StatementIntake {
         return new Match(reference, note(transfer, payable.get(), transfer.cents(), isOld));
     }
 
-    /** A bank that books a whole payment file as one entry. */
+    /** Handles banks that book an entire payment file as one entry. */
     private Match ofFile(BankTransfer transfer, String order) {
         List<Payable> parts = new TransferFiles(books)
                 .handedOut(order).stream()
@@ -181,14 +181,17 @@ final class StatementIntake {
         return new Match(first.reference(), addsUp ? noteEach(transfer, named, cents) : ReportOutcome.AMBIGUOUS);
     }
 
-    /** What an earlier upload has noted of this transfer for one of its invoices, or else all that is open of that. */
+    /**
+     * Returns the part of this transfer that an earlier upload allocated to the invoice, or else the invoice's outstanding
+     * balance.
+     */
     private long partOf(BankTransfer transfer, Payable part) {
         return payments.under(markOf(transfer, part, 0))
                 .map(earlier -> part.direction(books.party()) * earlier.amount().units())
                 .orElse(payments.open(part));
     }
 
-    /** Every supplier counts from 1, so the other account, and then the direction, must tell documents with one number apart. */
+    /** Every supplier numbers from 1, so duplicates are disambiguated by counterparty account, then by direction. */
     private List<Payable> candidatesFor(BankTransfer transfer, PrintedNumber number) {
         List<Payable> all = books.numbered(number.year(), number.number()).stream()
                 .flatMap(due -> Payable.ofInvoice(books, due, number).stream())
@@ -209,7 +212,7 @@ final class StatementIntake {
         return fitting.isEmpty() ? all : fitting;
     }
 
-    /** The worst outcome of the parts. */
+    /** Records each part and returns the worst outcome. */
     private ReportOutcome noteEach(BankTransfer transfer, List<Payable> parts, List<Long> cents) {
         List<ReportOutcome> outcomes = IntStream.range(0, parts.size())
                 .mapToObj(index -> note(transfer, parts.get(index), cents.get(index), false))
@@ -244,7 +247,7 @@ final class StatementIntake {
         return payments.add(mark, payable, cents, transfer.day());
     }
 
-    /** Without the code, the amount and the account must show that it is this debt, or an equal one between the same parties. */
+    /** Without the code, the amount and account must match this debt, or an identical one between the same parties. */
     private boolean mayBeForAnotherDebt(BankTransfer transfer, Payable payable, long cents) {
         return payable.naming() == Naming.NUMBER_ALONE
                 && (cents != payments.open(payable) || !hasAccountOfOtherParty(transfer, payable));
@@ -255,7 +258,10 @@ final class StatementIntake {
         return !account.isEmpty() && !books.hasAccount(payable.due().otherThan(books.party()), account);
     }
 
-    /** The ledger has the approved account only for the last attempt. An earlier one went to some account of the payee. */
+    /**
+     * The ledger stores the approved account only for the latest attempt. Earlier attempts may have used any of the payee's
+     * accounts.
+     */
     private boolean mayGet(Payable payable, String account, boolean isOfOldFile) {
         return payable.settled()
                 .filter(settled -> !isOfOldFile && settled.plan().payer().equals(books.party()))

@@ -29,11 +29,11 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The payment file of an order. Its first download fixes its transfers and its day. A later one has the same id and the same
- * transfers, so a bank takes only one of them.
+ * Generates an order's payment file. The first download freezes its transfers and date. Later downloads have the same id and
+ * transfers, so a bank accepts only one copy.
  */
 record TransferFiles(OwnBooks books) {
-    /** A file has been downloaded. There is one for each order. */
+    /** Records that a file was downloaded. One per order. */
     record TransferHandout(List<Long> settlements) {
         static final Kind<TransferHandout> KIND = Kind.of(TransferHandout.class).listed();
     }
@@ -42,7 +42,7 @@ record TransferFiles(OwnBooks books) {
         return books.organisation().dossiers().find(idOf(order), TransferHandout.class);
     }
 
-    /** The settlements in the file of the order whose id begins with some digits, as far as no later order has taken them. */
+    /** Returns the settlements in the file of the order with this id prefix, except those moved to a later order. */
     List<Settled> handedOut(String order) {
         return books.orderedBy(order).stream().filter(this::isHandedOut).toList();
     }

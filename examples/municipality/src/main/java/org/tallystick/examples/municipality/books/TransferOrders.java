@@ -33,7 +33,7 @@ import org.tallystick.examples.municipality.books.SettlementOperations.PrepareUn
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementStage;
 import org.tallystick.examples.municipality.books.SettlementOperations.SignNetting;
 
-/** The orders that pay, net and undo, and what their approver reads. */
+/** Payment, netting and reversal orders, and the notes shown to their approver. */
 final class TransferOrders {
     private static final int MAX_PAYEES = 200;
 
@@ -52,7 +52,7 @@ final class TransferOrders {
         return List.of(pay, net, undo);
     }
 
-    /** The calls of the orders that have not ended. */
+    /** Returns the calls of all open orders. */
     List<SettleInvoices> prepared() {
         return Stream.of(pay, net)
                 .flatMap(kind -> books.kit().orders().open(kind).stream())
@@ -146,7 +146,7 @@ final class TransferOrders {
         return notes;
     }
 
-    /** A client can propose a netting that has a credit note, and leaves out the invoice that it has never paid. */
+    /** A client could propose a netting that includes a credit note but omits the unpaid invoice. */
     private void warnOfRefunds(SettlementPlan plan, List<Note> notes) {
         plan.invoices().stream()
                 .filter(id -> id.supplier().equals(books.party()))
@@ -156,7 +156,10 @@ final class TransferOrders {
                 .forEach(invoice -> notes.add(Note.warning("books.refundsUnpaid", "number", invoice.printed())));
     }
 
-    /** The version of the payee's particulars on an invoice; before a first payment also that when its terms were proposed. */
+    /**
+     * Returns the version of the payee's details on an invoice and, for a first payment, the version when the terms were
+     * proposed.
+     */
     private Stream<Integer> profilesOf(Party payee, InvoiceId id, InvoiceRow row, boolean isFirst) {
         int onInvoice = id.supplier().equals(payee) ? row.supplierProfile() : row.clientProfile();
 
@@ -169,7 +172,10 @@ final class TransferOrders {
         return Stream.of(onInvoice, isFirst ? books.directory().versionAt(payee, proposed) : onInvoice);
     }
 
-    /** A changed account is how invoice fraud works, so the approver is told of any other one on these invoices or before them. */
+    /**
+     * Invoice fraud relies on changed bank accounts, so warn the approver of any different account on these invoices or used
+     * earlier.
+     */
     private void describeTransfer(SettlementPlan plan, int profile, List<Note> notes) {
         String payee = books.directory().nameOf(plan.payee());
         String payer = books.directory().nameOf(plan.payer());

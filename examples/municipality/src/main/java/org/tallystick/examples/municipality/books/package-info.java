@@ -1,2 +1,2 @@
-/** The link to the financial system: deliveries, payments and netting. */
+/** Financial system integration: deliveries, payments and netting. */
 package org.tallystick.examples.municipality.books;

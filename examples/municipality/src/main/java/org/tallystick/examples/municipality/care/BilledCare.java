@@ -20,7 +20,7 @@ import org.tallystick.model.Hash;
  * parties.
  */
 record BilledCare(Kit kit) {
-    /** The supplier keeps the lines where the statement says. The insurer may have two copies, if its task and a person raced. */
+    /** The work statement points to the supplier's copy. The insurer may have two copies if its background task raced with a user. */
     Optional<CareBill> ownCopy(WorkRow work) {
         Optional<Version<CareBill>> own = work.host().equals(kit.organisation())
                 ? kit.dossiers().find(work.entry().dossier(), CareBill.class)
@@ -48,12 +48,12 @@ record BilledCare(Kit kit) {
         return new Billing(accepted.size(), quarters, accepted.size() < standing.size());
     }
 
-    /** One that was disputed or withdrawn since the standing was read is no longer open either. */
+    /** A work statement disputed or withdrawn since the status was read is also no longer open. */
     private static boolean isAccepted(WorkRow work) {
         return work.state() == WorkState.ACCEPTED || work.state() == WorkState.BILLED;
     }
 
-    /** The lines of a case in some statements, in order, as far as this node has them. */
+    /** Returns a case's lines from the given work statements, in order, where available on this node. */
     List<CareLine> linesOf(Hash careCase, List<CaseBilling> billings) {
         return billings.stream()
                 .flatMap(billing -> ownCopy(work(billing.work())).stream())

@@ -44,7 +44,7 @@ record CareAudit(Kit kit, BilledCare billed, Collection<CareBill> beside) {
                 .toList();
     }
 
-    /** A line that bills nothing would only pad a statement up to its minimum. */
+    /** A zero line would serve only to pad a work statement to its minimum size. */
     private static boolean isWellFormed(CareLine line) {
         List<SaltedQuarters> salted =
                 Stream.concat(line.extras().stream(), line.notices().stream()).toList();
@@ -117,7 +117,7 @@ record CareAudit(Kit kit, BilledCare billed, Collection<CareBill> beside) {
         return kit.query(new MidwifeOf(new CareKey(supplier, word))).isPresent();
     }
 
-    /** The last line of each case of this birth that is billed, by any organisation. */
+    /** Returns the latest line of every billed case for this birth, across all organisations. */
     private Collection<CareLine> linesOfBirth(CareLine line, CareBill bill) {
         Map<CareKey, CareLine> last = new HashMap<>();
         for (Version<CareBill> kept :
@@ -142,7 +142,7 @@ record CareAudit(Kit kit, BilledCare billed, Collection<CareBill> beside) {
                 .toList();
     }
 
-    /** One birth has one indication, however many organisations have given care. */
+    /** Each birth has a single indication, regardless of how many organisations provided care. */
     private static boolean fitsOneBirth(Collection<CareLine> lines) {
         int indicated = lines.stream().mapToInt(CareLine::indicated).max().orElseThrow();
         int given = lines.stream().mapToInt(CareLine::quarters).sum();

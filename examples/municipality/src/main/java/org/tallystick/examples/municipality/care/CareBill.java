@@ -10,8 +10,8 @@ import org.tallystick.examples.municipality.care.Indication.EarlierCare;
 import org.tallystick.model.Hash;
 
 /**
- * The lines of a statement of care, which the care organisation shares with the insurer. They have what the insurer's node needs
- * for {@code CareAudit}: no name, no day, no visit and no reason. Lengths are in quarters of an hour.
+ * The lines of a work statement for care, shared by the care organisation with the insurer. They contain what the insurer's
+ * node needs for {@code CareAudit}, but no names, dates, visits or reasons. Durations are in quarter-hours.
  */
 public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
     static final Index<CareBill> BY_INSURED = Index.of(
@@ -28,7 +28,7 @@ public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
 
     private static final int HUNDREDTHS_A_QUARTER = 25;
 
-    /** Quarters of which the ledger has a hash under this salt. */
+    /** A number of quarter-hours and the salt of its on-chain hash. */
     public record SaltedQuarters(Hash salt, int quarters) {}
 
     /**
@@ -108,7 +108,7 @@ public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
         return Sha256.hash(out.toBytes());
     }
 
-    /** Without the lines, which must not reach a log. */
+    /** Omits the lines, which must not be logged. */
     @Override
     public String toString() {
         return "a bill of " + lines.size() + " cases";

@@ -43,7 +43,7 @@ import org.tallystick.model.Hash;
  * ready, so the period reveals little about the dates of care. Signers see only the total.
  */
 public final class CareBilling {
-    /** So that the lines fit a dossier, unless the terms ask for more. */
+    /** Keeps the lines within one dossier. The terms may require more cases. */
     private static final int CASES_PER_BILL = 25;
 
     private static final int BILLS_SHOWN = 24;
@@ -57,10 +57,10 @@ public final class CareBilling {
     public record CareToBill() implements Operation.Read<List<CareProposal>> {}
 
     /**
-     * The next statement under an agreement.
+     * The next work statement under an agreement.
      *
-     * @param ready the cases that wait, corrected ones too
-     * @param entry empty while too few of them are new
+     * @param ready the number of cases awaiting billing, including corrected ones
+     * @param entry empty until there are enough new cases
      */
     public record CareProposal(Hash agreement, CareParty insurer, int ready, int minimum, Optional<WorkEntry> entry) {}
 
@@ -70,7 +70,7 @@ public final class CareBilling {
     /** Returns the lines of the latest care work statements received. */
     public record ReceivedCare() implements Operation.Read<List<ReceivedBill>> {}
 
-    /** A bill as the insurer's staff read it. */
+    /** A bill as shown to the insurer's staff. */
     public record ReceivedBill(CareParty supplier, Instant at, List<ReceivedLine> lines) {}
 
     /**
@@ -139,7 +139,7 @@ public final class CareBilling {
         return entry.id();
     }
 
-    /** A mother can use up her consent's number elsewhere, and only the contract can tell. Returns how many have done so. */
+    /** A mother can spend her consent number elsewhere, which only the contract can detect. Returns the number of spent consents. */
     private static int endSpentConsents(List<ReadyCase> chosen, Clerk clerk) {
         int spent = 0;
         for (ReadyCase each : chosen) {
@@ -164,7 +164,7 @@ public final class CareBilling {
         return kit.query(new TermsOf(id, row.version())).orElseThrow().terms();
     }
 
-    /** In the order of their random ids, which says nothing about their days. */
+    /** Sorted by random id, so the order reveals nothing about dates. */
     private List<ReadyCase> readyFor(String insurer) {
         List<ReadyCase> ready = new ArrayList<>();
         HeldCases held = new HeldCases(kit, billed);
@@ -190,7 +190,7 @@ public final class CareBilling {
         return ready;
     }
 
-    /** What the contract allows: enough new cases with any others, or else exactly the cases of a statement that has failed. */
+    /** The contract accepts either enough new cases plus any others, or exactly the cases of a failed work statement. */
     private List<ReadyCase> chosenOf(List<ReadyCase> ready, int minimum) {
         List<ReadyCase> fresh =
                 ready.stream().filter(each -> each.last().isEmpty()).toList();
@@ -216,7 +216,7 @@ public final class CareBilling {
         return List.of();
     }
 
-    /** The same cases give the same draft, so nothing is filed before a person has signed it. */
+    /** The draft is deterministic for a set of cases, so nothing is filed until a user signs it. */
     private Optional<DraftBill> draft(Hash agreement, AgreementRow row, List<ReadyCase> ready) {
         AgreementTerms terms = termsOf(agreement, row);
         List<ReadyCase> chosen = chosenOf(ready, terms.minCases());
@@ -243,7 +243,7 @@ public final class CareBilling {
         return Optional.of(new DraftBill(entry, bill, chosen));
     }
 
-    /** A statement takes the place of a disputed or outdated one of its cases, which then shows as corrected. */
+    /** A work statement supersedes a disputed or outdated one for its cases, which is then shown as corrected. */
     private Hash subjectOf(List<ReadyCase> chosen, CareBill bill) {
         return chosen.stream()
                 .flatMap(each -> each.last().stream())
@@ -254,7 +254,7 @@ public final class CareBilling {
                 .orElse(bill.commitment());
     }
 
-    /** Takes cases that need no more billing off the office's list. After a credit, the office closes them again. */
+    /** Removes fully billed cases from the office's list. After a credit, the office closes them again. */
     void archiveBilled(Clerk clerk) {
         Clerk.forEach(cases.with(CareCase.BY_PHASE, Phase.CLOSED), kept -> {
             CareCase care = kept.now();

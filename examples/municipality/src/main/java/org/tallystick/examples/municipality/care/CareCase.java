@@ -35,7 +35,7 @@ public record CareCase(
     /** Twelve hours. */
     static final int MAX_VISIT_QUARTERS = 48;
 
-    /** After this time only the office enters a visit. */
+    /** After this window, only the office can enter a visit. */
     static final Duration CARER_ENTRY_WINDOW = Duration.ofDays(7);
 
     static final Index<CareCase> BY_KEY = Index.unique(
@@ -60,12 +60,12 @@ public record CareCase(
             .searchedBy(kept -> List.of(kept.mother().name(), kept.mother().insured()));
 
     /**
-     * Random values, none of which follows from the dossier's id.
+     * Random values that cannot be derived from the dossier id.
      *
      * @param onLedger the id under which the case is billed
-     * @param salt of the summary, which the insurer gets
-     * @param secret of the visits, which it does not get
-     * @param arrival the handover with which the case began
+     * @param salt the summary salt, shared with the insurer
+     * @param secret the visit secret, not shared with the insurer
+     * @param arrival the handover that created the case
      */
     public record CaseIds(Hash onLedger, Hash salt, Hash secret, Optional<Hash> arrival) {
         static CaseIds random(Optional<Hash> arrival) {
@@ -84,11 +84,11 @@ public record CareCase(
     public enum Phase {
         /** Visits can be entered. */
         OPEN,
-        /** It can be billed. */
+        /** Ready for billing. */
         CLOSED,
         /** All its hours have been billed. */
         DONE,
-        /** What is not billed is settled outside the ledger. */
+        /** Unbilled hours are settled off-chain. */
         ON_PAPER
     }
 
@@ -99,7 +99,7 @@ public record CareCase(
      */
     public record Departure(String to, String code, int quarters, Instant until) {}
 
-    /** The phase, and a handover. */
+    /** The phase and any handover. */
     public record Course(Phase phase, Optional<Departure> departure) {}
 
     static CareCase create(CaseIds ids, Mother mother, CareTeam team, MotherKeys keys, Indication indication) {
@@ -120,7 +120,7 @@ public record CareCase(
         return LogSummary.of(ids.salt(), ids.secret(), mother, log);
     }
 
-    /** A carer is neither a midwife of the case, nor a person who has seen a code of the mother. */
+    /** A carer must not be a midwife on the case or have seen any of the mother's codes. */
     CareCase withTeam(CareTeam next) {
         List<Hash> carers = Stream.concat(
                         next.carers().stream(), log.lines().stream().map(VisitLine::carer))
@@ -141,7 +141,7 @@ public record CareCase(
         return withKeys(keys.withLetter(code, letter)).withLog(log.withoutTerms());
     }
 
-    /** If her signature no longer fits, she must give her consent again. */
+    /** If the change invalidates her signature, the mother must consent again. */
     CareCase withMother(Mother next) {
         CareCase changed = new CareCase(ids, next, team, keys, indication, log, course);
         return changed.summary().equals(summary()) ? changed : changed.withoutConsent();
@@ -165,7 +165,7 @@ public record CareCase(
         Operation.require(!day.isAfter(today), "CareInFuture");
         Operation.require(
                 log.claims().stream().noneMatch(line -> Town.day(line.start()).equals(day)), "CareOnThatDay");
-        // Only accepted care lowers what is taken off: an open visit could be struck out afterwards.
+        // Only accepted care reduces the deduction, since an open visit could still be cancelled.
         Indication next = indication.withHospital(day, isInHospital, log.counted());
         Operation.require(
                 next.allowed() >= log.claimed(),
@@ -186,7 +186,7 @@ public record CareCase(
         return new CareCase(ids, mother, team, keys, next, log, course);
     }
 
-    /** Adds a visit or a correction; the same line again changes nothing. A line of the office opens a closed case again. */
+    /** Adds a visit or correction. Idempotent. A line entered by the office reopens a closed case. */
     CareCase withLine(VisitLine line) {
         Optional<VisitLine> known = log.find(line.id());
         if (known.isPresent()) {
@@ -243,7 +243,7 @@ public record CareCase(
         return withLog(log.reminded(salt, now));
     }
 
-    /** Also brings back a case that was done, and whose statement has been credited. */
+    /** Also restores a completed case whose work statement has been credited. */
     CareCase closed() {
         Operation.require(course.phase() != Phase.ON_PAPER, "CaseClosed");
         Operation.require(
@@ -251,7 +251,7 @@ public record CareCase(
         return in(Phase.CLOSED);
     }
 
-    /** Closes the case, and fixes the hours that the next organisation subtracts. */
+    /** Closes the case and freezes the hours that the next organisation deducts. */
     CareCase handedOver(String code) {
         Operation.require(course.departure().isEmpty(), "HandedOver");
         MoveWish wish = keys.move().orElseThrow(() -> Operation.rejection("NoMoveConsent"));
@@ -264,7 +264,7 @@ public record CareCase(
         return new CareCase(ids, mother, team, keys, indication, log, new Course(phase, course.departure()));
     }
 
-    /** Without personal data, which must not reach a log. */
+    /** Omits personal data, which must not be logged. */
     @Override
     public String toString() {
         return "a case of care";

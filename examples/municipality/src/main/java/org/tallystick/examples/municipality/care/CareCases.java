@@ -53,7 +53,7 @@ record CareCases(Kit kit) {
                 .toList();
     }
 
-    /** The cases with a name or number; for an empty text those that are open or closed. */
+    /** Searches cases by name or number. An empty query returns those in the open or closed phase. */
     List<StoredCase> search(String text, int max) {
         if (text.isBlank()) {
             return Stream.of(Phase.OPEN, Phase.CLOSED)

@@ -8,8 +8,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The commitments of the care log. Each has a random salt of 32 bytes, so trying hours or numbers finds nothing. The pages compute
- * those that a person signs in {@code care/hashes.js}.
+ * Hash commitments for the care log. Each uses a random 32-byte salt, so hours and numbers cannot be brute-forced. The web UI
+ * computes the ones that users sign in {@code care/hashes.js}.
  */
 public final class CareHashes {
     /** The expiry of every consent. It is on-chain, so a value relative to the signing date would reveal that date. */
@@ -19,7 +19,7 @@ public final class CareHashes {
 
     private CareHashes() {}
 
-    /** The lines that the mother has answered herself. The insurer never gets the secret. */
+    /** Commits to the lines the mother answered herself. The secret is never shared with the insurer. */
     static Hash visits(Hash secret, VisitLog log) {
         return of(log.lines().stream()
                 .filter(line -> line.answer() == Answer.ACCEPTED || line.answer() == Answer.REJECTED)
@@ -28,7 +28,7 @@ public final class CareHashes {
                 .collect(Collectors.joining("", "care visits " + secret.toHex(), "")));
     }
 
-    /** The number of a consent. It follows from the log, so no two consents that the ledger needs can have the same. */
+    /** Derives a consent number from the log, so consents needed on the ledger never collide. */
     public static long numberOf(Hash log) {
         return Long.parseLong(log.toHex().substring(0, NUMBER_DIGITS), 16);
     }

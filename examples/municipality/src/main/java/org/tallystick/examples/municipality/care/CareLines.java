@@ -26,7 +26,7 @@ public final class CareLines implements LineKind {
     /** Cache of bills read from suppliers, by work statement id. */
     private final Map<Hash, CareBill> received = new HashMap<>();
 
-    /** The lines of open statements that have no fault. One verdict can accept several, before any has been copied. */
+    /** Validated lines of open work statements. A single verdict can accept several before any has been copied. */
     private final Map<Hash, CareBill> validated = new HashMap<>();
 
     private final Map<Hash, RefusedCases> rejected = new HashMap<>();

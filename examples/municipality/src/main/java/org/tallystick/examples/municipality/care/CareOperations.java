@@ -35,14 +35,14 @@ public final class CareOperations {
     public record CareOptions(
             List<CareParty> insurers, List<CareParty> colleagues, List<Staff> carers, List<Staff> midwives) {}
 
-    /** An organisation by its name on the ledger, and as it calls itself. */
+    /** An organisation's ledger name and display name. */
     public record CareParty(String id, String name) {}
 
-    /** Opens a case. The code of the mother's letter has this account. */
+    /** Opens a case. {@code code} is the account derived from the code in the mother's letter. */
     public record OpenCareCase(Mother mother, Assessment assessment, CareTeam team, AccountId code)
             implements Operation.Write<CaseView> {}
 
-    /** Opens a case from the handover with a printed code. */
+    /** Opens a case from the handover identified by a printed code. */
     public record TakeOverCare(
             @MaxBytes(64) String from, @MaxBytes(64) String handover, CareTeam team, AccountId code)
             implements Operation.Write<CaseView> {}
@@ -50,7 +50,7 @@ public final class CareOperations {
     /** Applies steps atomically. */
     public record ChangeCare(Hash id, @MaxItems(20) List<CareStep> steps) implements Operation.Write<CaseView> {}
 
-    /** The office's cases with a name or number; without a search those that are open or not yet billed. */
+    /** Searches the office's cases by name or number. An empty query returns open and unbilled cases. */
     public record ListCareCases(@MaxBytes(100) String search) implements Operation.Read<List<CaseView>> {}
 
     /** Lists the calling carer's or midwife's open cases, sorted by name so that their order on screen is stable. */
@@ -62,7 +62,7 @@ public final class CareOperations {
     /** Prepares the order that erases a case. */
     public record EraseCareCase(Hash id) implements Operation.Write<Orders.Draft> {}
 
-    /** A case as all its readers see it; only the office gets the last part. */
+    /** The view of a case shared by all readers. The last component is only returned to the office. */
     public record CaseView(
             Hash id,
             Hash onLedger,
@@ -87,23 +87,23 @@ public final class CareOperations {
     /** Extra hours attested by a midwife. */
     public record ExtraView(int quarters, String reason, String midwife, Instant at) {}
 
-    /** The sum: indicated + extra - hospital - elsewhere - accepted - waiting = left. */
+    /** The balance: indicated + extra - hospital - elsewhere - accepted - waiting = left. */
     public record CareHours(
             int indicated, int extra, int hospital, int elsewhere, int accepted, int waiting, int left) {}
 
     /**
-     * A line of the log.
+     * A care log line.
      *
-     * @param counts whether it is the line of its visit that can be billed
-     * @param silentFrom when it counts without an answer, unless the ledger is stopped meanwhile
+     * @param counts whether this is the billable line for its visit
+     * @param silentFrom when it is tacitly accepted, unless the ledger is stopped in the meantime
      */
     public record VisitView(VisitLine line, String carer, boolean counts, Optional<Instant> silentFrom) {}
 
     /**
-     * What only the office needs.
+     * Details for the office only.
      *
-     * @param moveTo the organisation to which the mother wants to move
-     * @param held why a closed case stays out of the next statement
+     * @param moveTo the organisation the mother wants to transfer to
+     * @param held why a closed case is excluded from the next work statement
      */
     public record OfficeFacts(
             CareParty insurer,
@@ -117,21 +117,21 @@ public final class CareOperations {
             Optional<LineFault> held) {}
 
     /**
-     * How far a case has been billed.
+     * The billing progress of a case.
      *
-     * @param rounds the accepted statements that name it
-     * @param quarters what these have billed of it
-     * @param isUnderWay whether a further statement waits for a decision
+     * @param rounds the number of accepted work statements that include it
+     * @param quarters the quarter-hours billed in them
+     * @param isUnderWay whether another work statement is awaiting a decision
      */
     public record Billing(int rounds, int quarters, boolean isUnderWay) {}
 
     /** Binds the caller's letter to a phone key. Idempotent. Returns no data, because the phone's account appears on the ledger. */
     public record UseCareLetter(AccountId phone) implements Operation.Write<Void> {}
 
-    /** The case of the caller's phone. */
+    /** Returns the case linked to the caller's phone. */
     public record MyCare() implements Operation.Read<MotherView> {}
 
-    /** Gives consent, and answers visits. The consent names the insurer, and the summary of the log after these answers. */
+    /** Gives consent and accepts or rejects visits. The consent covers the insurer and the resulting log summary. */
     public record SignCareLog(@MaxItems(50) List<VisitAnswer> answers, Signed<CareConsent> consent)
             implements Operation.Write<MotherView> {}
 
@@ -141,14 +141,14 @@ public final class CareOperations {
     /** Withdraws consent: no visit is entered, no response period runs, and nothing more is sent to the insurer. */
     public record WithdrawCareConsent() implements Operation.Write<MotherView> {}
 
-    /** Consents to a handover to the consent's recipient; without a consent, takes that back. */
+    /** Consents to a handover to the consent's recipient. An empty value withdraws the consent. */
     public record WishCareMove(Optional<Signed<CareConsent>> consent) implements Operation.Write<MotherView> {}
 
     /**
-     * A case with all that the mother's phone needs to compute what it signs.
+     * A case, with all the data the mother's phone needs to compute what it signs.
      *
-     * @param colleagues the organisations to which she can move
-     * @param letters when each was printed
+     * @param colleagues the organisations she can transfer to
+     * @param letters when each letter was printed
      */
     public record MotherView(
             CaseView care,

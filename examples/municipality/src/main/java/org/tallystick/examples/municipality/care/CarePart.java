@@ -31,16 +31,16 @@ import org.tallystick.examples.municipality.care.CareOperations.WithdrawCareCons
 
 /** The care log. */
 public final class CarePart {
-    /** The role of those who plan the care. */
+    /** The role for care planners. */
     public static final String OFFICE = "care-office";
 
-    /** The role of those who log visits. */
+    /** The role for staff who log visits. */
     public static final String CARER = "carer";
 
-    /** The role that gives extra hours. */
+    /** The role that can grant extra hours. */
     public static final String MIDWIFE = Agreement.MIDWIFE;
 
-    /** The roles of staff that it adds to those of {@link Organisation}. */
+    /** Staff roles in addition to those of {@link Organisation}. */
     public static final List<String> STAFF_ROLES = List.of(OFFICE, CARER, MIDWIFE);
 
     private static final Access OFFICES = Access.confirmedStaff(OFFICE);

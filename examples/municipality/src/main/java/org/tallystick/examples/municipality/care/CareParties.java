@@ -34,7 +34,7 @@ record CareParties(Kit kit) {
               union select h.account from ledger_access_holders h where h.scope = ? and h.role = ?
             ) g on g.account = e.account where e.scope = ?""";
 
-    /** The signed agreements for care of which this organisation is the supplier, the last to end first. */
+    /** Returns the signed care agreements with this organisation as supplier, latest end date first. */
     List<Hash> ownAgreements() {
         return agreementsOf("supplier_name", kit.organisation()).stream()
                 .filter(id -> rowOf(id).supplier().name().equals(kit.organisation()))
@@ -50,7 +50,7 @@ record CareParties(Kit kit) {
         return kit.lists().select(CARE_AGREEMENTS.formatted(column), row -> Hash.fromHex(row.getString(1)), party);
     }
 
-    /** An agreement stays on the ledger when a party is removed, but that party takes no case and no bill any more. */
+    /** An agreement stays on the ledger when a party is removed, but that party no longer accepts cases or bills. */
     private Stream<AgreementRow> notEnded(List<Hash> agreements) {
         LocalDate today = Town.day(kit.now());
         return agreements.stream()
@@ -73,7 +73,7 @@ record CareParties(Kit kit) {
         Operation.require(insurers().stream().anyMatch(known -> known.id().equals(insurer)), "NoCareAgreement");
     }
 
-    /** The other members that give care for an insurer. */
+    /** Returns the other members that provide care for an insurer. */
     List<CareParty> colleaguesAt(String insurer) {
         return named(notEnded(agreementsOf("client_name", insurer))
                 .filter(row -> row.client().name().equals(insurer))

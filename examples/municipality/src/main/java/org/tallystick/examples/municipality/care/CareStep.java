@@ -26,20 +26,20 @@ public sealed interface CareStep {
     record EnterVisit(Hash id, Optional<Hash> corrects, Optional<Hash> carer, Instant start, int quarters)
             implements CareStep {}
 
-    /** Enters the birth, and the indication as it was assessed after it. For all staff of the case. */
+    /** Records the birth and the reassessed indication. Available to all staff on the case. */
     record AssessAgain(Assessment assessment, LocalDate born) implements CareStep {}
 
-    /** Enters a whole day in hospital, or takes that back. For all staff of the case. */
+    /** Records or removes a full day in hospital. Available to all staff on the case. */
     record EnterHospitalDay(LocalDate day, boolean isInHospital) implements CareStep {}
 
     /** Extra hours granted by the case's midwife, who has signed {@link CareHashes#word}. */
     record GiveExtraHours(int quarters, @MaxBytes(400) String reason, Hash salt, Signed<MidwifeWord> word)
             implements CareStep {}
 
-    /** A step that only the office takes. */
+    /** A step restricted to the office. */
     interface OfficeStep {}
 
-    /** Says who sees the case. */
+    /** Sets who can see the case. */
     record SetCareTeam(CareTeam team) implements CareStep, OfficeStep {}
 
     /** Corrects the mother's details. */
@@ -48,7 +48,7 @@ public sealed interface CareStep {
     /** Replaces the mother's letter with one whose code has this account, and deactivates her phone. */
     record PrintCareLetter(AccountId code) implements CareStep, OfficeStep {}
 
-    /** Gives the mother notice that open visits will count if she stays silent. */
+    /** Notifies the mother that open visits will be accepted if she does not respond. */
     record RemindMother() implements CareStep, OfficeStep {}
 
     /** Ends the care week, so that it can be billed. */

@@ -43,11 +43,11 @@ import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Decides who may see a case and take which step, and files the result. */
+/** Authorises access to a case and its steps, and files the result. */
 record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare billed, Handovers handovers) {
     private static final int MAX_REASON = 200;
 
-    /** The caller, and what that person is to one case. */
+    /** The caller and their roles on a case. */
     record CareActor(Hash person, boolean isOffice, boolean isCarer, boolean isMidwife) {}
 
     /** Staff of other cases are treated as if the case did not exist. */
@@ -129,7 +129,7 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
         return saved;
     }
 
-    /** Each change by the office leaves a hash, so that the ledger does not show which mother has had a reminder. */
+    /** Every change by the office records a hash, so the ledger does not reveal which mothers received a reminder. */
     private Optional<Hash> noticeOrDecoy(CareCase before, CareCase after) {
         List<Reminder> reminders = after.log().reminders();
         int added = reminders.size() - before.log().reminders().size();

@@ -20,7 +20,7 @@ record CaseErasures(Kit kit, CareCases cases, BilledCare billed) {
         return OrderKind.of("erase-care", CarePart.OFFICE).notes(this::notes);
     }
 
-    /** Hours that the insurer still owes, or has paid too many of, must be settled first. */
+    /** Hours that the insurer still owes or has overpaid must be settled first. */
     Orders.Draft prepare(EraseCareCase erase, WriteRequest request) {
         StoredCase kept = cases.get(erase.id());
         CareCase care = kept.now();
@@ -40,7 +40,7 @@ record CaseErasures(Kit kit, CareCases cases, BilledCare billed) {
         return request.prepare(kind(), kit.dossiers().erasure(ids));
     }
 
-    /** The note outlives the case, so it has a number and no name. */
+    /** The note outlives the case, so it uses a number rather than a name. */
     private List<Note> notes(Orders.Content order) {
         return order.erasures().stream()
                 .limit(1)

@@ -5,11 +5,11 @@ import org.tallystick.contract.Signed;
 import org.tallystick.contracts.agreement.CareRecords.CareConsent;
 
 /**
- * What one care organisation shares with the next: no visits, and no names of staff.
+ * The data one care organisation passes to the next. Excludes visits and staff names.
  *
- * @param indication with the hours that were given so far
- * @param consent the mother's, with the next organisation as its recipient
- * @param summary what that consent commits to
+ * @param indication includes the hours provided so far
+ * @param consent the mother's consent, with the next organisation as recipient
+ * @param summary the summary that the consent commits to
  */
 public record Handover(Mother mother, Indication indication, Signed<CareConsent> consent, LogSummary summary) {
     static final Kind<Handover> KIND = Kind.of(Handover.class).shared();

@@ -15,7 +15,7 @@ import org.tallystick.examples.municipality.care.Indication.EarlierCare;
 import org.tallystick.examples.municipality.care.MotherKeys.MoveWish;
 import org.tallystick.model.Hash;
 
-/** Sends a case to another organisation, and reads one that has come from there. */
+/** Sends cases to other organisations and reads incoming ones. */
 record Handovers(Kit kit) {
     /** The first character of a handover's code. */
     private static final char CODE_KIND = 'V';
@@ -28,7 +28,7 @@ record Handovers(Kit kit) {
         return CareHashes.of("care handover " + code);
     }
 
-    /** Files the handover of a case that has departed, unless that has been done. */
+    /** Files the handover for a transferred case, if not already filed. */
     void send(CareCase care, Clerk clerk) {
         Departure departure = care.course().departure().orElseThrow();
         Hash id = idOf(departure.code());

@@ -24,7 +24,7 @@ public record Indication(
     /** 24 hours. */
     public static final int MIN_QUARTERS = 96;
 
-    /** 80 hours, also with extra hours. */
+    /** 80 hours, including any extra hours. */
     public static final int MAX_QUARTERS = 320;
 
     static final int MAX_EXTRAS = 6;
@@ -34,11 +34,11 @@ public record Indication(
     private static final int MAX_DAYS_EARLY = 140;
     private static final int MAX_DAYS_LATE = 28;
 
-    /** How the child is fed, which decides the basic hours. */
+    /** The feeding method, which determines the base hours. */
     public enum Feeding {
-        /** 49 hours; a day in hospital takes 6 off. */
+        /** 49 hours, minus 6 per day in hospital. */
         BREAST(196, 24),
-        /** 45 hours; a day in hospital takes 5.5 off. */
+        /** 45 hours, minus 5.5 per day in hospital. */
         BOTTLE(180, 22);
 
         private final int basic;
@@ -55,7 +55,7 @@ public record Indication(
         }
     }
 
-    /** The indicated hours, over some days of which the first is that of the birth. */
+    /** The indicated hours, spread over a number of days starting on the day of birth. */
     public record Assessment(Feeding feeding, int quarters, int days) {
         Assessment checked() {
             Operation.require(quarters >= MIN_QUARTERS && quarters <= MAX_QUARTERS, "BadIndication");
@@ -65,9 +65,9 @@ public record Indication(
     }
 
     /**
-     * A whole day without care at home.
+     * A full day without home care.
      *
-     * @param left what was unused when it was entered; it never takes off more, since given care stays given
+     * @param left the unused balance when the day was entered; caps the deduction, since care already provided cannot be undone
      */
     public record HospitalDay(LocalDate day, int left) {}
 
@@ -75,10 +75,10 @@ public record Indication(
     public record ExtraHours(int quarters, String reason, Hash midwife, Instant at, Hash salt) {}
 
     /**
-     * The care before a handover.
+     * Care provided before a handover.
      *
-     * @param extra the part of the quarters that midwives had given as extra hours
-     * @param until when its last visit ended
+     * @param extra how many of the quarter-hours were extra hours granted by midwives
+     * @param until when the last visit ended
      */
     public record EarlierCare(int quarters, int extra, Instant until) {
         static final EarlierCare NONE = new EarlierCare(0, 0, Instant.EPOCH);
@@ -88,7 +88,7 @@ public record Indication(
         return new Indication(assessment.checked(), Optional.empty(), List.of(), List.of(), EarlierCare.NONE);
     }
 
-    /** What the days in hospital take off. */
+    /** Returns the deduction for days in hospital. */
     int takenOff() {
         return hospital.stream()
                 .mapToInt(day -> Math.min(day.left(), assessment.feeding().daily))
@@ -131,7 +131,7 @@ public record Indication(
                 "BadBirthDay");
         Operation.require(earlier.quarters() == 0 || born.equals(Optional.of(birth)), "BadBirthDay");
         int max = assessment.quarters() + next.checked().feeding().basic - assessment.feeding().basic;
-        // At the minimum the bottle has taken nothing off, so changing back must add nothing.
+        // At the minimum, nothing was deducted for bottle feeding, so switching back must not add anything.
         boolean isAtMinimum = born.isPresent() && assessment.quarters() == MIN_QUARTERS;
         Operation.require(
                 next.quarters() <= (isAtMinimum ? MIN_QUARTERS : Math.max(max, MIN_QUARTERS)), "NeedsMidwife");
@@ -140,7 +140,7 @@ public record Indication(
         return changed.withinMaximum();
     }
 
-    /** Enters a day in hospital, or takes that back. */
+    /** Records or removes a day in hospital. */
     Indication withHospital(LocalDate day, boolean isInHospital, int used) {
         requireCareDay(day);
         if (isInHospital == isInHospital(day)) {

@@ -4,12 +4,12 @@ import java.time.YearMonth;
 import org.tallystick.model.Hash;
 
 /**
- * What a mother signs with her consent, and again with each answer. It covers all her earlier answers, so the last one suffices.
+ * The summary a mother signs when she consents and with each response. It is cumulative, so only the latest is needed.
  *
- * @param insured her number at the insurer
- * @param due the month in which the child was expected, which tells two births apart
- * @param quarters the total of the visits that she has accepted
- * @param visits a salted hash of her answers
+ * @param insured her insurance number
+ * @param due the month the child was due, which distinguishes births
+ * @param quarters the total duration of the visits she has accepted
+ * @param visits a salted hash of her responses
  */
 public record LogSummary(Hash salt, String insurer, String insured, YearMonth due, int quarters, Hash visits) {
     /** The summary of a log. */

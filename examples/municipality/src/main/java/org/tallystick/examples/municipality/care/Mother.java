@@ -10,11 +10,11 @@ import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.model.MaxBytes;
 
 /**
- * The client of a case.
+ * The client in a case.
  *
- * @param insurer its name on the ledger
- * @param insured her number there; never the BSN
- * @param due the day on which the child is expected
+ * @param insurer the insurer's name on the ledger
+ * @param insured her insurance number; never the BSN
+ * @param due the due date
  */
 public record Mother(
         String name, Address address, @MaxBytes(64) String insurer, String insured, LocalDate due) {
@@ -23,10 +23,10 @@ public record Mother(
     private static final int MAX_TEXT = 80;
     private static final int MAX_SHORT_TEXT = 12;
 
-    /** Two births of one mother lie further apart; a due date that was adjusted does not. */
+    /** Separate births are further apart than this; an adjusted due date is not. */
     private static final int MONTHS_OF_ONE_BIRTH = 4;
 
-    /** Whether two due dates of one mother are those of the same birth. */
+    /** Whether two due dates for the same mother refer to the same birth. */
     static boolean isSameBirth(YearMonth one, YearMonth other) {
         return Math.abs(ChronoUnit.MONTHS.between(one, other)) <= MONTHS_OF_ONE_BIRTH;
     }
@@ -44,7 +44,7 @@ public record Mother(
         return new Mother(TypedText.required(name, MAX_TEXT), house, insurer, number, due);
     }
 
-    /** Without personal data, which must not reach a log. */
+    /** Omits personal data, which must not be logged. */
     @Override
     public String toString() {
         return "a mother";

@@ -22,7 +22,7 @@ record MotherHandler(Kit kit, CareCases cases, CareParties parties) {
     /** Each write creates a version that is retained for years. A care week needs about thirty. */
     private static final int MAX_VERSIONS = 400;
 
-    /** Whether a key is that of a mother's last letter or of her phone. */
+    /** Whether a key belongs to a mother's latest letter or her phone. */
     boolean isKnown(AccountId key) {
         return !kit.dossiers().lookup(CareCase.BY_KEY, key).isEmpty();
     }

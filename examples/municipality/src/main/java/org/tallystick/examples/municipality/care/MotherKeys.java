@@ -30,10 +30,10 @@ public record MotherKeys(
 
     static final int MAX_LETTERS = 10;
 
-    /** Who has seen the code of a letter. */
+    /** Records who has seen a letter's code. */
     public record PrintedLetter(Hash printer, Instant at) {}
 
-    /** A consent whose recipient is another care organisation, and the log as it was then. */
+    /** A consent addressed to another care organisation, with the log summary at that time. */
     public record MoveWish(Signed<CareConsent> consent, LogSummary summary) {
         String to() {
             return consent.statement().recipient();
@@ -52,7 +52,7 @@ public record MotherKeys(
         return new MotherKeys(next, all, Optional.empty(), consent, move);
     }
 
-    /** A letter works once, since it lies in the house where the carer works. */
+    /** A letter is single-use, since it is kept in the home where the carer works. */
     MotherKeys onPhone(AccountId key) {
         Operation.require(phone.map(key::equals).orElse(!key.equals(code)), "CareLetterUsed");
         return new MotherKeys(code, letters, Optional.of(key), consent, move);

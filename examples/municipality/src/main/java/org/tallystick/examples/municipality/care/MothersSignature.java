@@ -14,7 +14,7 @@ import org.tallystick.model.Hash;
 public final class MothersSignature {
     private MothersSignature() {}
 
-    /** Her consent for a recipient, to the log that a view shows, after some answers. */
+    /** Builds the mother's consent for a recipient, covering the view's log with the given answers applied. */
     public static CareConsent of(MotherView view, List<VisitAnswer> answers, String recipient) {
         CaseView care = view.care();
         VisitLog log = new VisitLog(care.visits().stream().map(VisitView::line).toList(), List.of());

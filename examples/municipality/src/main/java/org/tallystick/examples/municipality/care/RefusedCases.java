@@ -13,10 +13,10 @@ import org.tallystick.model.Hash;
 public record RefusedCases(List<RefusedCase> cases) {
     static final Kind<RefusedCases> KIND = Kind.of(RefusedCases.class).shared();
 
-    /** A case by its id on the ledger. */
+    /** A rejected case, identified by its on-chain id. */
     public record RefusedCase(Hash careCase, LineFault fault) {}
 
-    /** The dossier's id for a statement. */
+    /** Returns the dossier id for a work statement. */
     static Hash idOf(Hash work) {
         return CareHashes.of("care refusal " + work.toHex());
     }

@@ -45,7 +45,7 @@ record CertificateDossier(
             .with(BY_LAST_YEAR)
             .searchedBy(dossier -> List.of(dossier.subject()));
 
-    /** The values that identify, or else the first one. */
+    /** Returns the identifying values, falling back to the first value. */
     static String subjectOf(List<Field> fields, Map<String, String> values) {
         String identifying = fields.stream()
                 .filter(Field::identifies)

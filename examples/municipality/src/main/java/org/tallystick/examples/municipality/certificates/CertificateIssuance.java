@@ -34,7 +34,7 @@ final class CertificateIssuance {
     private final IssuerKeys keys;
     private final SerialNumbers serials;
 
-    /** A certificate that is still to be signed. */
+    /** A certificate that has not been signed yet. */
     private record Unsigned(
             Kind kind,
             Map<String, String> values,
@@ -58,7 +58,7 @@ final class CertificateIssuance {
         return request.fileAll(edits).stream().map(catalogue::viewOf).toList();
     }
 
-    /** The dossier of a certificate that a resident has asked for; the caller files it. */
+    /** Builds the dossier for a certificate requested by a resident. The caller must file it. */
     CertificateDossier issueFor(
             TownCatalogue catalogue, CertificateRequest certificateRequest, Certified certified, Clerk clerk) {
         return sign(

@@ -27,25 +27,25 @@ public final class CertificateOperations {
     /** Maximum number of pending requests. */
     public static final int MAX_WAITING = 200;
 
-    /** The longest validity, five years. A dossier is kept for longer, so that its certificate can always be revoked. */
+    /** The maximum validity, five years. Dossiers are retained for longer, so a certificate can always be revoked. */
     public static final int MAX_DAYS = 1_827;
 
     private CertificateOperations() {}
 
     /**
-     * A version of one of the town's kinds.
+     * A version of one of the town's certificate kinds.
      *
-     * @param number on the ledger
-     * @param isLatest whether new certificates have this version
-     * @param days the longest validity
+     * @param number the on-chain number
+     * @param isLatest whether new certificates use this version
+     * @param days the maximum validity
      */
     public record CertificateKind(
             int number, int version, boolean isLatest, String name, Wording title, List<Field> fields, int days) {}
 
-    /** All versions of the town's kinds, for any caller. */
+    /** Lists all versions of the town's certificate kinds. Open to any caller. */
     public record ListCertificateKinds() implements Read<List<CertificateKind>> {}
 
-    /** Defines a kind, or the next version of the one with this name. */
+    /** Defines a certificate kind, or a new version if the name exists. */
     public record DefineCertificateKind(
             @MaxBytes(32) String name,
             Wording title,
@@ -54,9 +54,9 @@ public final class CertificateOperations {
             implements Write<Draft> {}
 
     /**
-     * A resident asks for a certificate. Name and birth date are only a claim, by which the officer finds the person.
+     * A resident's certificate request. The name and birth date are unverified; the officer uses them to look up the person.
      *
-     * @param holderKey the phone's compressed point of P-256; empty for paper
+     * @param holderKey the phone's compressed P-256 public key; empty for a paper certificate
      */
     public record AskForCertificate(
             @MaxBytes(32) String kind,
@@ -70,9 +70,9 @@ public final class CertificateOperations {
 
     /** The status of a request. */
     public enum RequestOutcome {
-        /** No officer has answered it yet. */
+        /** Not yet handled by an officer. */
         WAITING,
-        /** The certificate is on paper, and goes by post. */
+        /** The certificate is printed and sent by post. */
         PRINTED,
         /** The certificate is in the response. */
         DELIVERED,
@@ -86,7 +86,7 @@ public final class CertificateOperations {
     /** Fetches the result of a request. Only the requesting key may call it, any number of times. */
     public record CollectCertificate(Hash request) implements Read<Collected> {}
 
-    /** The same key exchanges a certificate that is {@link CertificateStanding#VOUCHED} for one that wallets accept too. */
+    /** Exchanges a {@link CertificateStanding#VOUCHED} certificate for one that wallets also accept. Requires the same key. */
     public record RenewCertificate(Hash id) implements Write<CertificateView> {}
 
     /** A pending request. */
@@ -100,18 +100,18 @@ public final class CertificateOperations {
             @MaxItems(MAX_WAITING) List<Hash> ids) implements Write<Void> {}
 
     /**
-     * What an officer certifies.
+     * The data an officer certifies.
      *
-     * @param kind the name of a kind
-     * @param values by the names of its fields, without the derived answers
-     * @param days of validity; the kind's longest by default
+     * @param kind the name of the certificate kind
+     * @param values keyed by field name, excluding derived values
+     * @param days the validity period; defaults to the kind's maximum
      */
     public record Certified(@MaxBytes(32) String kind, Map<String, String> values, Optional<Integer> days) {}
 
     /**
-     * Answers a request, once.
+     * Fulfils a request, at most once.
      *
-     * @param code as the resident's phone shows it; a request for paper needs none
+     * @param code the code shown on the resident's phone; not needed for a paper certificate
      */
     public record AnswerCertificateRequest(
             Hash request, @MaxBytes(20) String code, Certified certified) implements Write<CertificateView> {}
@@ -124,17 +124,17 @@ public final class CertificateOperations {
     public enum CertificateStanding {
         /** Both formats are valid. */
         VALID,
-        /** Its key was stolen, and two officers have vouched for it. Only the printed code is valid. */
+        /** The signing key was stolen, but two officers have vouched for the certificate. Only the printed code is valid. */
         VOUCHED,
-        /** Its key was stolen. */
+        /** The signing key was stolen. */
         KEY_STOLEN,
-        /** An officer has revoked it. */
+        /** Revoked by an officer. */
         REVOKED,
         /** It has expired. */
         EXPIRED
     }
 
-    /** A certificate in a list. The id is that of its dossier. */
+    /** A certificate list entry, identified by its dossier id. */
     public record CertificateLine(
             Hash id,
             String subject,
@@ -159,14 +159,14 @@ public final class CertificateOperations {
             int key,
             String paper,
             String sdJwt) {
-        /** Without the values, which must not reach a log. */
+        /** Omits the values, which must not be logged. */
         @Override
         public String toString() {
             return "certificate " + line.id().shortHex();
         }
     }
 
-    /** Up to 50 certificates by the words of their subject; the newest for an empty text. */
+    /** Finds up to 50 certificates by subject keywords. An empty query returns the newest. */
     public record FindCertificates(@MaxBytes(100) String search) implements Read<List<CertificateLine>> {}
 
     /** One certificate. */
@@ -183,11 +183,11 @@ public final class CertificateOperations {
 
     /** The status of an issuer key. */
     public enum KeyStanding {
-        /** It signs, or may. */
+        /** In use or available for signing. */
         SIGNING,
-        /** It signs no more, and its certificates are valid. */
+        /** No longer used for signing; its certificates remain valid. */
         RETIRED,
-        /** It was reported stolen. */
+        /** Reported stolen. */
         STOLEN,
         /** All its certificates have expired. */
         EXPIRED
@@ -211,10 +211,13 @@ public final class CertificateOperations {
             boolean isHeld,
             boolean hasChain) {}
 
-    /** A key on the server that is not admitted: its compressed point, and a PKCS #10 request as PEM for a certificate authority. */
+    /**
+     * A key on the server that has not been admitted: its compressed point and a PEM-encoded PKCS #10 request for a certificate
+     * authority.
+     */
     public record SpareKey(Bytes publicKey, String signingRequest) {}
 
-    /** The town's keys, the newest first. */
+    /** The town's keys, newest first. */
     public record IssuerKeyList(List<AdmittedKey> admitted, List<SpareKey> spare) {}
 
     /** Lists the issuer keys. */
@@ -226,9 +229,9 @@ public final class CertificateOperations {
     /**
      * Admits a spare key. The town signs with its newest key.
      *
-     * @param signingDays for how long it signs
-     * @param validityDays for how long after that its certificates can be valid
-     * @param chain X.509 certificates as PEM, the key's own first and without the root; or empty
+     * @param signingDays how long the key may sign
+     * @param validityDays how long its certificates may remain valid after that
+     * @param chain the PEM-encoded X.509 chain, leaf first and without the root; may be empty
      */
     public record AdmitIssuerKey(
             @MaxBytes(33) Bytes publicKey,
@@ -236,16 +239,16 @@ public final class CertificateOperations {
             int validityDays,
             @MaxBytes(10_000) String chain) implements Write<Draft> {}
 
-    /** The key signs nothing from now on. */
+    /** Retires a key so that it can no longer sign. */
     public record RetireIssuerKey(int key) implements Write<Void> {}
 
-    /** Voids all that the key has signed. Also destroys the spare keys, which the thief may have too. */
+    /** Invalidates everything the key has signed. Also destroys the spare keys, which may be compromised too. */
     public record ReportKeyStolen(int key) implements Write<Void> {}
 
     /**
-     * Vouches for a stolen key's certificates that would else be valid.
+     * Vouches for the otherwise valid certificates of a stolen key.
      *
-     * @param filedBefore only for dossiers that the ledger had by then: a moment before the break-in
+     * @param filedBefore a time before the breach; only dossiers on the ledger by then are included
      */
     public record VouchForCertificates(int key, Instant filedBefore) implements Write<Draft> {}
 }

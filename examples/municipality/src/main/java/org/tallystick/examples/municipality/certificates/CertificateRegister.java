@@ -66,7 +66,7 @@ record CertificateRegister(Kit kit) {
                 && (standing == CertificateStanding.VOUCHED || standing == CertificateStanding.KEY_STOLEN);
     }
 
-    /** Without its dossier a certificate could not be revoked any more. */
+    /** A certificate can no longer be revoked once its dossier is erased. */
     Draft erase(EraseCertificate operation, WriteRequest request) {
         Version<CertificateDossier> version = get(operation.id());
         Operation.require(hasEnded(TownCatalogue.of(kit), version), "CertificateNotEnded");

@@ -8,10 +8,11 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
 /**
- * A resident's request. It stays a draft that no order adopts, so it is erased after {@link Mandate#DRAFT_DAYS}, answered or not.
+ * A resident's request. It remains an unadopted draft, so it is erased after {@link Mandate#DRAFT_DAYS} whether or not it was
+ * handled.
  *
- * @param asker the browser's key, which alone can fetch the answer
- * @param code which that browser shows at the counter
+ * @param asker the browser's key, the only key that can fetch the response
+ * @param code the code that the browser shows at the counter
  */
 record CertificateRequest(
         String kind, String name, LocalDate born, AccountId asker, Optional<Bytes> holderKey, String code) {

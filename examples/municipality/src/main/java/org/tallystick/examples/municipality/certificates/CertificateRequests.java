@@ -78,7 +78,7 @@ record CertificateRequests(Kit kit, CertificateIssuance issuing, PendingDraftLim
         if (answered.isEmpty()) {
             return new Collected(waits ? RequestOutcome.WAITING : RequestOutcome.ENDED, Optional.empty());
         }
-        // No officer has seen who asked for paper, so that key must learn nothing of what was printed.
+        // No officer has identified the requester of a paper certificate, so that key must not learn what was printed.
         return answered.get().value().holderKey().isEmpty()
                 ? new Collected(RequestOutcome.PRINTED, Optional.empty())
                 : new Collected(RequestOutcome.DELIVERED, answered.map(TownCatalogue.of(kit)::viewOf));

@@ -21,7 +21,7 @@ public final class ChainPem {
 
     private ChainPem() {}
 
-    /** The text of one document, with a label such as {@code CERTIFICATE}. */
+    /** Encodes one PEM block with a label such as {@code CERTIFICATE}. */
     public static String write(String label, Bytes der) {
         String lines = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(der.toArray());
         return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";

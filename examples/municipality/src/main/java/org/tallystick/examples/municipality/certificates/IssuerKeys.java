@@ -28,7 +28,7 @@ final class IssuerKeys {
     private final Kit kit;
     private final KeyFolder folder;
 
-    /** An admitted key whose secret this server has. */
+    /** An admitted key whose private key is on this server. */
     record HeldKey(IssuerKey admitted, CertificateIssuer issuer) {}
 
     IssuerKeys(Organisation organisation, KeyFolder folder) {
@@ -52,7 +52,7 @@ final class IssuerKeys {
                         new HeldKey(key, new CertificateIssuer(kit.ledger().chainId(), key, secret)));
     }
 
-    /** Whether this server has a key, as an admitted or a spare one. */
+    /** Whether this server holds the key, either admitted or spare. */
     boolean has(Bytes publicKey) {
         return folder.find(publicKey)
                 .filter(key -> isAdmitted(key) || isSpare(key))
@@ -67,7 +67,10 @@ final class IssuerKeys {
         return folder.all().stream().filter(this::isSpare).toList();
     }
 
-    /** A key from before a theft is no spare. Its file can outlast the report: in a backup, on an absent volume, or by a crash. */
+    /**
+     * A key that predates a theft is not a valid spare. Its file can survive the report in a backup, on an unmounted volume or
+     * after a crash.
+     */
     private boolean isSpare(P256Key key) {
         return !isAdmitted(key) && folder.theftsBefore(key.publicKey()) >= reportedThefts();
     }

@@ -21,7 +21,7 @@ import org.tallystick.model.Hash;
 final class KeyFolder {
     private static final String FILE_SUFFIX = ".seed";
 
-    /** A file has the seed, and then the number of thefts that were reported before it was made. Without the number it is 0. */
+    /** A file contains the seed, followed by the number of thefts reported before its creation (0 if absent). */
     private static final int MAX_BYTES = Hash.SIZE + Integer.BYTES;
 
     private final Path folder;
@@ -51,7 +51,7 @@ final class KeyFolder {
         return read(fileOf(publicKey)).filter(key -> key.publicKey().equals(publicKey));
     }
 
-    /** How many thefts had been reported when a key was made. */
+    /** Returns the number of thefts reported before the key was generated. */
     int theftsBefore(Bytes publicKey) {
         return contentOf(fileOf(publicKey))
                 .filter(content -> content.length == MAX_BYTES)
@@ -59,7 +59,7 @@ final class KeyFolder {
                 .orElse(0);
     }
 
-    /** In the order of their public keys. */
+    /** Returns all keys, sorted by public key. */
     List<P256Key> all() {
         if (!Files.isDirectory(folder)) {
             return List.of();

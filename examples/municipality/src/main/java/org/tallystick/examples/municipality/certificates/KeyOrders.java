@@ -40,7 +40,7 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.K
 import org.tallystick.examples.municipality.certificates.CertificateOperations.VouchForCertificates;
 import org.tallystick.model.Hash;
 
-/** Prepares the orders that admit a key, and that vouch for what a stolen one has honestly signed. */
+/** Prepares the orders that admit a key or vouch for certificates legitimately signed by a stolen key. */
 final class KeyOrders {
     /** Maximum clock skew between the town's servers. */
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
@@ -51,7 +51,7 @@ final class KeyOrders {
     private final OrderKind admitting;
     private final OrderKind vouching;
 
-    /** @param address below which wallets find the {@link PublicLists} */
+    /** @param address the base URL where wallets fetch the {@link PublicLists} */
     KeyOrders(Kit kit, IssuerKeys keys, String address) {
         this.kit = kit;
         this.keys = keys;
@@ -116,7 +116,7 @@ final class KeyOrders {
         return notes;
     }
 
-    /** The time of filing is the ledger's, so a thief who files a dossier cannot choose it as they can a certificate's date. */
+    /** The filing time comes from the ledger, so unlike a certificate's date it cannot be forged by an attacker. */
     Draft vouch(VouchForCertificates operation, WriteRequest request) {
         TownCatalogue catalogue = TownCatalogue.of(kit);
         KeyStatus key = catalogue.key(operation.key()).orElseThrow(() -> Operation.rejection("NotFound"));

@@ -21,7 +21,7 @@ final class PublicLists {
     private final Kit kit;
     private final IssuerKeys keys;
     private final String address;
-    private long provenHeight = -1; // guarded by this, as is the next
+    private long provenHeight = -1; // guarded by this, as is the next field
     private Bytes knowledge = Bytes.EMPTY;
 
     PublicLists(Kit kit, IssuerKeys keys, String address) {
@@ -53,7 +53,7 @@ final class PublicLists {
         return knowledge;
     }
 
-    /** A list is signed by its own key, or by the present one if that is lost. A stolen key signs only if there is no other. */
+    /** A list is signed by its own key, or by the current key if that one is lost. A stolen key is used only as a last resort. */
     private Optional<Document> statusList(int key) {
         TownCatalogue catalogue = TownCatalogue.of(kit);
         return catalogue.key(key).map(list -> {

@@ -19,7 +19,7 @@ import org.tallystick.model.Hash;
 final class SerialNumbers {
     static final int BLOCK = 128;
 
-    /** Only its versions count. */
+    /** Only the dossier's version numbers matter. */
     record SerialBlock(int key) {}
 
     static final Dossiers.Kind<SerialBlock> KIND =

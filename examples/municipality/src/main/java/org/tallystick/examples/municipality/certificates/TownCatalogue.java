@@ -21,16 +21,16 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.C
 import org.tallystick.examples.municipality.certificates.CertificateOperations.KeyStanding;
 
 /**
- * The ledger's kinds and keys at one moment, seen by one issuer. Immutable.
+ * One issuer's immutable snapshot of the on-chain certificate kinds and keys.
  *
- * @param issuer the organisation whose kinds and keys count as its own
+ * @param issuer the organisation whose kinds and keys are selected
  */
 record TownCatalogue(String issuer, Catalogue all, Instant now) {
     static TownCatalogue of(Kit kit) {
         return new TownCatalogue(kit.organisation(), kit.query(new Everything()), kit.now());
     }
 
-    /** All versions, the oldest first. */
+    /** Returns all versions, oldest first. */
     List<Kind> kinds() {
         return all.kinds().stream()
                 .filter(kind -> kind.definition().issuer().equals(issuer))

@@ -173,7 +173,7 @@ final class AgreementDemoData {
         return works;
     }
 
-    /** Two months are billed. Of the third, one statement is disputed and two wait. */
+    /** Two months are billed. In the third, one work statement is disputed and two are pending. */
     private void borrowAdvisers() {
         TermsBuilder terms = terms(town, TermsDesk.partyOf(neighbour), "Inleen van beleidsadviseurs", 8_750)
                 .maximum(15_000_000)

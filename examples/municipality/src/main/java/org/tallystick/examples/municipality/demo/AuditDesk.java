@@ -15,7 +15,7 @@ import org.tallystick.model.AccountId;
 public final class AuditDesk {
     private AuditDesk() {}
 
-    /** All findings of the year up to today, once the auditor's node has every block. */
+    /** Waits for the auditor's node to sync, then returns all findings for the year ending today. */
     public static List<AuditFinding> findings(DemoTown town) {
         town.catchUp();
         List<AuditFinding> all = new ArrayList<>();
@@ -30,7 +30,7 @@ public final class AuditDesk {
         return all;
     }
 
-    /** The same for one rule, the latest first. */
+    /** Returns the findings for one rule, newest first. */
     public static List<AuditFinding> findings(DemoTown town, FindingRule rule) {
         town.catchUp();
         List<AuditFinding> all = new ArrayList<>();
@@ -43,7 +43,7 @@ public final class AuditDesk {
         return all;
     }
 
-    /** The rules that have found something about a shop or a right. */
+    /** Returns the rules with findings for a shop or right. */
     public static List<FindingRule> rulesAbout(DemoTown town, AccountId account) {
         return findings(town).stream()
                 .filter(finding -> finding.accounts().contains(account))

@@ -13,10 +13,10 @@ import org.tallystick.examples.municipality.demo.FakeBank.Style;
 
 /** Writes the messages of the {@link FakeBank}. The texts come from payment files, which have no characters that XML escapes. */
 record BankMessageWriter(String iban, Style style, int number, List<Posting> postings) {
-    /** From this version on a transaction has its own amount and direction. */
+    /** The first version in which a transaction has its own amount and direction. */
     private static final int WITH_AMOUNT = 3;
 
-    /** From this version on a status is a choice, and a party is wrapped. */
+    /** The first version in which a status is a choice element and a party has a wrapper element. */
     private static final int WITH_CHOICES = 7;
 
     byte[] statement(long closing) {
@@ -72,7 +72,7 @@ record BankMessageWriter(String iban, Style style, int number, List<Posting> pos
         return tag("Bal", tag("Tp/CdOrPrtry/Cd", type) + signed(cents) + tag("Dt/Dt", lastDay()));
     }
 
-    /** All entries of a posting have its reference, so a notification and a statement agree in any two layouts. */
+    /** All entries of a posting share its reference, so notifications and bank statements match regardless of layout. */
     private String entries(Posting posting) {
         if (posting.fileId().isEmpty() || style.layout() == Layout.SINGLE) {
             return joined(posting.movements(), one -> entry(posting, one.cents(), transaction(one)));
@@ -130,7 +130,7 @@ record BankMessageWriter(String iban, Style style, int number, List<Posting> pos
         return items.stream().map(writer).collect(Collectors.joining());
     }
 
-    /** Elements inside one another, such as {@code Id/IBAN}. */
+    /** Writes nested elements for a path such as {@code Id/IBAN}. */
     private static String tag(String path, Object content) {
         int slash = path.indexOf('/');
         String name = slash < 0 ? path : path.substring(0, slash);

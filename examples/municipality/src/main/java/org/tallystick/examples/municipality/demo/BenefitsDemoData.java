@@ -167,7 +167,10 @@ final class BenefitsDemoData {
                 .letter();
     }
 
-    /** Each week more families use their letter. The first and the last few never do, so that visitors can. */
+    /**
+     * More families activate their letter each week. The first family and the last few never do, leaving their letters for
+     * visitors.
+     */
     private void shop(int week) {
         List<Till> tills = IntStream.range(0, SHOPS)
                 .mapToObj(number -> new Till(
@@ -191,7 +194,7 @@ final class BenefitsDemoData {
                 .orElseThrow();
     }
 
-    /** A bill and a question for the inbox, and an order that waits for a second officer. */
+    /** Adds a bill and a question to the inbox, and an order awaiting a second officer. */
     private void leaveWork(Scheme kindpakket) {
         Phone phone = phoneOf(1);
         if (phone.client().call(new MyRequests()).claims().isEmpty()) {
@@ -210,7 +213,7 @@ final class BenefitsDemoData {
         return phone;
     }
 
-    /** The first one that no phone has. A visitor may have changed or erased any family. */
+    /** Returns the first letter not yet activated. A visitor may have changed or erased any family. */
     private Optional<PrintedCode> unusedLetter() {
         return families.stream()
                 .flatMap(family -> town.officer(0).call(new FindFamilies(family.number())).stream())
@@ -219,7 +222,7 @@ final class BenefitsDemoData {
                 .findFirst();
     }
 
-    /** A letter that a visitor has printed has a code that only that visitor knows. */
+    /** If a visitor printed the letter, only that visitor knows its code. */
     private boolean isUnused(PrintedCode code) {
         try {
             CodeStanding standing = town.client(LetterKeys.signInKey(code)).call(new LetterStanding());

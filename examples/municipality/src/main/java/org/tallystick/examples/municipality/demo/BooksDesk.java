@@ -50,7 +50,7 @@ public record BooksDesk(DemoOrganisation organisation) {
         return organisation.region().finance().of(organisation.id());
     }
 
-    /** The state of the link, without a list of entries. */
+    /** Returns the link status without any entries. */
     public DeliveryStatus deliveries() {
         return organisation.manager().call(new ShowDeliveries(Optional.of(1L)));
     }
@@ -74,14 +74,17 @@ public record BooksDesk(DemoOrganisation organisation) {
         return organisation.manager().call(new ShowBalances(Optional.empty()));
     }
 
-    /** Two budget holders propose to net all that is open with another organisation. False unless each has billed the other. */
+    /**
+     * Has two budget holders propose netting all open items with another organisation. Returns false unless both have invoiced
+     * each other.
+     */
     public boolean proposeNetting(DemoOrganisation other) {
         return unless(
                 List.of("NothingToNet", "NettingProposed"),
                 new PrepareNetting(new Party(other.id()), Optional.empty()));
     }
 
-    /** Two budget holders sign each netting that waits for them. Returns how many. */
+    /** Has two budget holders sign all pending nettings. Returns the number signed. */
     public int signNettings() {
         List<SettlementView> waiting = at(SettlementStage.TO_SIGN);
         waiting.forEach(netting -> organisation.carryOut(new SignNetting(netting.number())));
@@ -98,12 +101,12 @@ public record BooksDesk(DemoOrganisation organisation) {
         return isNetted;
     }
 
-    /** Two budget holders order the payment of all that is open. False if nothing is. */
+    /** Has two budget holders order payment of all open items. Returns false if there are none. */
     public boolean orderPayments() {
         return unless(List.of("NothingToPay"), new PreparePayments(List.of(), Optional.empty()));
     }
 
-    /** Downloads each payment file of which the bank has debited nothing. */
+    /** Downloads every payment file that has no debits yet. */
     public List<byte[]> fetchFiles() {
         Map<String, byte[]> files = new LinkedHashMap<>();
         Set<String> covered = new HashSet<>();

@@ -27,7 +27,7 @@ record CareDemoData(CareDesk desk) {
     private static final int DAYS_OF_A_WEEK = 9;
     private static final int DAYS_SO_FAR = 2;
 
-    /** A case that a killed start has left stays as it is; the office then has one that is not closed. */
+    /** A case left over from an interrupted startup is not touched, so the office will have an unclosed case. */
     void seed(Hash agreement, PrintedCode letter) {
         DemoOrganisation organisation = desk.organisation();
         LocalDate today = organisation.region().today();

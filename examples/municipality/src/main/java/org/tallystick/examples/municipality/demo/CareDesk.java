@@ -56,7 +56,7 @@ public record CareDesk(DemoOrganisation organisation) {
     private static final ContractCodec AGREEMENT = new Agreement().codec();
     private static final LocalTime MORNING = LocalTime.of(8, 0);
 
-    /** The basic 49 hours over eight days, in quarters. */
+    /** The basic 49 hours over eight days, in quarter-hours. */
     public static final List<Integer> FULL_WEEK = List.of(32, 32, 28, 24, 24, 20, 20, 16);
 
     /** A case, and the mother's phone. */
@@ -71,12 +71,12 @@ public record CareDesk(DemoOrganisation organisation) {
         return new Mother(name, address, insurer, "ZE" + (70_410_000 + number), due);
     }
 
-    /** The first person of the office. */
+    /** Returns a client for the first office staff member. */
     public ApplicationClient office() {
         return organisation.staff(CarePart.OFFICE, 0);
     }
 
-    /** A carer, counted from 0. */
+    /** Returns a client for a carer, by zero-based index. */
     public ApplicationClient carer(int index) {
         return organisation.staff(CarePart.CARER, index);
     }
@@ -91,12 +91,12 @@ public record CareDesk(DemoOrganisation organisation) {
         return staff.call(new AboutKit()).staff().orElseThrow().person();
     }
 
-    /** One carer and the midwife, who have signed in afterwards. */
+    /** Returns a team of one carer and the midwife, signing both in. */
     public CareTeam team(int carer) {
         return new CareTeam(List.of(personOf(carer(carer))), Optional.of(personOf(midwife())));
     }
 
-    /** The office opens a case, whose letter has a code. */
+    /** Has the office open a case with the given letter code. */
     public CaseView open(Mother mother, Assessment assessment, CareTeam team, PrintedCode letter) {
         return office().call(new OpenCareCase(mother, assessment, team, LetterKeys.accountOf(letter)));
     }
@@ -113,12 +113,12 @@ public record CareDesk(DemoOrganisation organisation) {
         return week;
     }
 
-    /** A member of staff takes some steps in one write. */
+    /** Applies the steps in a single write as the given staff member. */
     public CaseView change(ApplicationClient staff, CareWeek week, List<CareStep> steps) {
         return staff.call(new ChangeCare(week.id(), steps));
     }
 
-    /** The birth, and a visit from eight o'clock on each day from then on. The lengths are in quarters of an hour. */
+    /** Returns steps for the birth and for a daily 08:00 visit from that day on. Durations are in quarter-hours. */
     public List<CareStep> visits(int carer, LocalDate born, List<Integer> quarters) {
         Optional<Hash> person = Optional.of(personOf(carer(carer)));
         List<CareStep> steps = new ArrayList<>(List.of(new AssessAgain(Feeding.BREAST.basic(), born)));
@@ -129,7 +129,7 @@ public record CareDesk(DemoOrganisation organisation) {
         return steps;
     }
 
-    /** The midwife signs extra quarters. */
+    /** Has the midwife sign for extra quarter-hours. */
     public CaseView giveExtra(CareWeek week, int quarters) {
         Hash salt = Secrets.random();
         CareKey word = new CareKey(organisation.id(), CareHashes.word(salt, week.onLedger(), quarters));
@@ -142,7 +142,7 @@ public record CareDesk(DemoOrganisation organisation) {
                 List.of(new GiveExtraHours(quarters, "De voeding komt moeizaam op gang.", salt, signed)));
     }
 
-    /** The mother gives one answer to all open visits, with one signature. */
+    /** Has the mother accept or reject all open visits with a single signature. */
     public CaseView answer(CareWeek week, boolean isAccepted) {
         MotherView view = organisation.client(week.phone()).call(new MyCare());
         return sign(week, view, MothersSignature.toAll(view, isAccepted));
@@ -161,10 +161,11 @@ public record CareDesk(DemoOrganisation organisation) {
     }
 
     /**
-     * A whole care week that is over, in six writes: the child was born on the due date, the office enters the carer's visits, the
-     * mother accepts them, and the case is closed. A carer's weeks may overlap only if they do not run here at the same time.
+     * Simulates a complete past care week in six writes: the child is born on the due date, the office enters the carer's
+     * visits, the mother accepts them, and the case is closed. A carer's weeks may overlap only if they are not simulated
+     * concurrently.
      *
-     * @param quarters of each day, together at most 196, such as {@link #FULL_WEEK}
+     * @param quarters the quarter-hours per day, at most 196 in total, such as {@link #FULL_WEEK}
      */
     public CareWeek week(Mother mother, int carer, List<Integer> quarters) {
         CareWeek week = startWeek(mother, carer);
@@ -175,9 +176,10 @@ public record CareDesk(DemoOrganisation organisation) {
     }
 
     /**
-     * The team lead prepares the statement of the closed cases under an agreement. {@link WorkDesk} approves and accepts it.
+     * Has the team lead prepare the work statement for an agreement's closed cases. Use {@link WorkDesk} to approve and accept
+     * it.
      *
-     * @return empty while too few cases are closed
+     * @return empty until enough cases are closed
      */
     public Optional<DeskStatement> prepareBill(Hash agreement) {
         ApplicationClient lead = organisation.teamLead();

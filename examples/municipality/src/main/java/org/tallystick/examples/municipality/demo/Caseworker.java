@@ -29,24 +29,24 @@ public final class Caseworker {
 
     private Caseworker() {}
 
-    /** Two officers pay up to 50 requests. */
+    /** Has two officers approve up to 50 claims for payment. */
     public static void approve(DemoTown town, String reason, Hash... claims) {
         town.carryOut(new ApproveClaims(
                 Stream.of(claims).map(id -> new ReasonedClaim(id, reason)).toList()));
     }
 
-    /** One officer declines a request. */
+    /** Has one officer decline a claim. */
     public static void decline(DemoTown town, String reason, Hash claim) {
         town.officer(0).call(new DeclineClaim(claim, reason));
     }
 
-    /** Two officers pay a bill of today for a person without a phone. */
+    /** Has two officers reimburse a bill dated today for a person without a phone. */
     public static void enterBill(DemoTown town, AccountId right, Expense expense, long cents) {
         town.carryOut(new EnterCosts(
                 right, new ClaimTerms(Secrets.random(), expense, town.today(), cents), Blob.of(newPhoto())));
     }
 
-    /** A small JPEG that differs from all others. */
+    /** Generates a small, unique JPEG. */
     public static Bytes newPhoto() {
         Hash pattern = Secrets.random();
         BufferedImage image = new BufferedImage(WIDTH, HEIGHT, BufferedImage.TYPE_INT_RGB);

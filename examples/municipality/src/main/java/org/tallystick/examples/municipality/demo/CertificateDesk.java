@@ -75,12 +75,12 @@ public final class CertificateDesk {
     /**
      * A certificate on a resident's phone.
      *
-     * @param browser the key that has asked for it
-     * @param key the one that it is bound to
+     * @param browser the client that requested it
+     * @param key the key it is bound to
      */
     public record HeldCertificate(ApplicationClient browser, Hash request, P256Key key, CertificateView certificate) {}
 
-    /** For the town's own gateway. */
+    /** Creates a desk that uses the town's gateway. */
     public CertificateDesk(DemoTown town) {
         this.town = town;
     }
@@ -96,13 +96,13 @@ public final class CertificateDesk {
         return new DefineCertificateKind(EXTRACT, title, fields, days);
     }
 
-    /** What an officer fills in for an extract, with the kind's longest validity. */
+    /** Returns the officer's input for an extract, with the kind's maximum validity. */
     public static Certified extract(String name, LocalDate born, String address) {
         return new Certified(
                 EXTRACT, Map.of("name", name, "born", born.toString(), "address", address), Optional.empty());
     }
 
-    /** Defines the extract, valid for a year, and admits a key, as far as the town lacks them. */
+    /** Defines the extract kind with one year's validity and admits a key, skipping whichever already exists. */
     public CertificateDesk open() {
         if (officer().call(new ListCertificateKinds()).stream()
                 .noneMatch(kind -> kind.name().equals(EXTRACT))) {
@@ -114,7 +114,7 @@ public final class CertificateDesk {
         return this;
     }
 
-    /** The town's keys, the newest first. */
+    /** Returns the town's keys, newest first. */
     public List<AdmittedKey> keys() {
         return officer().call(new ListIssuerKeys()).admitted();
     }
@@ -173,7 +173,10 @@ public final class CertificateDesk {
                 .toList();
     }
 
-    /** A resident asks with a new phone, comes to the counter, and fetches the certificate. It needs a name and a birth date. */
+    /**
+     * Simulates a resident who applies from a new phone, visits the counter and fetches the certificate. Requires a name and
+     * birth date.
+     */
     public HeldCertificate onPhone(Certified certified) {
         ApplicationClient browser =
                 town.client(PrivateKey.fromSeed(Secrets.random().toArray()));
@@ -189,7 +192,7 @@ public final class CertificateDesk {
         return new HeldCertificate(browser, ticket.id(), key, certificate);
     }
 
-    /** A phone exchanges a certificate that was vouched for, which revokes that. Its browser must be of the present gateway. */
+    /** Exchanges a vouched-for certificate, revoking the old one. Its browser client must point to the current gateway. */
     public HeldCertificate renew(HeldCertificate old) {
         CertificateView next =
                 old.browser().call(new RenewCertificate(old.certificate().line().id()));

@@ -29,7 +29,7 @@ public final class ConcurrentUsers {
         }
     }
 
-    /** Runs some work for each item, for at most {@link #COUNT} at a time. */
+    /** Runs the action for each item, at most {@link #COUNT} concurrently. */
     public static <T> void forEach(Collection<T> items, Consumer<T> work) {
         Queue<T> waiting = new ConcurrentLinkedQueue<>(items);
         runAll(Math.min(COUNT, items.size()), lane -> {

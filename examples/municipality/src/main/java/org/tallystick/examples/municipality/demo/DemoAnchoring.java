@@ -22,10 +22,10 @@ public final class DemoAnchoring {
     /** The name of the authority, and of its witness. */
     public static final String AUTHORITY = "Made-up time-stamp authority";
 
-    /** In the town's directory: the authority's root certificate. */
+    /** The authority's root certificate file, in the town's directory. */
     static final String ROOT_FILE = "authority.pem";
 
-    /** Stamps are renewed when this percentage of a certificate's life is left. Its successor exists from 50 on. */
+    /** Time-stamps are renewed when this percentage of a certificate's lifetime remains. Its successor is available from 50%. */
     private static final int RENEWAL_PERCENT = 45;
 
     private final DemoTown town;
@@ -45,7 +45,7 @@ public final class DemoAnchoring {
         return Sha256.hash(town.key(use).sign(new byte[0]));
     }
 
-    /** The authority, whose root certificate is the same at each start of this town. */
+    /** Returns the authority, whose root certificate is stable across restarts of this town. */
     public FakeTimeStampAuthority authority() {
         return authority;
     }
@@ -57,13 +57,13 @@ public final class DemoAnchoring {
         }
     }
 
-    /** Writes the authority's root certificate, and lets the notary's page trust it. */
+    /** Writes the authority's root certificate and configures the notary page to trust it. */
     void install() throws IOException {
         Path root = Files.writeString(town.directory().resolve(ROOT_FILE), authority.rootPem());
         town.set(DemoTown.TOWN, Map.of("application." + NotaryPart.AUTHORITIES.key(), root.toString()));
     }
 
-    /** For one start of the town's node. */
+    /** Creates the service for one run of the town's node. */
     AnchorService newService() {
         return AnchorService.builder(
                         town.key("anchorer"), town.home(DemoTown.TOWN).resolve("anchors"))
@@ -75,7 +75,7 @@ public final class DemoAnchoring {
                 .build();
     }
 
-    /** Has the governors admit the service's account and grant its role, unless they have. */
+    /** Has the governors admit the service account and grant its role, if not already done. */
     void grantMandate() {
         if (town.query(new AccessContract.HoldersOf(Anchors.ANCHORER, Optional.empty()))
                 .isEmpty()) {

@@ -70,7 +70,7 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
         return new DemoBootstrap(topology, cluster.found());
     }
 
-    /** Writes an organisation's keys, genesis and settings. Its gateway keeps its port, if that is free. */
+    /** Writes an organisation's keys, genesis and settings. The gateway reuses its previous port if available. */
     void install(String name, Path home) {
         try {
             writeFiles(topology.member(name), home);
@@ -185,7 +185,7 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
                 DemoTown.IBAN);
     }
 
-    /** Lets the pages of each party link to those of all parties. Their ports must have been chosen. */
+    /** Configures each party's web UI with links to all parties. Their ports must already be assigned. */
     void linkPages(Function<String, Path> homes) {
         List<DemoMember> parties = topology.parties();
         try {
@@ -220,7 +220,7 @@ record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
         }
     }
 
-    /** Has the governors admit the organisations that do not validate, unless they have. */
+    /** Has the governors admit the non-validator organisations, if not already done. */
     void admitMembers(Ledger ledger) {
         List<Call<?>> calls = new ArrayList<>();
         for (int index = DemoTopology.VALIDATORS; index < cluster.size(); index++) {

@@ -41,7 +41,7 @@ final class DemoGovernors {
         }
     }
 
-    /** One further consent for each poll that waits. */
+    /** Gives one more consent for each pending poll. */
     private void giveNextConsents() {
         for (Head head : town.ledger().query(new Unfinished("")).join()) {
             if (head.phase() == Phase.PROPOSED) {

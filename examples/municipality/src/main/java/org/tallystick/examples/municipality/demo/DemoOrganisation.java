@@ -22,7 +22,7 @@ import org.tallystick.examples.municipality.demo.DemoTopology.DemoMember;
 
 /** One organisation of a {@link DemoTown}, with staff clients for its node. Thread-safe; methods block. */
 public final class DemoOrganisation {
-    /** Staff sign in again when less than this is left. */
+    /** Staff sign in again when their session has less than this time left. */
     private static final Duration SIGN_IN_MARGIN = Duration.ofHours(1);
 
     private final DemoTown region;
@@ -52,37 +52,37 @@ public final class DemoOrganisation {
         this.member = member;
     }
 
-    /** All organisations, with their clock and their keys. */
+    /** Returns the region: all organisations, their clock and their keys. */
     public DemoTown region() {
         return region;
     }
 
-    /** Its name on the ledger. */
+    /** Returns the organisation's name on the ledger. */
     public String id() {
         return member.id();
     }
 
-    /** Its name for people, its subjects and its staff. */
+    /** Returns the organisation's display name, subjects and staff. */
     public DemoMember member() {
         return member;
     }
 
-    /** Its gateway, without a path. The pages are under {@code /app/}. */
+    /** Returns the gateway's base URI. The web UI is under {@code /app/}. */
     public URI uri() {
         return region.uri(id());
     }
 
-    /** A visitor of its application, such as an outside supplier. */
+    /** Returns an application client for a visitor, such as an external supplier. */
     public ApplicationClient client(Signer key) {
         return region.clientAt(id(), key);
     }
 
-    /** A member of its staff, signed in for at least an hour. */
+    /** Returns a client for a staff member, with a session valid for at least an hour. */
     public ApplicationClient staff(String name) {
         return sessions.computeIfAbsent(name, StaffSession::new).signedIn();
     }
 
-    /** The same for one of those with a role, counted from 0. */
+    /** Returns a signed-in client for a staff member, by role and zero-based index. */
     public ApplicationClient staff(String role, int index) {
         return staff(member.namesOf(role).get(index));
     }
@@ -102,7 +102,7 @@ public final class DemoOrganisation {
         return staff(Organisation.TEAM_LEAD, 0);
     }
 
-    /** Returns when its node has every block that the node of another organisation has now. */
+    /** Waits until this organisation's node reaches the other node's current height. */
     public void catchUpWith(DemoOrganisation other) {
         long height = region.heightAt(other.id());
         DemoWait.await("block " + height + " at " + id(), () -> region.heightAt(id()) >= height);

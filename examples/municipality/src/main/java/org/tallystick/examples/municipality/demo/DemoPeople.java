@@ -28,7 +28,7 @@ public final class DemoPeople {
     public static final Offer STADJERSPAS =
             atTills("Stadjerspas", Form.USES, Quantity.uses(12), Trade.SPORT, Trade.CULTURE);
 
-    /** School costs against a bill: €50, and €125 from the age of twelve; half of that at an income of 120%. */
+    /** School costs reimbursed by bill: €50, or €125 from age twelve; halved at an income of 120%. */
     public static final Offer SCHOOL_COSTS = new Offer(
             "Schoolkosten", Form.BILLS, Quantity.cents(5_000), Quantity.cents(12_500), 4, 17, 110, 120, List.of());
 
@@ -56,7 +56,7 @@ public final class DemoPeople {
         }
     }
 
-    /** A family as the office's list has it. The income is in percent of the social assistance norm. */
+    /** A family as it appears in the office's list. Income is a percentage of the social assistance norm. */
     public record DemoFamily(
             String number, String name, String street, int house, String iban, int income, List<DemoChild> children) {
         private Stream<String> lines() {
@@ -102,7 +102,7 @@ public final class DemoPeople {
                 /* guardsRepeats= */ false);
     }
 
-    /** One of 9,000 families, with two, three or one children in turn. These have no birthday in the next month. */
+    /** Generates one of 9,000 families, cycling through two, three and one children. No child has a birthday in the next month. */
     public static DemoFamily family(int number, LocalDate today) {
         SplittableRandom random = new SplittableRandom(number);
         String last = LAST.get(number % LAST.size());
@@ -130,7 +130,7 @@ public final class DemoPeople {
                 .orElseThrow();
     }
 
-    /** A shop. Those numbered 1 and 3 in each six take the Stadjerspas, and the others the Kindpakket. */
+    /** Generates a shop. Numbers 1 and 3 modulo six accept the Stadjerspas; the others accept the Kindpakket. */
     public static ShopDetails shop(int number) {
         String branch = number < SHOPS.size() ? "" : " " + (1 + number / SHOPS.size());
         String name = SHOPS.get(number % SHOPS.size()) + branch;
@@ -143,7 +143,7 @@ public final class DemoPeople {
                 TRADES.get(number % SHOPS.size()));
     }
 
-    /** As a spreadsheet saves it, with some lines twice and one without a person. */
+    /** Builds the list as a spreadsheet would export it, with some duplicate rows and one row without a person. */
     public static byte[] list(List<DemoFamily> families) {
         String lines = Stream.concat(families.stream(), families.stream().limit(3))
                 .flatMap(DemoFamily::lines)

@@ -22,7 +22,7 @@ public record DemoTopology(List<DemoMember> members) {
     /** The care insurer. */
     public static final String INSURER = "insurer";
 
-    /** How many of the first members validate. */
+    /** The number of validators, which are the first members. */
     static final int VALIDATORS = 4;
 
     private static final DemoMember TOWN = DemoMember.plain(DemoTown.TOWN, "Kerfstede", DemoTown.NEIGHBOUR);
@@ -120,7 +120,7 @@ public record DemoTopology(List<DemoMember> members) {
                     Stream.concat(staff.stream(), added).toList());
         }
 
-        /** The names of its staff with a role. */
+        /** Returns the names of the staff with the given role. */
         public List<String> namesOf(String role) {
             return staff.stream()
                     .filter(person -> person.role().equals(role))
@@ -144,12 +144,12 @@ public record DemoTopology(List<DemoMember> members) {
         return new DemoTopology(Stream.concat(members.stream(), Stream.of(more)).toList());
     }
 
-    /** The names on the ledger, in the order of the nodes. */
+    /** Returns the members' ledger names, in node order. */
     public List<String> ids() {
         return members.stream().map(DemoMember::id).toList();
     }
 
-    /** The member with a name on the ledger. */
+    /** Looks up a member by ledger name. */
     public DemoMember member(String id) {
         return members.get(ids().indexOf(id));
     }
@@ -174,7 +174,7 @@ public record DemoTopology(List<DemoMember> members) {
                 .toList();
     }
 
-    /** In the order in which they vote, so that the other three decide without the town. */
+    /** Returns the governors in voting order, with the town last so that the other three can decide without it. */
     List<String> governors() {
         return List.of(DemoTown.FOUNDATION, DemoTown.NEIGHBOUR, ids().get(VALIDATORS - 1), DemoTown.TOWN);
     }

@@ -52,25 +52,25 @@ public final class DemoTown implements AutoCloseable {
     /** The second custodian of all dossiers. */
     public static final String NEIGHBOUR = "neighbour";
 
-    /** It validates and governs; in a region it gives maternity care. Its node always runs in this JVM. */
+    /** A validator and governor that also provides maternity care in a region. Its node always runs in this JVM. */
     public static final String FOUNDATION = "foundation";
 
-    /** It runs the application to audit the town. */
+    /** The organisation that runs the application to audit the town. */
     public static final String AUDITOR = "auditor";
 
     /** The names of the town's officers. */
     public static final List<String> OFFICERS = List.of("Olga Visser", "Omar Haddad", "Otto de Wit");
 
-    /** The name of the one person at the auditor's. */
+    /** The name of the auditor's only staff member. */
     public static final String AUDITOR_NAME = "Anna Kuiper";
 
     /** The account from which the town pays. */
     public static final String IBAN = "NL69TEST0000000001";
 
-    /** The directory, in the town's, where libraries unpack their native code. A killed process leaves that behind. */
+    /** The subdirectory where libraries extract their native code, which a killed process leaves behind. */
     public static final String NATIVE = "native";
 
-    /** A Wednesday morning, far from the end of a day, a month and a year, and from a change of the clocks. */
+    /** A Wednesday morning, well clear of day, month and year boundaries and of daylight saving changes. */
     private static final Instant START_TIME = Instant.parse("2026-05-13T07:00:00Z");
 
     private final Path directory;
@@ -187,7 +187,7 @@ public final class DemoTown implements AutoCloseable {
         cluster.awaitRunning(topology.ids().indexOf(FOUNDATION));
         progress.accept("Checking the governors' mandates");
         bootstrap.admitMembers(ledger());
-        for (String name : topology.withApplication().stream().sorted().toList()) { // the auditor's comes first
+        for (String name : topology.withApplication().stream().sorted().toList()) { // the auditor's node comes first
             bootstrap.grantMandate(ledger(), name, settings.get(name));
         }
         finishTakeover();
@@ -218,7 +218,7 @@ public final class DemoTown implements AutoCloseable {
         return made;
     }
 
-    /** Changes settings of an organisation's node, from its next start on. */
+    /** Changes the settings of an organisation's node, effective from its next start. */
     public void set(String organisation, Map<String, String> values) throws IOException {
         DemoTownNode.set(home(organisation), values);
     }
@@ -240,7 +240,7 @@ public final class DemoTown implements AutoCloseable {
         });
     }
 
-    /** The organisations whose nodes have been started, and not stopped. */
+    /** Returns the organisations whose nodes are running. */
     public List<String> running() {
         return topology.ids().stream().filter(settings::containsKey).toList();
     }
@@ -250,7 +250,7 @@ public final class DemoTown implements AutoCloseable {
         return cluster.node(topology.ids().indexOf(organisation));
     }
 
-    /** The directory of the whole town. */
+    /** Returns the town's root directory. */
     public Path directory() {
         return directory;
     }
@@ -363,7 +363,7 @@ public final class DemoTown implements AutoCloseable {
         return node(FOUNDATION);
     }
 
-    /** Returns when the foundation's node and all running applications have every block that one of them has now. */
+    /** Waits until the foundation's node and all running applications reach the highest current height among them. */
     public void catchUp() {
         List<LongSupplier> heights =
                 new ArrayList<>(List.of(() -> ledger().head().height()));
@@ -395,7 +395,7 @@ public final class DemoTown implements AutoCloseable {
         cluster.releaseThrough(ledger(), contract);
     }
 
-    /** The clock of all nodes. */
+    /** Returns the clock shared by all nodes. */
     public Clock clock() {
         return clock.withZone(ZoneOffset.UTC);
     }
@@ -405,7 +405,7 @@ public final class DemoTown implements AutoCloseable {
         clock.advance(by);
     }
 
-    /** The time of all nodes. */
+    /** Returns the current time on the shared clock. */
     public Instant now() {
         return clock.instant();
     }
@@ -415,7 +415,7 @@ public final class DemoTown implements AutoCloseable {
         return Town.day(now());
     }
 
-    /** A key for any use: the same at each start of this town. */
+    /** Derives a key for the given purpose, stable across restarts of this town. */
     public PrivateKey key(String use) {
         return cluster.accountKey(use);
     }
@@ -425,12 +425,12 @@ public final class DemoTown implements AutoCloseable {
         return bootstrap.governorKey(organisation);
     }
 
-    /** One of the town's keys {@code service}, {@code sign-in} and {@code pin}, as a thief of that key would have it. */
+    /** Returns the town's {@code service}, {@code sign-in} or {@code pin} key, to simulate its theft. */
     public Signer signer(String name) {
         return settings.get(TOWN).applicationValues().orElseThrow().signer(name);
     }
 
-    /** The town's gateway, without a path. The pages are under {@code /app/}. */
+    /** Returns the base URI of the town's gateway. The web UI is under {@code /app/}. */
     public URI uri() {
         return gateways.get(TOWN);
     }
@@ -445,22 +445,22 @@ public final class DemoTown implements AutoCloseable {
         return gateways.get(AUDITOR);
     }
 
-    /** A visitor of the town's application. */
+    /** Returns a client for the town's application. */
     public ApplicationClient client(Signer key) {
         return clientAt(TOWN, key);
     }
 
-    /** A visitor of an organisation's application. */
+    /** Returns a client for an organisation's application. */
     public ApplicationClient clientAt(String organisation, Signer key) {
         return new ApplicationClient(gateways.get(organisation), ledger().chainId(), key, clock());
     }
 
-    /** One of the {@link #OFFICERS}, signed in for at least an hour. */
+    /** Returns a client for one of the {@link #OFFICERS}, with a session valid for at least an hour. */
     public ApplicationClient officer(int index) {
         return organisation(TOWN).staff(OFFICERS.get(index));
     }
 
-    /** The auditor at the auditor's node, signed in for at least an hour. */
+    /** Returns a client for the auditor on the auditor's node, with a session valid for at least an hour. */
     public ApplicationClient auditor() {
         return organisation(AUDITOR).staff(AUDITOR_NAME);
     }

@@ -37,7 +37,7 @@ final class DemoTownNode {
      * index, and the node's directory.
      */
     public static void main(String[] arguments) throws IOException {
-        System.setOut(System.err); // only that goes to the log
+        System.setOut(System.err); // only stderr goes to the log
         Clock clock = new SharedClock(Path.of(arguments[0])).withZone(ZoneOffset.UTC);
         try (NodeSettings settings = settingsIn(Path.of(arguments[2]));
                 Ledger running = builder(settings, clock, List.of()).open()) {
@@ -56,7 +56,7 @@ final class DemoTownNode {
                 .exitsOnEndOfInput();
     }
 
-    /** The node with all its services; it gets typed clients for some further contracts. */
+    /** Configures the node with all its services, plus typed clients for the additional contracts. */
     static LedgerBuilder builder(NodeSettings settings, Clock clock, List<Contract<?>> contracts) {
         Optional<SqlProjection> projection = settings.flag(Setting.PROJECTION)
                 ? Optional.of(SqlProjection.embedded(settings.path(Setting.DIRECTORY)))

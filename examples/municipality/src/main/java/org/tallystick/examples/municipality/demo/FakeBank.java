@@ -28,14 +28,14 @@ import org.xml.sax.SAXException;
  * bank. Each message id is accepted once. Not thread-safe.
  */
 public final class FakeBank {
-    /** What the town's account holds unless another amount is given: ten million euros. */
+    /** The default opening balance of the town's account: ten million euros. */
     public static final long OPENING_CENTS = 1_000_000_000;
 
     /** How a file's transfers appear in a bank statement. */
     public enum Layout {
         /** One entry per transfer. */
         SINGLE,
-        /** One entry, with each as a transaction. */
+        /** One entry, with a transaction per transfer. */
         BATCH_WITH_DETAILS,
         /** One entry, with the file's id and a count. */
         BATCH_ONLY
@@ -46,16 +46,16 @@ public final class FakeBank {
         /** The latest version, with all details. */
         public static final Style USUAL = new Style(8, Layout.BATCH_WITH_DETAILS);
 
-        /** Each of 21 numbers in a row gives another style. */
+        /** Maps any 21 consecutive numbers to distinct styles. */
         public static Style numbered(long number) {
             return new Style(2 + Math.floorMod(number, 7), Layout.values()[Math.floorMod(number, 3)]);
         }
     }
 
-    /** A transaction on the town's account; negative if it leaves. */
+    /** A transaction on the town's account; negative for a debit. */
     record Movement(String reference, String name, String iban, long cents, String text, boolean isReturn) {}
 
-    /** Transactions that were booked together. The id of the file is empty unless they are its transfers. */
+    /** Transactions booked together. The file id is empty unless they come from a payment file. */
     record Posting(String bankReference, LocalDate day, String fileId, List<Movement> movements) {
         long cents() {
             return movements.stream().mapToLong(Movement::cents).sum();
@@ -70,30 +70,30 @@ public final class FakeBank {
     private final List<Posting> unreported = new ArrayList<>();
     private int serial;
 
-    /** A bank at which only the town has money. */
+    /** Creates a bank in which only the town's account is funded. */
     public FakeBank(String townIban, long openingCents) {
         this.townIban = townIban;
         balances.put(townIban, openingCents);
     }
 
-    /** The statement of a new bank that has carried out one payment file. */
+    /** Executes one payment file at a fresh bank and returns the bank statement. */
     public static byte[] statementFor(byte[] paymentFile) {
         FakeBank bank = new FakeBank(text(parse(paymentFile), "DbtrAcct", "IBAN"), OPENING_CENTS);
         bank.submit(paymentFile);
         return bank.statement(Style.USUAL);
     }
 
-    /** The cents in an account; 0 at first. */
+    /** Returns an account's balance in cents; initially 0. */
     public long balanceOf(String iban) {
         return balances.getOrDefault(iban, 0L);
     }
 
-    /** From now on a transfer to an account is debited, and comes back (AC04). */
+    /** Closes an account: subsequent transfers to it are debited and then returned (AC04). */
     public void close(String iban) {
         closed.add(iban);
     }
 
-    /** From now on a transfer to an account is rejected, and never booked (AC01). */
+    /** Rejects subsequent transfers to an account without booking them (AC01). */
     public void reject(String iban) {
         rejectedIbans.add(iban);
     }
@@ -105,7 +105,7 @@ public final class FakeBank {
     }
 
     /**
-     * Carries out a payment file of version .03 or .09.
+     * Executes a payment file of version .03 or .09.
      *
      * @return a status report (pain.002) if the file is a duplicate, or some of its transfers are rejected
      * @throws IllegalArgumentException if it is not well-formed, is for another account, or its count or sum is wrong
@@ -152,12 +152,12 @@ public final class FakeBank {
         return statement;
     }
 
-    /** A notification (camt.054) of what the next statement will have. */
+    /** Returns a notification (camt.054) of the entries due on the next bank statement. */
     public byte[] notification(Style style) {
         return new BankMessageWriter(townIban, style, ++serial, unreported).notification();
     }
 
-    /** An archive of some files. */
+    /** Builds a ZIP archive from the given files. */
     public static byte[] zip(byte[]... members) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream archive = new ZipOutputStream(bytes)) {

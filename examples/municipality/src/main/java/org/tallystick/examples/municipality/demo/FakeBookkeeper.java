@@ -32,12 +32,12 @@ public final class FakeBookkeeper {
     }
 
     /**
-     * An entry that it has booked.
+     * A booked entry.
      *
-     * @param files by name
+     * @param files keyed by file name
      */
     public record Booking(JsonNode entry, Map<String, byte[]> files) {
-        /** A text of the entry, such as its {@code kind} or {@code reference}. */
+        /** Returns a string field of the entry, such as {@code kind} or {@code reference}. */
         public String text(String member) {
             return entry.path(member).asString();
         }
@@ -112,10 +112,10 @@ public final class FakeBookkeeper {
     }
 
     /**
-     * Books a payment from its own bank statement, and reports it. Returns the report's id.
+     * Books and reports a payment from its own bank statement. Returns the report id.
      *
-     * @param reference of an invoice, a credit note or a settlement
-     * @param cents negative if the money went out
+     * @param reference identifies an invoice, credit note or settlement
+     * @param cents negative for an outgoing payment
      */
     public synchronized String notePayment(String reference, long cents, LocalDate day) {
         String kind = bookings.values().stream()
@@ -131,7 +131,7 @@ public final class FakeBookkeeper {
         return report(Map.of("kind", "paid", "reference", reference, "cents", cents, "date", day.toString()));
     }
 
-    /** Sends any report, and books nothing. Returns its id, which is random unless it has one. */
+    /** Sends an arbitrary report without booking anything. Returns its id, which is random if not supplied. */
     public synchronized String report(Map<String, Object> members) {
         Map<String, Object> report = new HashMap<>(members);
         String id =
@@ -170,17 +170,17 @@ public final class FakeBookkeeper {
         return List.copyOf(bookings.values());
     }
 
-    /** How often the body of an entry arrived that it had booked before. */
+    /** Returns how many times the body of an already booked entry was redelivered. */
     public synchronized int receivedTwice() {
         return receivedTwice;
     }
 
-    /** Debit less credit for a purpose such as {@code REVENUE}, in one year. */
+    /** Returns one year's debits minus credits for a purpose such as {@code REVENUE}. */
     public synchronized long balanceOf(String purpose, int year) {
         return balances.getOrDefault(new LedgerAccount(purpose, year), 0L);
     }
 
-    /** The same over all years. */
+    /** Returns debits minus credits for a purpose across all years. */
     public synchronized long balanceOf(String purpose) {
         return balances.entrySet().stream()
                 .filter(balance -> balance.getKey().purpose().equals(purpose))

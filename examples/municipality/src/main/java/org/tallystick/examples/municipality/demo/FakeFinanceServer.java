@@ -38,7 +38,7 @@ public final class FakeFinanceServer implements AutoCloseable {
     private final HttpServer server;
     private final ScheduledExecutorService threads;
 
-    /** Starts the server on a port; 0 takes a free one. */
+    /** Starts the server on the given port; 0 picks a free port. */
     public FakeFinanceServer(int port) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), 0);
         threads = Executors.newScheduledThreadPool(THREADS, task -> {
@@ -48,7 +48,7 @@ public final class FakeFinanceServer implements AutoCloseable {
         });
         server.setExecutor(threads);
         server.createContext("/", handler());
-        threads.execute(server::start); // its thread is then a daemon too
+        threads.execute(server::start); // so its thread inherits daemon status
     }
 
     /** The books of an organisation. */
@@ -61,13 +61,13 @@ public final class FakeFinanceServer implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/" + organisation + "/");
     }
 
-    /** Makes a folder for {@code application.books.folder}, and serves an organisation through it from now on. */
+    /** Creates a folder for {@code application.books.folder} and starts polling it for the organisation. */
     public void watch(String organisation, Path folder) throws IOException {
         FakeFolderPoller clerk = FakeFolderPoller.in(folder, of(organisation));
         threads.scheduleWithFixedDelay(clerk::poll, 0, FOLDER_POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Writes the setting of each node with agreements. The foundation has a folder, and the others have an address. */
+    /** Configures every node with agreements. The foundation uses a folder; the others use a URL. */
     void connect(DemoTown region) {
         try {
             for (String name : region.topology().ids()) {
@@ -94,7 +94,7 @@ public final class FakeFinanceServer implements AutoCloseable {
         bookkeepers.values().forEach(books -> books.setFailureMode(mode));
     }
 
-    /** How many entries arrived a second time, in all books. */
+    /** Returns the number of duplicate deliveries across all organisations. */
     public int receivedTwice() {
         return bookkeepers.values().stream()
                 .mapToInt(FakeBookkeeper::receivedTwice)
@@ -152,7 +152,7 @@ public final class FakeFinanceServer implements AutoCloseable {
         return new Booking(posted.path("entry"), files);
     }
 
-    /** On a connection that stays open, this server holds a small body back for 40 ms. */
+    /** On a keep-alive connection, this server delays small bodies by 40 ms. */
     private static void send(HttpExchange exchange, int status, Object response) throws IOException {
         byte[] body = JsonMapper.shared().writeValueAsBytes(response);
         exchange.getResponseHeaders().set("Content-Type", "application/json");

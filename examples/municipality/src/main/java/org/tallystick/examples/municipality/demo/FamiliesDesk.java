@@ -30,7 +30,7 @@ import org.tallystick.model.Hash;
 public final class FamiliesDesk {
     private FamiliesDesk() {}
 
-    /** A file with the suggested sheet and columns. */
+    /** Builds an upload that uses the suggested sheet and columns. */
     public static Upload uploadOf(byte[] file, Scheme... schemes) {
         return new Upload(Blob.of(Bytes.copyOf(file)), Optional.empty(), Optional.empty(), List.of(schemes));
     }
@@ -40,7 +40,10 @@ public final class FamiliesDesk {
         return town.officer(0).call(new PreviewList(uploadOf(file, schemes)));
     }
 
-    /** Two officers import what a list adds or changes, in as many orders as it needs. Returns their ids; none if it has no news. */
+    /**
+     * Has two officers import a list's additions and changes, in as many orders as needed. Returns the order ids; empty if
+     * nothing changed.
+     */
     public static List<Hash> upload(DemoTown town, byte[] file, Scheme... schemes) {
         List<Hash> orders = new ArrayList<>();
         ListPreview preview;
@@ -54,13 +57,13 @@ public final class FamiliesDesk {
         return orders;
     }
 
-    /** The family that a search finds first, such as by its client number. */
+    /** Returns the first family that matches a query, such as a client number. */
     public static FamilyView family(DemoTown town, String search) {
         Hash id = town.officer(0).call(new FindFamilies(search)).get(0).id();
         return town.officer(0).call(new ShowFamily(id));
     }
 
-    /** A household with its salts, put together from the before and after of its versions. */
+    /** Reconstructs a household, including its salts, from its version diffs. */
     public static Household household(DemoTown town, Hash id) {
         List<VersionView> versions = town.officer(0).call(new FamilyHistory(id));
         ShownFields fields = new ShownFields();
@@ -70,7 +73,7 @@ public final class FamiliesDesk {
         return fields.household();
     }
 
-    /** One of about eight million BSNs that begin with 9, and not with 99. */
+    /** Returns one of about eight million BSNs that start with 9 but not 99. */
     public static String randomBsn() {
         return Stream.generate(() -> Long.toString(
                         900_000_000L + Math.floorMod(Secrets.random().word(0), 90_000_000L)))

@@ -29,31 +29,31 @@ public final class InvoiceDesk {
         this.organisation = organisation;
     }
 
-    /** The invoices and credit notes that the organisation has sent or got, in all years. */
+    /** Returns the invoices and credit notes the organisation has sent or received, across all years. */
     public List<ListedInvoice> all() {
         return list(Optional.empty(), Optional.empty()).years().stream()
                 .flatMap(year -> list(Optional.of(year), Optional.empty()).invoices().stream())
                 .toList();
     }
 
-    /** Those of one agreement, the newest first. */
+    /** Returns an agreement's invoices and credit notes, newest first. */
     public List<ListedInvoice> of(Hash agreement) {
         return list(Optional.empty(), Optional.of(agreement)).invoices();
     }
 
-    /** Waits until an agreement has at least a number of invoices and credit notes, and returns them, the newest first. */
+    /** Waits until an agreement has at least {@code count} invoices and credit notes, and returns them newest first. */
     public List<ListedInvoice> await(Hash agreement, int count) {
         DemoWait.await(
                 count + " invoices at " + organisation.id(), () -> of(agreement).size() >= count);
         return of(agreement);
     }
 
-    /** An invoice as its page shows it. */
+    /** Returns an invoice as shown in the web UI. */
     public InvoiceView show(InvoiceId id) {
         return reader().call(new ShowInvoice(id));
     }
 
-    /** Its UBL as Peppol BIS 3. */
+    /** Returns an invoice as Peppol BIS 3 UBL. */
     public byte[] xml(InvoiceId id) {
         return bytesOf(reader().call(new DownloadInvoice(id, Profile.PEPPOL)));
     }
@@ -63,7 +63,7 @@ public final class InvoiceDesk {
         return bytesOf(reader().call(new ProveInvoice(id, 0)));
     }
 
-    /** The cut-off of a year. */
+    /** Returns the year-end cut-off. */
     public YearCutOff yearEnd(int year) {
         return reader().call(new ShowYearEnd(Optional.of(year)));
     }

@@ -28,7 +28,7 @@ public record NotaryDesk(ApplicationClient client) {
         return provenAgain(prepared);
     }
 
-    /** The same, signed by the client's key, and optionally as the next version of an entry that this key has signed. */
+    /** Records files signed with the client's key, optionally as the next version of an entry signed with that key. */
     public NotaryProof notarizeSigned(List<NotarizedFile> files, Optional<NotaryProof> earlier) {
         NotaryProof prepared = NotaryProof.prepare(files, Optional.of(client.account()));
         Optional<Hash> follows = earlier.map(NotaryProof::root);
@@ -37,7 +37,7 @@ public record NotaryDesk(ApplicationClient client) {
         return provenAgain(prepared);
     }
 
-    /** The same files with a proof that the present validators attest. */
+    /** Returns a fresh proof for the same files, attested by the current validators. */
     public NotaryProof provenAgain(NotaryProof proof) {
         return proof.withLedgerProof(
                 client.call(new ProveRoot(proof.root(), proof.key().signer())));

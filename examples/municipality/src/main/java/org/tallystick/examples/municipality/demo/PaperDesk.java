@@ -35,14 +35,14 @@ import org.tallystick.model.Hash;
 
 /** HTTP client that simulates the card and coupon screens, and signs with printed codes like a point of sale. */
 public final class PaperDesk {
-    /** A PIN card that works, and the order that issued it. */
+    /** An active PIN card and the order that issued it. */
     public record PinCard(PrintedCode code, Hash order, String pin) {
         /** The card's key in a scheme. */
         public PrivateKey key(Scheme scheme) {
             return code.key(scheme.name());
         }
 
-        /** The same card with another PIN typed. */
+        /** Returns a copy with a different entered PIN. */
         public PinCard withPin(String typed) {
             return new PinCard(code, order, typed);
         }
@@ -52,21 +52,21 @@ public final class PaperDesk {
 
     private PaperDesk() {}
 
-    /** Two officers issue coupons of one value. Returns their codes. */
+    /** Has two officers issue coupons of equal value. Returns their codes. */
     public static List<PrintedCode> coupons(DemoTown town, AccountId right, int count, Quantity value) {
         List<PrintedCode> codes = couponCodes(count);
         town.carryOut(couponsOf(town, right, codes, value));
         return codes;
     }
 
-    /** Codes that are no coupons yet. */
+    /** Generates codes that have not been issued as coupons yet. */
     public static List<PrintedCode> couponCodes(int count) {
         return Stream.generate(() -> PrintedCode.random(PaperOperations.COUPON_KIND))
                 .limit(count)
                 .toList();
     }
 
-    /** What the preparer's browser sends for some codes. */
+    /** Builds the request that the preparer's browser sends for these codes. */
     public static IssueCoupons couponsOf(DemoTown town, AccountId right, List<PrintedCode> codes, Quantity value) {
         return new IssueCoupons(
                 codes.stream()
@@ -81,14 +81,14 @@ public final class PaperDesk {
         return card(town, code, List.of(share(town, code, right, value, daily)));
     }
 
-    /** The same for several rights of one person. */
+    /** Issues one card for several of a person's rights. */
     public static PinCard card(DemoTown town, PrintedCode code, List<CardShare> shares) {
         Hash order = town.carryOut(new IssuePinCard(shares)).draftOrder();
         return new PinCard(
                 code, order, town.officer(1).call(new PrintPinLetter(order)).pin());
     }
 
-    /** What the preparer's browser sends for one right of a card. */
+    /** Builds the data that the preparer's browser sends for one right on a card. */
     public static CardShare share(DemoTown town, PrintedCode code, AccountId right, Quantity value, Quantity daily) {
         Scheme scheme = town.query(new RightOf(right)).orElseThrow().scheme();
         return new CardShare(possession(town, code.key(scheme.name()), right, Medium.CARD), value, daily);
@@ -106,7 +106,7 @@ public final class PaperDesk {
         return Pay.of(sign(town, pass, coupon.key("")));
     }
 
-    /** A shop has a card's PIN checked. Returns the sale that it can then book. */
+    /** Verifies a card's PIN as a shop. Returns the sale, ready to book. */
     public static Pay cardSale(DemoTown town, PinCard card, Scheme scheme, Signer shop, Trade trade, Quantity amount) {
         ApplicationClient till = town.client(shop);
         Signed<Pass> pass = exactPass(town, card.key(scheme), till.account(), trade, amount);

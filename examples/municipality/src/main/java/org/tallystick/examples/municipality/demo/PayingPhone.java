@@ -35,7 +35,7 @@ public final class PayingPhone {
     private final Signer key;
     private final ApplicationClient client;
 
-    /** Keep it for the next payment, which then needs no new sign-in. */
+    /** Reuse the instance across payments to avoid signing in again. */
     public PayingPhone(DemoTown town, Signer key) {
         this.town = town;
         this.key = key;
@@ -90,7 +90,7 @@ public final class PayingPhone {
         return client.call(new VoidPass(sign(new Instruction(new Decline(), number, after(PASS_LIFETIME)))));
     }
 
-    /** Signs any statement of the contract with the phone's key. */
+    /** Signs an arbitrary contract statement with the phone's key. */
     public <S extends Statement> Signed<S> sign(S statement) {
         return Till.ENTITLEMENT.sign(town.ledger().chainId(), statement, client.account(), key);
     }

@@ -61,21 +61,21 @@ public final class Phone {
     private final ApplicationClient client;
     private final Map<AccountId, PrivateKey> keys = new ConcurrentHashMap<>();
 
-    /** A phone that has a recovery code, and has asked nothing yet. */
+    /** Creates a phone with a recovery code, without sending any request. */
     public Phone(DemoTown town, PrintedCode recoveryCode) {
         this.town = town;
         this.recoveryCode = recoveryCode;
         this.client = town.client(recoveryCode.key(""));
     }
 
-    /** Uses a letter, and links all its rights. The recovery code follows from the letter, so this can be repeated. */
+    /** Activates a letter and links all its rights. Idempotent, since the recovery code is derived from the letter. */
     public static Phone activate(DemoTown town, PrintedCode letter) {
         Hash secret =
                 Sha256.hash(town.key("phones").sign(Bytes.utf8(letter.text()).toArray()));
         return activate(town, letter, PrintedCode.of(BeneficiaryOperations.RECOVERY_KIND, secret));
     }
 
-    /** The same on a phone with a given recovery code. */
+    /** Activates a letter on a phone with the given recovery code. */
     public static Phone activate(DemoTown town, PrintedCode letter, PrintedCode recoveryCode) {
         Phone phone = new Phone(town, recoveryCode);
         town.client(LetterKeys.signInKey(letter))
@@ -84,12 +84,12 @@ public final class Phone {
         return phone;
     }
 
-    /** Signed in as the phone. */
+    /** Returns a client signed in with the phone's key. */
     public ApplicationClient client() {
         return client;
     }
 
-    /** What the page shows at activation. */
+    /** Returns the recovery code shown at activation. */
     public PrintedCode recoveryCode() {
         return recoveryCode;
     }
@@ -133,7 +133,7 @@ public final class Phone {
         return rights;
     }
 
-    /** The key that pays from a right. */
+    /** Returns the payment key for a right. */
     public PrivateKey keyOf(AccountId right) {
         if (!keys.containsKey(right)) {
             link();
@@ -169,7 +169,7 @@ public final class Phone {
                 claimOf(right, new ClaimTerms(Secrets.random(), expense, town.today(), cents), Caseworker.newPhoto()));
     }
 
-    /** A signed request, not yet sent. */
+    /** Builds a signed claim without sending it. */
     public ClaimCosts claimOf(AccountId right, ClaimTerms terms, Bytes photo) {
         Claim claim = new Claim(terms.request(right, photo), Trade.SCHOOL.product(), Quantity.cents(terms.cents()));
         return new ClaimCosts(terms, Blob.of(photo), instruct(right, claim));
@@ -180,7 +180,7 @@ public final class Phone {
         client.call(new AskQuestion(text));
     }
 
-    /** Says of a payment "this was not me". */
+    /** Reports a payment as unauthorised. */
     public void complain(PaymentId payment, String text) {
         client.call(new Complain(Topic.PAYMENT, Optional.of(payment.source()), Optional.of(payment.number()), text));
     }

@@ -52,7 +52,7 @@ final class PollDemoData {
     private static final QuestionSpec LIBRARY =
             QuestionSpec.oneOf("Wanneer moet de bibliotheek langer open zijn?", "Op vrijdagavond", "Op zondagmiddag");
 
-    /** A voter chooses each plan whose number divides the voter's own, which gives the plans different counts. */
+    /** A voter picks each plan whose divisor divides the voter's number, so the plans get different totals. */
     private static final List<Integer> DIVISORS = List.of(2, 3, 5, 4, 7);
 
     private final DemoTown town;
@@ -92,7 +92,7 @@ final class PollDemoData {
         return List.of(onSquare, plans.isEmpty() ? List.of(0) : plans);
     }
 
-    /** Opens a poll unless one is open, and returns an address for each role. */
+    /** Opens a poll if none is open, and returns a URL for each role. */
     List<RoleLink> seed() throws IOException {
         Optional<OpenPoll> kept = letters(PRESENT_LETTERS).filter(this::isOpen);
         OpenPoll poll = kept.isPresent()
@@ -131,7 +131,7 @@ final class PollDemoData {
         }
     }
 
-    /** Opens a poll, and writes its id and its codes to a file, a line each. */
+    /** Opens a poll and writes its id and codes to a file, one per line. */
     private OpenPoll open(String file, String name, String description, Duration length, QuestionSpec... asked)
             throws IOException {
         OpenPoll poll = desk.open(desk.outline(name, description, length, Poll.DEFAULT_MIN_TURNOUT, asked), RESIDENTS);

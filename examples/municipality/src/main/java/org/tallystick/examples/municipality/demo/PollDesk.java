@@ -41,9 +41,9 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.LightClient;
 
-/** Takes polls through the town's own operations, as its officers and the trustees' governors do. Methods block. */
+/** Drives polls through the town's operations, acting as its officers and the trustees' governors. All methods block. */
 public final class PollDesk {
-    /** The one district of {@link #residents}. */
+    /** The only district used by {@link #residents}. */
     public static final String DISTRICT = "Oosterpark";
 
     private static final List<String> SURNAMES =
@@ -57,8 +57,8 @@ public final class PollDesk {
     /**
      * A question for {@link #outline}.
      *
-     * @param budget cents, if winners are wanted
-     * @param costs cents for each option; empty without a budget
+     * @param budget in cents; present if winners should be selected
+     * @param costs the cost of each option in cents; empty without a budget
      */
     public record QuestionSpec(
             String text,
@@ -78,13 +78,13 @@ public final class PollDesk {
             return new QuestionSpec(text, options, min, max, false, Optional.empty(), List.of());
         }
 
-        /** The same with winners within a budget; all in cents. */
+        /** Returns a copy that selects winners within a budget. Amounts are in cents. */
         public QuestionSpec within(long total, List<Long> each) {
             return new QuestionSpec(text, options, min, max, blank, Optional.of(total), each);
         }
     }
 
-    /** A poll whose election is fixed, with the codes of its letters in their order. */
+    /** A poll whose election is finalised, with its codes in letter order. */
     public record OpenPoll(String id, List<String> codes) {}
 
     /** The topology must enable the polls subject for the town. */
@@ -92,7 +92,7 @@ public final class PollDesk {
         this.town = town;
     }
 
-    /** A poll that is open from now on for some time. */
+    /** Builds the outline of a poll that opens now for the given duration. */
     public PollOutline outline(
             String name, String description, Duration open, int minTurnout, QuestionSpec... questionSpecs) {
         List<QuestionTerms> questions = new ArrayList<>();
@@ -115,7 +115,7 @@ public final class PollDesk {
         return new PollOutline(name, description, questions, options, now, now.plus(open), minTurnout);
     }
 
-    /** The name on the letter with a number, from 1. No two are equal within a house. */
+    /** Returns the name on a letter, by 1-based number. Names are unique within a house. */
     public static String nameOf(int number) {
         return (char) ('A' + number % 23) + ". " + SURNAMES.get(number / HOUSEHOLD % SURNAMES.size());
     }
@@ -136,7 +136,7 @@ public final class PollDesk {
         return new ResidentFile(Blob.of(Bytes.wrap(packed.toByteArray())), Optional.empty(), Optional.empty());
     }
 
-    /** {@link #propose}, {@link #consent}, {@link #await} and {@link #print}. All four nodes must run. */
+    /** {@link #propose}, {@link #consent}, {@link #await} and {@link #print}. All four nodes must be running. */
     public OpenPoll open(PollOutline outline, int voters) {
         String poll = propose(outline, voters);
         consent(poll);
@@ -152,27 +152,27 @@ public final class PollDesk {
         return poll;
     }
 
-    /** The governor of each trustee's organisation consents, as {@code tallystick trustee} lets a real one. */
+    /** Consents as the governor of each trustee organisation, as a real governor would with {@code tallystick trustee}. */
     public void consent(String poll) {
         town.query(new TermsOf(poll)).trustees().parallelStream().forEach(organisation -> consent(poll, organisation));
     }
 
-    /** The same for one organisation. */
+    /** Consents as one organisation's governor. */
     public void consent(String poll, String organisation) {
         PrivateKey governor = town.governorKey(organisation);
         Consent consent = new Consent(poll, head(poll).terms(), organisation, AccountCodec.idOf(governor.publicKey()));
         town.ledger().account(governor).call(consent).join().resultOrThrow();
     }
 
-    /** As the foundation's node has it. */
+    /** Returns the poll's head from the foundation's node. */
     public Head head(String poll) {
         return town.ledger().query(new HeadOf(poll)).join().orElseThrow();
     }
 
     /**
-     * Returns when all running applications show a poll in a phase.
+     * Waits until all running applications show the poll in the given phase.
      *
-     * @throws IllegalStateException if the poll ends otherwise
+     * @throws IllegalStateException if the poll ends in a different phase
      */
     public Head await(String poll, Phase phase) {
         DemoWait.await(
@@ -191,7 +191,7 @@ public final class PollDesk {
         return letters(poll).stream().map(PollLetter::code).toList();
     }
 
-    /** The same, with names and addresses. */
+    /** Prints all letters and returns them with names and addresses. */
     public List<PollLetter> letters(String poll) {
         List<LetterPart> parts = town.officer(0).call(new ShowPollLetters(poll)).parts();
         town.carryOut(new AskToPrintParts(poll, 1, parts.size()));
@@ -200,13 +200,13 @@ public final class PollDesk {
                 .toList();
     }
 
-    /** What the QR code of a letter holds. */
+    /** Returns the URL in a letter's QR code. */
     public String address(String poll, String code) {
         return town.uri() + "/app/vote.html#poll=" + poll + "&chain="
                 + town.ledger().chainId().toHex() + "&code=" + code;
     }
 
-    /** The gateways that relay, the town's first. */
+    /** Returns the relay gateways, starting with the town's. */
     public List<URI> relays() {
         return town.topology().ids().stream()
                 .limit(DemoTopology.VALIDATORS)
@@ -228,7 +228,10 @@ public final class PollDesk {
         }
     }
 
-    /** Moves the town's clock to the end of a poll, which also ends every poll that closes earlier. Returns it counted or void. */
+    /**
+     * Advances the town's clock to the end of a poll, which also ends all earlier polls. Returns the poll once it is tallied or
+     * void.
+     */
     public Head finish(String poll) {
         Duration left = Duration.between(town.now(), town.query(new DeadlineOf(poll, town.now())));
         if (!left.isNegative()) {

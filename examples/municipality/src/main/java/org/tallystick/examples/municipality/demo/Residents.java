@@ -25,7 +25,10 @@ public final class Residents {
 
     private Residents() {}
 
-    /** Two officers add a household, whose child of 8 gets what each scheme offers at an income of 100%, and print its letter. */
+    /**
+     * Has two officers add a household and print its letter. Its eight-year-old child receives each scheme's grant for an
+     * income of 100%.
+     */
     public static Resident household(DemoTown town, Scheme... schemes) {
         Resident resident = unprinted(town, schemes);
         if (!resident.household().rights().isEmpty()) {
@@ -34,7 +37,7 @@ public final class Residents {
         return resident;
     }
 
-    /** The same before its letter is printed. */
+    /** Adds such a household without printing its letter. */
     public static Resident unprinted(DemoTown town, Scheme... schemes) {
         String bsn = FamiliesDesk.randomBsn();
         MemberForm child =
@@ -47,14 +50,14 @@ public final class Residents {
         return resident(town, id);
     }
 
-    /** A household that exists, with the code that {@link Postroom} prints on its first parent's letter. */
+    /** Loads an existing household, with the code that {@link Postroom} prints on its first parent's letter. */
     public static Resident resident(DemoTown town, Hash id) {
         Household household = FamiliesDesk.household(town, id);
         return new Resident(
                 id, household, Postroom.codeOf(town, household.parents().get(0).letter()));
     }
 
-    /** Activates the parent's phone unless that is done, and returns its key for the child's right in a scheme. */
+    /** Activates the parent's phone if necessary, and returns its key for the child's right in a scheme. */
     public static PrivateKey activate(DemoTown town, Resident resident, Scheme scheme) {
         return Phone.activate(town, resident.letter()).keyOf(resident.right(scheme));
     }

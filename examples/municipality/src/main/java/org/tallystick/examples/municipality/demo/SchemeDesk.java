@@ -11,7 +11,7 @@ import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 
 /** HTTP client that simulates the officer's scheme screens. */
 public final class SchemeDesk {
-    /** The cents of one use in the schemes that {@link #create} makes. */
+    /** The price per use, in cents, of schemes created by {@link #create}. */
     public static final long PRICE = 450;
 
     private static final long BUDGET = 100_000_000;
@@ -25,23 +25,23 @@ public final class SchemeDesk {
         return offer(title, Form.BUDGET, Quantity.cents(30_000));
     }
 
-    /** The same with 10 visits. */
+    /** Like {@link #budget}, but for 10 visits. */
     public static Offer uses(String title) {
         return offer(title, Form.USES, Quantity.uses(10));
     }
 
-    /** The same with €300 for school costs against a bill. */
+    /** Like {@link #budget}, but reimburses €300 of school bills. */
     public static Offer bills(String title) {
         return offer(title, Form.BILLS, Quantity.cents(30_000));
     }
 
-    /** The same in any form and with any amount. */
+    /** Like {@link #budget}, but with the given form and amount. */
     public static Offer offer(String title, Form form, Quantity amount) {
         List<Trade> trades = form.atTill() ? List.of(Trade.values()) : List.of();
         return new Offer(title, form, amount, amount, 0, MAX_AGE, FULL_INCOME, FULL_INCOME, trades);
     }
 
-    /** Two officers start a scheme for a year from today: with a million euros, no shops, and no pauses between payments. */
+    /** Has two officers start a one-year scheme today, with a million euros, no shops and no minimum interval between payments. */
     public static Scheme create(DemoTown town, Offer offer) {
         LocalDate today = town.today();
         return town.carryOut(new CreateScheme(offer, today, today.plusYears(1), BUDGET, PRICE, false, false))

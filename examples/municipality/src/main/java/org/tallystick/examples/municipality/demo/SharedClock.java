@@ -20,7 +20,7 @@ public final class SharedClock implements InstantSource {
 
     private final ByteBuffer offset;
 
-    /** The clock of a directory, which must exist. */
+    /** Opens the clock in an existing directory. */
     public SharedClock(Path directory) throws IOException {
         try (RandomAccessFile file =
                 new RandomAccessFile(directory.resolve(FILE).toFile(), "rw")) {
@@ -28,12 +28,12 @@ public final class SharedClock implements InstantSource {
         }
     }
 
-    /** Whether a town has had a clock in a directory. */
+    /** Whether the directory already contains a clock file. */
     static boolean existsIn(Path directory) {
         return Files.exists(directory.resolve(FILE));
     }
 
-    /** Moves the clock on in all processes. */
+    /** Advances the clock in all processes. */
     public void advance(Duration by) {
         LONGS.getAndAdd(offset, 0, by.toMillis());
     }

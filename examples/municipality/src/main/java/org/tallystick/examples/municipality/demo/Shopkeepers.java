@@ -40,12 +40,12 @@ public final class Shopkeepers {
     private static final int HOUSES = 90_000;
     private static final int IBAN_MODULUS = 97;
 
-    /** The bank TEST and the country NL in digits, as ISO 13616 has them. */
+    /** Bank code TEST and country code NL, converted to digits per ISO 13616. */
     private static final String IBAN_AS_NUMBER = "29142829%s232100";
 
     private Shopkeepers() {}
 
-    /** Details that follow from a name, so that shops of other names share none. */
+    /** Derives details from a name, so differently named shops have none in common. */
     public static ShopDetails details(String name, Trade trade) {
         Hash seed = Sha256.hash(Bytes.utf8(name));
         String house = Long.toString(1 + Math.floorMod(seed.word(0), HOUSES));
@@ -54,7 +54,7 @@ public final class Shopkeepers {
         return new ShopDetails(name, address, number, name, iban("77" + number), trade);
     }
 
-    /** The IBAN of ten digits at a bank that does not exist. */
+    /** Returns the IBAN for a ten-digit account number at a fictitious bank. */
     public static String iban(String digits) {
         int rest = new BigInteger(IBAN_AS_NUMBER.formatted(digits))
                 .mod(BigInteger.valueOf(IBAN_MODULUS))
@@ -78,7 +78,7 @@ public final class Shopkeepers {
         return shop.account();
     }
 
-    /** Two officers admit a shop that has registered, or admit it to further schemes. */
+    /** Has two officers admit a registered shop, or add it to more schemes. */
     public static void admit(DemoTown town, AccountId shop, Scheme... schemes) {
         town.carryOut(new AdmitShop(shop, List.of(schemes), Optional.empty()));
     }
@@ -88,7 +88,7 @@ public final class Shopkeepers {
         return admitted(town, details("Winkel " + Secrets.random().shortHex(), trade), schemes);
     }
 
-    /** The same with given details. */
+    /** Registers and admits a shop with the given details. Returns its key. */
     public static PrivateKey admitted(DemoTown town, ShopDetails details, Scheme... schemes) {
         PrivateKey key = PrintedCode.random(ShopOperations.CODE_KIND).key("");
         admit(town, register(town, key, details), schemes);
@@ -100,7 +100,7 @@ public final class Shopkeepers {
         town.officer(0).call(new SuspendShop(shop));
     }
 
-    /** Two officers end a suspension. */
+    /** Has two officers lift a suspension. */
     public static void reinstate(DemoTown town, AccountId shop) {
         town.carryOut(new ReinstateShop(shop));
     }
@@ -110,7 +110,7 @@ public final class Shopkeepers {
         town.carryOut(new ChangeShop(shop, details));
     }
 
-    /** The details that a shop has now. */
+    /** Returns a shop's current details. */
     public static ShopDetails detailsOf(DemoTown town, AccountId account) {
         Business shop = town.officer(0).call(new ShowShop(account)).shop().business();
         return new ShopDetails(
@@ -122,7 +122,7 @@ public final class Shopkeepers {
                 shop.trade());
     }
 
-    /** A shop asks to take part in a scheme, or takes back its leaving. */
+    /** Has a shop apply to join a scheme, or cancel its withdrawal. */
     public static void join(DemoTown town, Signer shop, Scheme scheme) {
         send(town, shop, new Join(scheme));
     }

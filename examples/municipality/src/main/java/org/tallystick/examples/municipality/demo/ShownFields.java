@@ -17,11 +17,11 @@ import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** The fields of a household as an officer's screen gets them, by paths such as {@code members[0].name}. */
+/** A household's fields as sent to the officer's UI, keyed by paths such as {@code members[0].name}. */
 final class ShownFields {
     private final Map<String, String> fields = new HashMap<>();
 
-    /** Takes over the next version. */
+    /** Applies the next version's changes. */
     void apply(VersionChange change) {
         for (FieldChange field : change.fields()) {
             fields.compute(
@@ -64,7 +64,7 @@ final class ShownFields {
                 .map(street -> new Address(street, text(at + "number"), text(at + "postcode"), text(at + "place")));
     }
 
-    /** The beginning of the paths of each item of a list. Every item has a name. */
+    /** Returns the path prefix of each list item. Every item has a name. */
     private Stream<String> items(String list) {
         return Stream.iterate(0, index -> index + 1)
                 .map(index -> list + "[" + index + "].")

@@ -28,7 +28,7 @@ public final class SupplierDesk {
      */
     public record HostedSupplier(Party party, ApplicationClient client) {}
 
-    /** Particulars that follow from a name, so that suppliers of other names share no number. */
+    /** Derives details from a name, so differently named suppliers have no numbers in common. */
     public static Particulars particulars(String name) {
         Hash seed = Sha256.hash(Bytes.utf8(name));
         String number = Long.toString(10_000_000 + Math.floorMod(seed.word(0), CHAMBER_NUMBERS));
@@ -43,7 +43,7 @@ public final class SupplierDesk {
                 Shopkeepers.iban("66" + number));
     }
 
-    /** Two budget holders admit the registration or the change that waits for a party. */
+    /** Has two budget holders approve a party's pending registration or change. */
     public static void admit(DemoOrganisation host, Party party) {
         host.budgetHolder(0)
                 .call(new ShowSupplier(party))

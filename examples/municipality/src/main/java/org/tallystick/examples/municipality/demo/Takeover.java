@@ -17,10 +17,10 @@ import org.tallystick.model.NodeId;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
- * The files of a takeover. The neighbour keeps the town's encrypted keys and its settings; blocks and dossiers come from the other
- * nodes. Every step can be repeated after a kill.
+ * Manages the files for a takeover. The neighbour stores the town's encrypted keys and settings; blocks and dossiers are
+ * fetched from the other nodes. Every step can safely be retried after a crash.
  *
- * @param directory of the whole town
+ * @param directory the town's root directory
  */
 record Takeover(Path directory) {
     private static final List<String> DEPOSITED = List.of(
@@ -48,7 +48,7 @@ record Takeover(Path directory) {
         return directory.resolve("keys-at-neighbour");
     }
 
-    /** Gives the neighbour what a successor needs and cannot fetch. */
+    /** Deposits with the neighbour the files that a successor needs but cannot fetch. */
     void depositKeys(Path home) {
         try {
             copyFiles(home, deposit());

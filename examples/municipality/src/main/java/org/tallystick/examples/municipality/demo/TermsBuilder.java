@@ -57,7 +57,7 @@ public final class TermsBuilder {
     private Codes supplierCodes = new Codes("83510", "720");
     private String routing = "KS100200";
 
-    /** For a new agreement. */
+    /** Creates a builder for a new agreement. */
     public TermsBuilder(Party client, Party supplier, LocalDate firstDay, LocalDate lastDay) {
         this.client = client;
         this.supplier = supplier;
@@ -65,7 +65,7 @@ public final class TermsBuilder {
         this.lastDay = lastDay;
     }
 
-    /** For the version after one that is signed, filled in with all that it says. */
+    /** Creates a builder for the next version, prefilled from a signed version. */
     public static TermsBuilder after(OfferedTerms signed) {
         AgreementTerms terms = signed.terms();
         TermsBuilder next = new TermsBuilder(terms.client(), terms.supplier(), terms.firstDay(), terms.lastDay());
@@ -100,7 +100,7 @@ public final class TermsBuilder {
         exemption = wording.exemption();
     }
 
-    /** Other parties, for a transfer. */
+    /** Replaces the parties, for a transfer. */
     public TermsBuilder parties(Party nextClient, Party nextSupplier) {
         client = nextClient;
         supplier = nextSupplier;
@@ -114,14 +114,14 @@ public final class TermsBuilder {
         return this;
     }
 
-    /** The title and the description. */
+    /** Sets the title and description. */
     public TermsBuilder titleAndDescription(String nextTitle, String nextDescription) {
         title = nextTitle;
         description = nextDescription;
         return this;
     }
 
-    /** Adds a rate for an hour. */
+    /** Adds an hourly rate. */
     public TermsBuilder rate(String name, long cents) {
         return rate(new RateName(name, Wording.Unit.HOUR), Decimal.of(cents, 2));
     }
@@ -133,7 +133,7 @@ public final class TermsBuilder {
         return this;
     }
 
-    /** Another price for the rate at a position, from 0. */
+    /** Changes the price of the rate at a zero-based index. */
     public TermsBuilder price(int rate, long cents) {
         rates.set(rate, Decimal.of(cents, 2));
         return this;
@@ -146,7 +146,7 @@ public final class TermsBuilder {
         return this;
     }
 
-    /** The maximum of all work. */
+    /** Sets the maximum total value of the work. */
     public TermsBuilder maximum(long cents) {
         maximum = Amount.of(cents);
         return this;
@@ -159,20 +159,20 @@ public final class TermsBuilder {
         return this;
     }
 
-    /** The VAT. The reason is empty for {@code S} and {@code Z}, and needed for {@code E}. */
+    /** Sets the VAT. The reason is empty for {@code S} and {@code Z}, and required for {@code E}. */
     public TermsBuilder vat(VatCategory category, int percent, String reason) {
         vat = new Vat(category, Decimal.of(percent));
         exemption = reason;
         return this;
     }
 
-    /** A yearly rise after the year of the first day, such as {@code "2.5"}. */
+    /** Sets the annual percentage increase after the first calendar year, such as {@code "2.5"}. */
     public TermsBuilder indexing(String percent) {
         indexing = new Indexing(Decimal.parse(percent), firstDay.getYear());
         return this;
     }
 
-    /** The same mandates on both sides. */
+    /** Sets the same signing limits for both sides. */
     public TermsBuilder mandates(long budgetHolder, long manager) {
         clientMandates = Optional.of(new SigningLimits(Amount.of(budgetHolder), Amount.of(manager)));
         supplierMandates = clientMandates;
@@ -185,7 +185,7 @@ public final class TermsBuilder {
         return this;
     }
 
-    /** The days of notice, to pay, and from 31 December until the cut-off. */
+    /** Sets the notice period, the payment term and the cut-off after 31 December, all in days. */
     public TermsBuilder days(int notice, int payment, int cutOff) {
         noticeDays = notice;
         paymentDays = payment;
@@ -199,7 +199,7 @@ public final class TermsBuilder {
         return this;
     }
 
-    /** The accounting codes of both sides, and the client's routing number. */
+    /** Sets both sides' accounting codes and the client's routing number. */
     public TermsBuilder codes(Codes ofClient, Codes ofSupplier, String routingNumber) {
         clientCodes = ofClient;
         supplierCodes = ofSupplier;
@@ -207,7 +207,7 @@ public final class TermsBuilder {
         return this;
     }
 
-    /** With a new salt, so each call makes another offer. Keep it, to repeat a step that has failed. */
+    /** Builds an offer with a fresh salt, so each call returns a different one. Reuse the result to retry a failed step. */
     public OfferedTerms build() {
         return build(new Wording(
                 Secrets.random(),

@@ -45,7 +45,7 @@ public final class TermsDesk {
 
     private TermsDesk() {}
 
-    /** Particulars with an OIN that follow from a name, so that organisations of other names share no number. */
+    /** Derives details, including an OIN, from a name, so differently named organisations have no numbers in common. */
     public static Particulars particulars(String name) {
         String number = Long.toString(
                 10_000_000 + Math.floorMod(Sha256.hash(Bytes.utf8(name)).word(0), NUMBERS));
@@ -77,7 +77,7 @@ public final class TermsDesk {
         }
     }
 
-    /** Sets the budget of a year, unless it is that much or more. */
+    /** Sets a year's budget, unless it is already at least that amount. */
     public static void budget(DemoOrganisation organisation, int year, long cents) {
         boolean isEnough = organisation.budgetHolder(0).call(new ShowOrganisation()).budgets().stream()
                 .anyMatch(listed ->
@@ -104,12 +104,12 @@ public final class TermsDesk {
         return offer.agreement();
     }
 
-    /** Two budget holders propose. */
+    /** Has two budget holders propose the offer. */
     public static void propose(DemoOrganisation proposer, OfferedTerms offer) {
         carryOut(proposer, offer, new ProposeAgreement(offer));
     }
 
-    /** Two budget holders sign a proposal that their node has. */
+    /** Has two budget holders sign a proposal, which must have reached their node. */
     public static void sign(DemoOrganisation signer, OfferedTerms offer) {
         carryOut(
                 signer,
@@ -118,7 +118,7 @@ public final class TermsDesk {
                         offer.agreement(), offer.version(), offer.terms().hash()));
     }
 
-    /** An outside supplier signs a proposal, at the node of its host. */
+    /** Has an external supplier sign a proposal on its host's node. */
     public static void signAsSupplier(ApplicationClient supplier, OfferedTerms offer) {
         AgreementView view = supplier.call(new ShowAgreement(offer.agreement(), Optional.empty()));
         if (view.turn() == SigningTurn.OWN_PARTY) {
@@ -141,7 +141,7 @@ public final class TermsDesk {
         return party.budgetHolder(0).call(new ShowAgreement(agreement, Optional.empty()));
     }
 
-    /** Two budget holders give notice, unless a party has. */
+    /** Has two budget holders give notice, unless notice was already given. */
     public static void giveNotice(DemoOrganisation party, Hash agreement, LocalDate lastDay) {
         AgreementView view = show(party, agreement);
         if (view.order().isPresent()) {

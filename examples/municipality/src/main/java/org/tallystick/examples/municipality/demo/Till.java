@@ -34,18 +34,18 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 public final class Till {
     static final ContractCodec ENTITLEMENT = new Entitlement().codec();
 
-    /** A restart of the town's node ends all checkouts, and the customer then shows a new code. */
+    /** Restarting the town's node aborts all checkouts, after which the customer shows a new code. */
     private static final int MAX_SCANS = 3;
 
     private static final Set<String> RETRYABLE_REASONS = Set.of("NotShowing", "HolderDeclined");
 
-    /** A sale that the ledger has. */
+    /** A sale recorded on the ledger. */
     public record BookedSale(PaymentId payment, Booking booking) {}
 
     private final ApplicationClient client;
     private final Product product;
 
-    /** With the key and the trade of a shop. */
+    /** Creates a point of sale with a shop's key and trade. */
     public Till(DemoTown town, Signer key, Trade trade) {
         this.client = town.client(key);
         this.product = trade.product();
@@ -89,29 +89,29 @@ public final class Till {
         return view.pass();
     }
 
-    /** The sale of exactly a pass's amount, now. */
+    /** Builds an immediate sale for the pass's exact amount. */
     public Pay sale(Signed<Pass> pass) {
         return new Pay(pass, Optional.empty(), product, pass.statement().amount(), Optional.empty());
     }
 
-    /** A sale with a coupon or an offline code, as the outbox keeps it. */
+    /** Builds a coupon or offline-code sale, as stored in the outbox. */
     public Pay sale(Signed<Pass> pass, Quantity amount, Instant soldAt) {
         return new Pay(pass, Optional.empty(), product, amount, Optional.of(soldAt.truncatedTo(ChronoUnit.MILLIS)));
     }
 
-    /** Sends any sale as the shop's own transaction. */
+    /** Submits a sale in a transaction signed by the shop. */
     public BookedSale book(Pay sale) {
         return new BookedSale(
                 sale.id(),
                 Booking.valueOf(client.transact(ENTITLEMENT, sale).orElseThrow().toString()));
     }
 
-    /** Gives back all or part of a sale. */
+    /** Refunds all or part of a sale. */
     public void refund(PaymentId payment, Quantity amount) {
         send(new Refund(payment, amount));
     }
 
-    /** Sends any call of the contract as the shop's own transaction. */
+    /** Submits an arbitrary contract call in a transaction signed by the shop. */
     public void send(Call<Void> call) {
         client.transact(ENTITLEMENT, call);
     }

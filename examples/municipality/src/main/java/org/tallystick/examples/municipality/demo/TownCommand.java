@@ -34,7 +34,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The command line of {@code examples/municipality.sh}. */
+/** The CLI behind {@code examples/municipality.sh}. */
 @Command(
         name = "municipality.sh",
         mixinStandardHelpOptions = true,
@@ -89,7 +89,7 @@ public final class TownCommand implements Callable<Integer> {
             description = "Prints a fake bank statement for a payment file, and exits.")
     private Path paymentFile;
 
-    /** The terminal's standard error; {@link System#err} becomes the log. */
+    /** The terminal's stderr; {@link System#err} is redirected to the log. */
     private final PrintStream terminal = System.err;
 
     private enum Scenario {
@@ -101,7 +101,7 @@ public final class TownCommand implements Callable<Integer> {
 
     private TownCommand() {}
 
-    /** Exits with 1 after a failure, and with 2 for a wrong command line. */
+    /** Exits with status 1 on failure and 2 on a usage error. */
     public static void main(String[] arguments) {
         System.setProperty("http.maxConnections", "64");
         TownCommand command = new TownCommand();
@@ -175,7 +175,7 @@ public final class TownCommand implements Callable<Integer> {
         return faults.isEmpty() ? 0 : 1;
     }
 
-    /** Appends, so that no start removes what an earlier one has written. */
+    /** Appends, so the logs of earlier runs are preserved. */
     private static void logTo(Path log) throws IOException {
         OutputStream file = Files.newOutputStream(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         System.setErr(new PrintStream(file, true, StandardCharsets.UTF_8));

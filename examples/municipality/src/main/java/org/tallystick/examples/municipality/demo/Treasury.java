@@ -94,7 +94,7 @@ public record Treasury(DemoTown town) {
         return town.officer(0).call(new ListBankTasks());
     }
 
-    /** Settles payouts by hand, and closes a task if one is given. */
+    /** Settles payouts manually and closes the task, if given. */
     public void settle(Optional<Hash> task, Settlement settlement, PayoutId... payouts) {
         town.carryOut(
                 new SettleByHand(task, List.of(payouts), Optional.of(settlement), "Gezien op de site van de bank"));

@@ -58,16 +58,16 @@ public final class WorkDesk {
 
     private WorkDesk() {}
 
-    /** A statement or a credit on the ledger. Its cents are positive, without VAT. */
+    /** A work statement or credit on the ledger. The amount is positive and excludes VAT. */
     public record DeskStatement(Hash id, Hash agreement, YearMonth period, String worker, long cents) {}
 
-    /** A worker's total of a period, in hundredths of the unit of a rate with a name. */
+    /** Builds a worker's total for a period, in hundredths of the named rate's unit. */
     public static TypedLine total(String worker, String rate, long hundredths) {
         return new TypedLine(
                 0, worker, rate, "", BigDecimal.valueOf(hundredths, 2).toPlainString());
     }
 
-    /** The same for one day. */
+    /** Builds a worker's line for one day, in hundredths of the named rate's unit. */
     public static TypedLine day(String worker, String rate, LocalDate day, long hundredths) {
         return new TypedLine(
                 0, worker, rate, day.toString(), total(worker, rate, hundredths).quantity());
@@ -79,17 +79,17 @@ public final class WorkDesk {
     }
 
     /**
-     * Previews typed rows and prepares them. A worker whose statement is disputed or outdated gets a correction.
+     * Previews and prepares manually entered rows. A worker whose work statement is disputed or outdated gets a correction.
      *
-     * @return one statement for each worker, in the order of the rows
-     * @throws OperationRejectedException also with the name of the first {@link WorkFinding} that keeps a row out
+     * @return one work statement per worker, in row order
+     * @throws OperationRejectedException also if a row is excluded, with the name of the first such {@link WorkFinding}
      */
     public static List<DeskStatement> prepare(
             ApplicationClient person, Hash agreement, YearMonth period, List<TypedLine> rows) {
         return submit(person, agreement, period, person.call(new DraftTyped(agreement, period, rows)));
     }
 
-    /** The same in one request, without the preview. It falls back on that if anything is in the way. */
+    /** Prepares rows in a single request, skipping the preview. Falls back to the preview if there is a problem. */
     public static List<DeskStatement> prepare(
             ApplicationClient person, WorkBasis basis, YearMonth period, List<TypedLine> rows) {
         TypedLines read = new TypedLines(basis, period, basis.lastDay(), rows);
@@ -113,7 +113,7 @@ public final class WorkDesk {
         return prepare(person, basis.agreement(), period, rows);
     }
 
-    /** As {@link #prepare}, for a CSV file or a workbook with the suggested columns. */
+    /** Like {@link #prepare}, but for a CSV file or workbook, using the suggested columns. */
     public static List<DeskStatement> upload(ApplicationClient person, Hash agreement, YearMonth period, byte[] file) {
         HoursFile hours = new HoursFile(Blob.of(Bytes.copyOf(file)), Optional.empty(), Optional.empty());
         return submit(person, agreement, period, person.call(new DraftUploaded(agreement, period, hours)));
@@ -125,9 +125,10 @@ public final class WorkDesk {
     }
 
     /**
-     * Prepares a credit on a billed statement; it is then approved and accepted as a statement is. Each call makes another credit.
+     * Prepares a credit on a billed work statement, to be approved and accepted in the same way. Each call creates a new
+     * credit.
      *
-     * @param quantities one for each item of the statement, such as {@code 2,5}; for a milestone its percentage
+     * @param quantities one per item of the work statement, such as {@code 2,5}; a percentage for a milestone
      */
     public static List<DeskStatement> credit(
             ApplicationClient person, DeskStatement billed, String reason, String... quantities) {
@@ -135,12 +136,12 @@ public final class WorkDesk {
         return submit(person, billed.agreement(), billed.period(), draft);
     }
 
-    /** A second person of the supplier approves. The statements of an outside supplier need no approval. */
+    /** Approves as a second member of the supplier's staff. An external supplier's work statements need no approval. */
     public static void approve(ApplicationClient person, List<DeskStatement> works) {
         decide(person, works, WorkDecision.APPROVE, Optional.empty(), Optional.empty());
     }
 
-    /** A person of the client accepts. The client's node must have the block of the approval. */
+    /** Accepts on behalf of the client, whose node must already have the block containing the approval. */
     public static void accept(ApplicationClient person, List<DeskStatement> works) {
         decide(person, works, WorkDecision.ACCEPT, Optional.empty(), Optional.empty());
     }
@@ -158,17 +159,17 @@ public final class WorkDesk {
                 note);
     }
 
-    /** A person of the supplier withdraws. */
+    /** Withdraws on behalf of the supplier. */
     public static void withdraw(ApplicationClient person, List<DeskStatement> works) {
         decide(person, works, WorkDecision.WITHDRAW, Optional.empty(), Optional.empty());
     }
 
-    /** The statements and credits of a period that a person sees. */
+    /** Returns a period's work statements and credits that are visible to the user. */
     public static List<ShownWork> show(ApplicationClient person, Hash agreement, YearMonth period) {
         return person.call(new ShowWorkPeriod(agreement, period)).works();
     }
 
-    /** Returns when the node of a person shows none of some statements in a state, such as {@code APPROVED}. */
+    /** Waits until the user's node shows none of the work statements in the given state, such as {@code APPROVED}. */
     public static void awaitBeyond(ApplicationClient person, List<DeskStatement> works, WorkState state) {
         DemoWait.await("statements beyond " + state, () -> {
             List<WorkRow> rows = rowsOf(person, works);

@@ -9,17 +9,17 @@ import org.tallystick.examples.municipality.payouts.PayoutsPart;
 import org.tallystick.examples.municipality.requests.RequestsPart;
 import org.tallystick.model.Hash;
 
-/** The dossiers that other parts keep about a family, and that are erased with it. */
+/** The dossiers that other modules store about a family, which are erased along with it. */
 public final class Annexes {
     /**
-     * What one part keeps about a family.
+     * One module's dossiers about a family.
      *
-     * @param isOpen whether a request, question or complaint among them waits for the town
-     * @param isCommon whether they name other families too, so that another order may erase them first
+     * @param isOpen whether they include a request, question or complaint awaiting the town's response
+     * @param isCommon whether they also refer to other families, so another order may erase them first
      */
     public record Annex(List<Hash> dossiers, boolean isOpen, boolean isCommon) {}
 
-    /** Each takes the id of a household. */
+    /** Each function takes a household id. */
     private static final List<BiFunction<Town, Hash, Annex>> ALL = List.of(
             (town, id) -> new Annex(
                     RequestsPart.ofHousehold(town, id), RequestsPart.hasOpen(town, id), /* isCommon= */ false),

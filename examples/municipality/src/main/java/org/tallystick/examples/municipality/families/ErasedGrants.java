@@ -27,7 +27,7 @@ public record ErasedGrants(Scheme scheme, List<Hash> marks) {
     private static final Index<ErasedGrants> BY_SCHEME =
             Index.of(ErasedGrants.class, "scheme", erased -> List.of(erased.scheme()));
 
-    /** Guarded, so that the service's key alone can neither add a mark nor take one away. */
+    /** Guarded, so the service key alone cannot add or remove a mark. */
     static final Kind<ErasedGrants> KIND = Kind.of(ErasedGrants.class).guarded().with(BY_SCHEME);
 
     /** Longer than an order can be pending, so that the retention period never ends in the past. */
@@ -58,7 +58,7 @@ public record ErasedGrants(Scheme scheme, List<Hash> marks) {
         return new KeepUntil(version.commitment(), endOfScheme.plus(MARGIN));
     }
 
-    /** The steps that keep all marks of a scheme whose end moves. */
+    /** Returns the steps that retain all of a scheme's marks when its end date changes. */
     public static List<Step> extension(Town town, Scheme scheme, Instant endOfScheme) {
         return allIn(town, scheme).stream()
                 .map(version -> Step.of(keepUntil(version, endOfScheme)))

@@ -88,7 +88,7 @@ record Erasures(Town town) {
         return times;
     }
 
-    /** Members whose rights were emptied by undoing a list are in no household any more, and do not count. */
+    /** Ignores members whose rights were zeroed by undoing a list, as they no longer belong to any household. */
     private boolean redirects(Household before, Household after) {
         return !before.account().equals(after.account())
                 || !PersonalDetails.isSameAddress(before.address(), after.address())
@@ -107,7 +107,7 @@ record Erasures(Town town) {
         return List.of(guardian.letter(), guardian.address());
     }
 
-    /** The family's own dossier goes first, and the rest only while it has not changed. The marks go into the same step. */
+    /** Erases the family's own dossier first, and the rest only if it is unchanged. The marks are part of the same step. */
     List<Step> steps(Hash id, Clerk clerk) {
         Version<Household> version = town.households().getForUpdate(id);
         obstacles(version).stream().findFirst().ifPresent(obstacle -> {
@@ -135,7 +135,10 @@ record Erasures(Town town) {
                 .toList();
     }
 
-    /** Files what must remain of the rights in running schemes, and gives the calls that adopt it until these end. */
+    /**
+     * Files the marks that must be retained for rights in active schemes, and returns the calls that adopt them until those
+     * schemes end.
+     */
     private Step marks(Household household, Clerk clerk) {
         List<Call<?>> calls = new ArrayList<>();
         Register register = new TownRegister(town);

@@ -34,7 +34,7 @@ import org.tallystick.model.Hash;
 public final class FamiliesPart {
     private FamiliesPart() {}
 
-    /** Registers its kinds of dossier and order and the receipts at both nodes, and the officers' operations at the town's. */
+    /** Registers the dossier kinds, order kinds and receipts on both nodes, and the officers' operations on the town's node. */
     public static void install(Town town, Application.Definition application) {
         FamilyOrders orders = new FamilyOrders(town);
         Erasures erasures = new Erasures(town);

@@ -48,7 +48,7 @@ final class FamilyComparison {
         compare();
     }
 
-    /** The household as it would be; empty if the list has nothing to do for it. */
+    /** Returns the resulting household, or empty if the list has no effect on it. */
     Optional<Household> result() {
         return result;
     }
@@ -57,7 +57,7 @@ final class FamilyComparison {
         return alreadyIssued;
     }
 
-    /** A dossier that an undone list has left without members is as good as none. */
+    /** A dossier left without members by an undone list is treated as absent. */
     boolean isNew() {
         return known.filter(version -> !version.value().members().isEmpty() || isSameHead(version.value()))
                 .isEmpty();
@@ -82,7 +82,7 @@ final class FamilyComparison {
         if (hasChanged || !grants.isEmpty()) {
             result = Optional.of(household);
         } else {
-            changes.clear(); // a new family gets a dossier only with a right
+            changes.clear(); // a new family gets a dossier only if it is granted a right
         }
     }
 
@@ -94,7 +94,7 @@ final class FamilyComparison {
         return hasSameName(household) && PersonalDetails.isSameAddress(household.address(), first.address());
     }
 
-    /** Two of these three must agree: the parent's name, the address, and a member. A number alone proves nothing. */
+    /** Two of three must match: the parent's name, the address and a member. The number alone is not enough. */
     private boolean isSameFamily(Household household) {
         boolean sharesMember = people.stream()
                 .anyMatch(person -> HouseholdSteps.find(household, person.bsn())
@@ -170,7 +170,7 @@ final class FamilyComparison {
         return household.account().map(BankAccount::iban).orElse("");
     }
 
-    /** An old list must not bring back an account that has been replaced since. */
+    /** An old list must not restore an account that has since been replaced. */
     private Optional<BankAccount> account(Version<Household> version) {
         Optional<BankAccount> present = version.value().account();
         Optional<String> proposed = listedIban().filter(iban -> !iban.equals(ibanOf(version.value())));
@@ -220,7 +220,7 @@ final class FamilyComparison {
                 .findFirst();
     }
 
-    /** A person who is not known yet is stored only with a right. */
+    /** A new person is stored only if granted a right. */
     private Household merge(Household household, ListedPerson person) {
         Optional<Member> old = HouseholdSteps.find(household, person.bsn());
         Optional<Parent> self = person.isAdultBeneficiary() ? placeOf(household, person.name()) : Optional.empty();
@@ -249,7 +249,7 @@ final class FamilyComparison {
         return HouseholdSteps.with(household, member);
     }
 
-    /** A line may correct a name or a date of birth, but not both, and not into those of a sibling or twin. */
+    /** A row may correct the name or the date of birth, but not both, and not to those of a sibling or twin. */
     private static Optional<Remark> objectionToKnown(Household household, Member member, ListedPerson person) {
         boolean isSibling =
                 household.members().stream().anyMatch(other -> !other.equals(member) && isSamePerson(other, person));

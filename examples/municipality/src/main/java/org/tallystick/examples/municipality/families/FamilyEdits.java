@@ -192,7 +192,7 @@ record FamilyEdits(Town town, FamilyOrders orders) {
             }
         });
         changeLetters(new Membership(from.value(), was), new Membership(joined, moved), ends, letters);
-        // These end with the move itself, which fails if paper or a claim has come while the order waited.
+        // The move itself revokes these. It fails if paper or a claim was added while the order was pending.
         ends.removeIf(call -> call instanceof RevokeLetter revoke && releases.containsKey(revoke.right()));
 
         Dossiers dossiers = town.dossiers();

@@ -27,7 +27,7 @@ record FamilyForms(BiFunction<String, Optional<Address>, Guardian> newGuardian, 
     private static final int MAX_INCOME = 999;
     private static final int MIN_YEAR_OF_BIRTH = 1900;
 
-    /** The household after a form. It keeps the bank account, letters and rights of the one before. */
+    /** Builds a household from a submitted form, preserving the existing bank account, letters and rights. */
     Household read(FamilyForm form, Optional<Household> before) {
         String number = need(PersonalDetails.clientNumber(form.clientNumber()), "BadClientNumber");
         Operation.require(form.income() >= 0 && form.income() <= MAX_INCOME, "BadIncome");

@@ -44,7 +44,7 @@ final class FamilyList {
                 .forEach(this::noteSplit);
     }
 
-    /** The lines of each family, in the order of the list. */
+    /** Returns the rows grouped by family, in list order. */
     List<List<ListedPerson>> families() {
         return families;
     }
@@ -82,7 +82,7 @@ final class FamilyList {
                 .values();
     }
 
-    /** What a rule leaves of each group of lines. */
+    /** Filters each group of rows through a rule. */
     private static List<ListedPerson> keep(
             List<ListedPerson> people, Function<ListedPerson, String> key, UnaryOperator<List<ListedPerson>> rule) {
         return groups(people, key).stream()
@@ -129,7 +129,7 @@ final class FamilyList {
         return PersonalDetails.folded(person.parent()) + " " + addressKeyOf(person);
     }
 
-    /** A mistyped number that no family has would split one in two. */
+    /** A mistyped number that matches no family would split a family in two. */
     private void noteSplit(List<ListedPerson> heads) {
         heads.stream()
                 .skip(1)

@@ -44,7 +44,7 @@ import org.tallystick.model.Hash;
  * without them.
  */
 record FamilyNotes(Town town) {
-    /** An order with more calls of a kind gets their sum, and no sentence for each. */
+    /** Above this many calls of one kind, an order shows a total instead of a note per call. */
     private static final int MAX_SINGLE = 5;
 
     List<Note> of(Content order) {
@@ -178,7 +178,7 @@ record FamilyNotes(Town town) {
         }
     }
 
-    /** In cents; 0 for a call that lowers a right. */
+    /** Returns the increase in cents; 0 if the call reduces a right. */
     private long riseOf(Correct call) {
         Right right = town.right(call.right());
         long after = Grants.centsOf(town.schemes().get(right.scheme()), call.granted());

@@ -26,10 +26,10 @@ import org.tallystick.model.MaxItems;
 public final class FamilyOperations {
     private FamilyOperations() {}
 
-    /** Finds at most 50 families by client number, BSN, IBAN, or the beginnings of words in names and address. */
+    /** Finds up to 50 families by client number, BSN, IBAN, or word prefixes in names and addresses. */
     public record FindFamilies(@MaxBytes(200) String search) implements Operation.Read<List<FoundFamily>> {}
 
-    /** A family in a list of results, with the names of its members. */
+    /** A family search result, with member names. */
     public record FoundFamily(Hash id, String clientNumber, String name, Address address, List<String> members) {}
 
     /** One family with its rights. */
@@ -55,13 +55,13 @@ public final class FamilyOperations {
             boolean hasDraft,
             Optional<Long> erasure) {}
 
-    /** A person who gets a letter, with the address if it is not that of the family. */
+    /** A letter recipient, with an address if it differs from the family's. */
     public record ParentView(Parent parent, String name, Optional<Address> address) {}
 
     /** A child, or an adult who is one of the parents. */
     public record MemberView(String bsn, String name, LocalDate born, Optional<Parent> self, List<RightView> rights) {}
 
-    /** A right. {@code free} is what is left and not on paper. */
+    /** A right. {@code free} is the remaining balance, excluding amounts issued on paper. */
     public record RightView(
             AccountId id,
             Scheme scheme,
@@ -71,7 +71,7 @@ public final class FamilyOperations {
             boolean blocked,
             boolean hasEnded) {}
 
-    /** The grants of a right, and 50 of its payments after skipping some; the newest first. */
+    /** Returns a right's grants and up to 50 payments from an offset, newest first. */
     public record RightHistory(AccountId right, int skip) implements Operation.Read<RightStory> {}
 
     /** The history of an entitlement. */
@@ -80,7 +80,7 @@ public final class FamilyOperations {
     /** The grant, or a correction. */
     public record GrantView(Instant at, Quantity granted, Ground ground) {}
 
-    /** A payment. Its {@code number} is decimal text, and {@code shop} is empty for a bill. */
+    /** A payment. {@code number} is a decimal string, and {@code shop} is empty for a bill. */
     public record PaymentView(
             AccountId source,
             String number,
@@ -91,14 +91,14 @@ public final class FamilyOperations {
             Quantity amount,
             Quantity refunded) {}
 
-    /** The last 20 versions of a family's dossier that have counted, the newest first. */
+    /** Returns the last 20 adopted versions of a family's dossier, newest first. */
     public record FamilyHistory(Hash id) implements Operation.Read<List<VersionView>> {}
 
-    /** A version, and the order that adopted it. The kit's {@code ShowChange} has its before and after. */
+    /** A version and the order that adopted it. The application kit's {@code ShowChange} returns its diff. */
     public record VersionView(int number, Instant at, Optional<Summary> order) {}
 
     /**
-     * What an officer types of a family.
+     * The family details entered by an officer.
      *
      * @param address street, number, postcode and place on one line
      */
@@ -112,13 +112,13 @@ public final class FamilyOperations {
     /**
      * A parent.
      *
-     * @param address empty for that of the family
-     * @param isOtherPerson whether this is not the person who stood in this place, whose letter and phone then stop working
+     * @param address empty to use the family's address
+     * @param isOtherPerson whether this person replaces the previous parent, whose letter and phone then stop working
      */
     public record ParentForm(
             @MaxBytes(400) String name, @MaxBytes(400) String address, boolean isOtherPerson) {}
 
-    /** A member. {@code knownAs} is the present BSN of one that the family has already. */
+    /** A member. For an existing member, {@code knownAs} is the current BSN. */
     public record MemberForm(
             Optional<String> knownAs,
             @MaxBytes(60) String bsn,
@@ -126,30 +126,30 @@ public final class FamilyOperations {
             LocalDate born,
             Optional<Parent> self) {}
 
-    /** Prepares a family, and the rights that the offers of some schemes give its members. The IBAN may be empty. */
+    /** Prepares a new family and its members' rights under the given schemes. The IBAN may be empty. */
     public record NewFamily(
             FamilyForm family,
             @MaxBytes(60) String iban,
             @MaxItems(8) List<Scheme> schemes) implements Operation.Write<PreparedFamily> {}
 
-    /** The id that a family will have, and its order. */
+    /** The id the family will have, and the order that creates it. */
     public record PreparedFamily(Hash id, Draft order) {}
 
-    /** Prepares the next version after the one that the officer saw. A member with a right cannot be left out. */
+    /** Prepares a new version based on the one the officer viewed. Members with rights cannot be removed. */
     public record EditFamily(Hash id, int version, FamilyForm family) implements Operation.Write<Draft> {}
 
-    /** Prepares the move of a member with all rights. The phones, letters and paper of the old family stop working for them. */
+    /** Prepares moving a member and all their rights. The old family's phones, letters and paper stop working for those rights. */
     public record MoveMember(
             Hash from,
             @MaxBytes(9) String bsn,
             @MaxBytes(100) String toClientNumber,
             Optional<Parent> self) implements Operation.Write<Draft> {}
 
-    /** Prepares a right, by default with the amount of the scheme's offer. */
+    /** Prepares a grant. The amount defaults to the scheme's offer. */
     public record GrantRight(Hash id, @MaxBytes(9) String bsn, Scheme scheme, Optional<Quantity> amount)
             implements Operation.Write<Draft> {}
 
-    /** Prepares a higher or lower grant. */
+    /** Prepares an increase or decrease of a grant. */
     public record CorrectRight(AccountId right, Quantity granted, Ground ground) implements Operation.Write<Draft> {}
 
     /** Blocks entitlements immediately. */
@@ -167,15 +167,15 @@ public final class FamilyOperations {
     /** A reason why {@link EraseFamily} is rejected, and the day on which it expires. */
     public record Obstacle(String reason, Optional<LocalDate> until) {}
 
-    /** Prepares the erasure of all versions and drafts of a family's dossier, and of all that it has sent. */
+    /** Prepares the erasure of all versions and drafts of a family's dossier, and everything the family has submitted. */
     public record EraseFamily(Hash id) implements Operation.Write<Draft> {}
 
     /** Prepares an order that cancels a pending erasure; for a family, including everything that it submitted. */
     public record CallOffErasure(long number) implements Operation.Write<Draft> {}
 
-    /** The ledger's orders to erase: 50 of them before a number, the newest first. For the auditor too. */
+    /** Lists up to 50 on-chain erasure orders before the given number, newest first. Also available to the auditor. */
     public record ListErasures(Optional<Long> before) implements Operation.Read<List<ErasureReceipt>> {}
 
-    /** The proof file of an erasure, which can be checked without the town. For the auditor too. */
+    /** Returns an erasure's proof file, which can be verified independently of the town. Also available to the auditor. */
     public record ProveErasure(long number) implements Operation.Read<Blob> {}
 }

@@ -7,11 +7,11 @@ import org.tallystick.application.Orders.Summary;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.Versions;
 
-/** The kinds of order about families. */
+/** Order kinds for families. */
 final class FamilyOrders {
     final OrderKind importing;
 
-    /** A kind of its own, since the auditor cannot read in the dossiers that accounts change. */
+    /** A separate kind, since the auditor cannot read the dossiers to see that accounts change. */
     final OrderKind importingAccounts;
 
     final OrderKind undoing;
@@ -43,7 +43,7 @@ final class FamilyOrders {
         cancelling = kind("call-off-erasure", notes);
     }
 
-    /** All kinds have the same notes, so that the name of an order can hide nothing. */
+    /** All kinds share the same notes, so an order's name cannot conceal its effect. */
     private OrderKind kind(String name, FamilyNotes notes) {
         OrderKind kind = Town.orderKind(name).notes(notes::of).onEnded(Versions::discardUnadopted);
         all.add(kind);

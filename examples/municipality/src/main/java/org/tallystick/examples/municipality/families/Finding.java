@@ -42,7 +42,7 @@ public enum Finding {
         this.leavesOut = leavesOut;
     }
 
-    /** Whether the line gets no right because of it. The others are notices. */
+    /** Whether this finding prevents the row from being granted a right. Other findings are informational. */
     boolean leavesOut() {
         return leavesOut;
     }

@@ -18,12 +18,12 @@ import org.tallystick.examples.municipality.families.ListOperations.SchemeTotal;
 
 /** Eligibility rules for entitlements, shared by list imports and forms. */
 final class Grants {
-    /** A right to issue, or to raise from nothing if it was undone. */
+    /** A right to issue, or to raise from zero if it was undone. */
     record Grant(String bsn, Scheme scheme, Quantity amount, boolean isAgain) {}
 
     private Grants() {}
 
-    /** What a scheme's offer gives. Ages count today, or on the first day of a scheme that has not begun. */
+    /** Returns the amount a scheme offers. Age is taken as of today, or the scheme's first day if it has not started. */
     static Optional<Quantity> offered(SchemeView view, LocalDate born, int income, LocalDate today) {
         return view.offer().grantFor(born, income, today.isBefore(view.first()) ? view.first() : today);
     }

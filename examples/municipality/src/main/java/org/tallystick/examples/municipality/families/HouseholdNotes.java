@@ -14,13 +14,13 @@ import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.model.AccountId;
 
-/** What the approver must know about the versions of households that an order adopts. */
+/** Notes for the approver about the household versions that an order adopts. */
 final class HouseholdNotes {
     private static final int MAX_NAMED = 5;
 
     private HouseholdNotes() {}
 
-    /** Each note counts its families, and names the first. */
+    /** Each note gives the number of affected families and names the first few. */
     static List<Note> of(List<Adoption<Household>> adoptions) {
         List<Note> notes = new ArrayList<>();
         add(

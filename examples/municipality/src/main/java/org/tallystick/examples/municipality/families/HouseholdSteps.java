@@ -16,7 +16,7 @@ import org.tallystick.examples.municipality.Town;
 
 /** Builds the steps of orders about households. */
 final class HouseholdSteps {
-    /** With two events a call, this stays within what one transaction holds. */
+    /** At two events per call, this fits in one transaction. */
     private static final int CALLS_PER_STEP = 16;
 
     private HouseholdSteps() {}
@@ -32,7 +32,7 @@ final class HouseholdSteps {
                 .findFirst();
     }
 
-    /** The same household, in which a member replaces the one with its salt, or else comes last. */
+    /** Returns a copy in which the member replaces the one with the same salt, or is appended. */
     static Household with(Household household, Member member) {
         List<Member> members = new ArrayList<>(household.members());
         members.replaceAll(old -> old.salt().equals(member.salt()) ? member : old);
@@ -43,10 +43,10 @@ final class HouseholdSteps {
     }
 
     /**
-     * Steps whose calls take effect only together with a version, so that no right is ever issued without its dossier.
+     * Builds steps whose calls take effect only together with a version, so a right is never issued without its dossier.
      *
-     * @param first makes the version current, or checks that it is
-     * @param guard checks that it is, for the calls that do not fit into the first step
+     * @param first adopts the version or checks that it is current
+     * @param guard checks that the version is current, for calls that do not fit in the first step
      */
     static List<Step> chain(Step first, Call<?> guard, List<Call<?>> calls) {
         List<Step> steps = new ArrayList<>();
@@ -59,14 +59,14 @@ final class HouseholdSteps {
         return steps;
     }
 
-    /** The same for a draft, which is adopted, or for the current version. */
+    /** Builds such steps for a draft, which they adopt, or for the current version. */
     static List<Step> of(Town town, Version<Household> version, List<Call<?>> calls) {
         Call<?> guard = town.dossiers().whileCurrent(version);
         boolean isDraft = version.stage() == Dossiers.Stage.DRAFT;
         return chain(isDraft ? town.dossiers().adoption(version) : Step.of(guard), guard, calls);
     }
 
-    /** The parent whose letter opens a member's rights in one of the two places. */
+    /** Returns the parent in the given slot whose letter unlocks a member's rights. */
     static Optional<Guardian> opener(Household household, Member member, Parent parent) {
         return household
                 .guardian(parent)

@@ -9,7 +9,7 @@ import org.tallystick.examples.municipality.ListFile;
 import org.tallystick.examples.municipality.ListFile.MappedLines;
 import org.tallystick.examples.municipality.families.ListOperations.Upload;
 
-/** The fields that the town wants from a list, and the sheet and columns that give them. */
+/** The fields the town imports from a list, and the sheet and columns they map to. */
 final class ListColumns {
     static final String NUMBER = "clientNumber";
     static final String NAME = "name";

@@ -27,7 +27,7 @@ import org.tallystick.examples.municipality.families.ListOperations.Upload;
 
 /** Compares a list with the dossiers and the ledger, and prepares an order for the differences. Request-scoped. */
 final class ListImport {
-    /** Bounds the drafts that one request files, and what one approver has to judge. */
+    /** Limits the drafts filed per request and the amount one approver must review. */
     static final int MAX_FAMILIES_PER_ORDER = 2_500;
 
     private static final int FAMILIES_PER_LOOKUP = 250;
@@ -90,7 +90,7 @@ final class ListImport {
         return changes().stream().anyMatch(change -> change.aspect() == Aspect.IBAN);
     }
 
-    /** Files the drafts. Families are shuffled, or the blocks would show the order of the list. */
+    /** Files the drafts. Families are shuffled so that the blocks do not reveal the list order. */
     List<Step> steps(Clerk clerk) {
         Operation.require(!work.isEmpty(), "NothingToDo");
         schemes.forEach(view -> Grants.requireBudget(view, grants()));

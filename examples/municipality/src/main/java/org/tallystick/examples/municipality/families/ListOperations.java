@@ -16,11 +16,11 @@ public final class ListOperations {
     private ListOperations() {}
 
     /**
-     * A file, and how to read it. The server keeps no list.
+     * A file and its parsing options. The server does not store the list.
      *
-     * @param sheet counted from 0; by default the one whose headings fit best
-     * @param mapping by default the suggested one
-     * @param schemes those in which the listed people get rights
+     * @param sheet zero-based; defaults to the sheet whose headers match best
+     * @param mapping defaults to the suggested mapping
+     * @param schemes the schemes in which the listed people are granted rights
      */
     public record Upload(
             Blob file,
@@ -28,7 +28,7 @@ public final class ListOperations {
             Optional<ColumnMapping> mapping,
             @MaxItems(8) List<Scheme> schemes) {}
 
-    /** Shows the first lines of a file, and suggests its columns. */
+    /** Previews the first rows of a file and suggests a column mapping. */
     public record InspectList(Blob file, Optional<Integer> sheet) implements Operation.Read<ListLayout> {}
 
     /**
@@ -37,14 +37,14 @@ public final class ListOperations {
      */
     public record PreviewList(Upload upload) implements Operation.Write<ListPreview> {}
 
-    /** Prepares one order for what a list adds or changes. Repeating or resuming a list is the same as uploading it. */
+    /** Prepares one order for a list's additions and changes. To repeat or resume an import, upload the list again. */
     public record ImportList(Upload upload) implements Operation.Write<Draft> {}
 
     /**
-     * What a list would do.
+     * The preview of an import.
      *
-     * @param postponed the families that do not fit into one order; the next upload of the same list takes them
-     * @param alreadyIssued the rights that the listed people have already
+     * @param postponed the families that do not fit in one order; the next upload of the same list imports them
+     * @param alreadyIssued the rights that the listed people already have
      */
     public record ListPreview(
             int newFamilies,
@@ -54,16 +54,16 @@ public final class ListOperations {
             List<SchemeTotal> totals,
             List<ListChange> changes,
             List<Remark> remarks) {
-        /** The new rights in all schemes. */
+        /** Returns the number of new rights across all schemes. */
         public int grants() {
             return totals.stream().mapToInt(SchemeTotal::grants).sum();
         }
     }
 
-    /** The new rights in one scheme, their worth, and the cents that its budget still allows. */
+    /** The number and value of new rights in one scheme, and its remaining budget in cents. */
     public record SchemeTotal(Scheme scheme, int grants, long cents, long room) {}
 
-    /** What a {@link ListChange} is about. */
+    /** The subject of a {@link ListChange}. */
     public enum Aspect {
         NEW_FAMILY,
         NEW_MEMBER,
@@ -74,7 +74,7 @@ public final class ListOperations {
         INCOME
     }
 
-    /** One value before and after; {@code before} is empty for what is new. */
+    /** An old and a new value. {@code before} is empty for additions. */
     public record ListChange(int line, String clientNumber, String name, Aspect aspect, String before, String after) {}
 
     /**
@@ -89,17 +89,17 @@ public final class ListOperations {
     /** Dry run of an undo. A write operation for the same reason as {@link PreviewList}. */
     public record PreviewUndo(Hash order) implements Operation.Write<UndoPreview> {}
 
-    /** Prepares the order that undoes a list, as far as nothing was spent or changed since. */
+    /** Prepares an order that undoes an import, except for anything spent or changed since. */
     public record UndoList(Hash order) implements Operation.Write<Draft> {}
 
-    /** The rights that are lowered, the cents that return to the budgets, the dossiers that are set back, and what stays. */
+    /** The rights to reduce, the cents returned to budgets, the dossiers to roll back, and the parts that cannot be undone. */
     public record UndoPreview(int rights, long cents, int families, List<Remnant> remnants) {}
 
     /** Why a part of a list cannot be undone. */
     public enum Hindrance {
         /** Money is spent or reserved. */
         SPENT,
-        /** The right has been raised since. */
+        /** The right has since been increased. */
         RAISED,
         /** The dossier has a later version, or is erased. */
         CHANGED,
@@ -107,6 +107,6 @@ public final class ListOperations {
         ENDED
     }
 
-    /** A part of a list that stays. Number and name are empty for a family that is erased. */
+    /** A part of an import that cannot be undone. The number and name are empty if the family has been erased. */
     public record Remnant(String clientNumber, String name, Hindrance hindrance, long cents) {}
 }

@@ -37,7 +37,7 @@ import org.tallystick.model.Amount;
 final class ListUndo {
     private final Town town;
 
-    /** The rights that another order has raised after the list did, also from nothing. */
+    /** Rights that another order increased after the import, including from zero. */
     private final Set<AccountId> raisedSince;
 
     private final Map<AccountId, List<Call<?>>> lowerings = new LinkedHashMap<>();
@@ -114,7 +114,7 @@ final class ListUndo {
         }
     }
 
-    /** A member who stays keeps all schemes, since the ledger keeps the right. */
+    /** A remaining member keeps all schemes, since the right stays on the ledger. */
     private Household restored(Adoption<Household> adoption) {
         Household listed = adoption.after().value();
         Optional<Household> before = adoption.before().map(Version::value);
@@ -141,8 +141,8 @@ final class ListUndo {
     }
 
     /**
-     * A member leaves a dossier in the step that empties its rights, so a payment in between makes both fail. The calls of a
-     * family that needs more steps come first.
+     * A member is removed in the same step that zeroes their rights, so an intervening payment makes both fail. If a family
+     * needs several steps, its calls come first.
      */
     List<Step> steps(Clerk clerk) {
         List<Version<Household>> drafts = edits.isEmpty() ? List.of() : clerk.draftAll(edits);

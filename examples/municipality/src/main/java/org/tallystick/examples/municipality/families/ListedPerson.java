@@ -35,7 +35,7 @@ record ListedPerson(
         ListedDate born,
         boolean isAdultBeneficiary,
         int childCount) {
-    /** Says why a line cannot be read. */
+    /** Thrown when a row cannot be parsed, with the reason. */
     static final class Unreadable extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -47,7 +47,7 @@ record ListedPerson(
         }
     }
 
-    /** Reads a line, whose texts are given by the keys of {@link ListColumns}. */
+    /** Parses a row whose cells are looked up by {@link ListColumns} key. */
     static ListedPerson read(int line, UnaryOperator<String> cells, LocalDate today) throws Unreadable {
         if (Stream.of(
                         ListColumns.NUMBER,
@@ -114,7 +114,7 @@ record ListedPerson(
         return PersonalDetails.folded(name) + " " + born.date();
     }
 
-    /** The names of its one or two parents, for comparing. */
+    /** Returns the normalised names of the one or two parents, for comparison. */
     Stream<String> foldedParents() {
         return Stream.concat(Stream.of(parent), secondParent.stream()).map(PersonalDetails::folded);
     }

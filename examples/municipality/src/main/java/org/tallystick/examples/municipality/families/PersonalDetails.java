@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.tallystick.examples.municipality.Address;
 import org.tallystick.examples.municipality.TypedText;
 
-/** Reads and compares names, numbers and addresses, by the same rules for a list and for a form. */
+/** Parses and compares names, numbers and addresses, using the same rules for lists and forms. */
 final class PersonalDetails {
     static final int MAX_NAME = 70;
     static final int MAX_MEMBERS = 20;
@@ -21,7 +21,7 @@ final class PersonalDetails {
 
     private PersonalDetails() {}
 
-    /** In capitals and without leading zeros, which spreadsheets drop, or the {@code .0} that some programs add. */
+    /** Converts to upper case and strips leading zeros, which spreadsheets drop, and the {@code .0} that some programs append. */
     static Optional<String> clientNumber(String typed) {
         return Optional.of(TypedText.clean(typed)
                         .replaceFirst("^(\\d+)\\.0$", "$1")
@@ -30,13 +30,13 @@ final class PersonalDetails {
                 .filter(number -> number.matches("[\\w./-]{1,30}"));
     }
 
-    /** A name has a letter or a digit. */
+    /** A name must contain a letter or digit. */
     static Optional<String> name(String typed) {
         return Optional.of(TypedText.clean(typed))
                 .filter(name -> name.length() <= MAX_NAME && name.codePoints().anyMatch(Character::isLetterOrDigit));
     }
 
-    /** Street, number, postcode and place, in this order. A letter needs all four. */
+    /** Parses street, number, postcode and town, in that order. All four are needed to post a letter. */
     static Optional<Address> address(String typed) {
         String text = TypedText.clean(typed);
         Matcher parts = ADDRESS.matcher(text);
@@ -47,12 +47,12 @@ final class PersonalDetails {
         return Optional.of(new Address(parts.group(1), parts.group(2), postcode, parts.group(5)));
     }
 
-    /** On one line, as {@link #address} reads it. */
+    /** Formats an address on one line, as parsed by {@link #address}. */
     static String text(Address address) {
         return address.street() + " " + address.number() + ", " + address.postcode() + " " + address.place();
     }
 
-    /** Only the letters and digits, without accents and capitals. */
+    /** Keeps only letters and digits, in lower case and without accents. */
     static String folded(String text) {
         return Normalizer.normalize(text, Normalizer.Form.NFKD)
                 .replaceAll("[^\\p{L}\\p{N}]", "")

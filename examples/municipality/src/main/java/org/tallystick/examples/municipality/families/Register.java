@@ -11,13 +11,13 @@ import org.tallystick.examples.municipality.Household.Member;
 interface Register {
     /** A person's entitlement status in a scheme. */
     enum Entitled {
-        /** The person has never had a right in it. */
+        /** The person has never had a right in the scheme. */
         NOT_YET,
-        /** The right was taken back in full as a mistake, so a list may grant it again. */
+        /** The right was fully withdrawn as an error, so a list may grant it again. */
         UNDONE,
         /** The person has a right. */
         ALREADY,
-        /** The person had one, and has been erased. */
+        /** The person had a right but has been erased. */
         BEFORE_ERASURE
     }
 
@@ -32,6 +32,6 @@ interface Register {
 
     Entitled entitled(Member member, Scheme scheme);
 
-    /** A parent with a new letter. */
+    /** Creates a parent with a new letter id. */
     Guardian guardian(String name);
 }

@@ -60,7 +60,7 @@ record RightEdits(Town town, FamilyOrders orders) {
                 amount.measure() == max.measure() && amount.units().compareTo(max.units()) <= 0, "AboveSchemeMaximum");
     }
 
-    /** Also enters the family in the journal. */
+    /** Also records the family in the journal. */
     private Beneficiary ownerOf(AccountId right) {
         return town.households().byRight(right).orElseThrow(() -> Operation.rejection("NotFound"));
     }

@@ -51,7 +51,7 @@ record RightQueries(Town town) {
                         right);
     }
 
-    /** The rights that have been granted or raised more than once since a moment. One query for all. */
+    /** Returns the rights granted or increased more than once since the given time, using a single query. */
     Set<AccountId> raisedTwiceSince(Instant time) {
         String sql = "select right_ from ledger_entitlement_granted_events"
                 + " where block_time >= ? and granted_units > before_units group by right_ having count(*) > 1";
@@ -90,12 +90,12 @@ record RightQueries(Town town) {
                 rules.quantity(payment.refunded()));
     }
 
-    /** The calls that block the coupons and PIN cards which hold a part of a right. */
+    /** Returns the calls that block the coupons and PIN cards holding part of a right's balance. */
     List<Call<?>> paperBlocks(AccountId id, Right right) {
         return right.onPaper().isZero() ? List.of() : allPaperBlocks(id);
     }
 
-    /** The same for all that are active, since an empty card can be topped up. */
+    /** Returns the calls that block all active coupons and cards, since an empty card can be topped up. */
     List<Call<?>> allPaperBlocks(AccountId right) {
         return town.kit()
                 .lists()
@@ -126,7 +126,7 @@ record RightQueries(Town town) {
                 .isEmpty();
     }
 
-    /** The last time that a right got paper or a further letter, paid, or was paid out. */
+    /** Returns the time of a right's latest paper issue, additional letter, payment or payout. */
     Optional<Instant> lastUse(AccountId right) {
         return Stream.of(
                         "select max(block_time) from ledger_entitlement_put_on_paper_events where right_ = ?",

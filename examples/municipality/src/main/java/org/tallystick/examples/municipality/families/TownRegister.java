@@ -19,7 +19,7 @@ import org.tallystick.examples.municipality.families.Register.Entitled;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** The {@link Register} of the dossiers and the ledger, for one request. */
+/** A request-scoped {@link Register} backed by the dossiers and the ledger. */
 final class TownRegister implements Register {
     private final Town town;
     private final Map<Scheme, Set<Hash>> erasedMarks = new HashMap<>();

@@ -1,2 +1,2 @@
-/** The office's lists, its households, and their erasure. */
+/** List imports, households and their erasure. */
 package org.tallystick.examples.municipality.families;

@@ -13,7 +13,7 @@ public final class Forecast {
     private static final int MIN_WEEKS = 2;
     private static final int MAX_WEEKS = 8;
 
-    /** The cents that will have been spent in all by the end of a day. */
+    /** The forecast cumulative spending at the end of a day, in cents. */
     public record Expected(long low, long likely, long high) {}
 
     private final LongSummaryStatistics weeks;
@@ -26,7 +26,7 @@ public final class Forecast {
         this.granted = granted;
     }
 
-    /** Empty before two weeks are over. {@code wholeWeeks} has the cents of each, less refunds, the oldest first. */
+    /** Returns empty until two weeks have passed. {@code wholeWeeks} holds weekly spending in cents, net of refunds, oldest first. */
     static Optional<Forecast> of(List<Long> wholeWeeks, long spent, long granted) {
         LongSummaryStatistics recent = wholeWeeks.stream()
                 .skip(Math.max(0, wholeWeeks.size() - MAX_WEEKS))

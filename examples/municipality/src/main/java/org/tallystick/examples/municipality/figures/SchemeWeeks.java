@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import org.tallystick.examples.municipality.figures.StatisticsPart.WeekFigures;
 
 /**
- * What has happened in a scheme on each day, and its division into weeks from the first day.
+ * A scheme's daily activity, grouped into weeks from its first day.
  *
- * @param spent cents, less refunds
- * @param rights that were granted
- * @param activated rights that got their first phone
+ * @param spent cents spent, net of refunds
+ * @param rights rights granted
+ * @param activated rights linked to a phone for the first time
  */
 record SchemeWeeks(
         LocalDate first,
@@ -25,10 +25,10 @@ record SchemeWeeks(
         NavigableMap<LocalDate, Long> rights,
         NavigableMap<LocalDate, Long> activated) {
 
-    /** A scheme that runs for decades gets no more columns than this. */
+    /** Caps the number of columns for schemes that run for decades. */
     private static final int MAX_WEEKS = 530;
 
-    /** What came before the first day counts in the first week, and late payments in the last. */
+    /** Activity before the first day is counted in the first week, and late payments in the last. */
     List<WeekFigures> weeks(LocalDate today, long granted, boolean hasEnded) {
         List<Long> whole = starts().filter(start -> !start.plusWeeks(1).isAfter(today))
                 .map(start -> sum(spent.subMap(start, start.plusWeeks(1))))

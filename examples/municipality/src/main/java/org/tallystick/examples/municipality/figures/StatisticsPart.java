@@ -19,7 +19,7 @@ public final class StatisticsPart {
     private static final String SPENT =
             "select day_, paid - refunded from ledger_entitlement_days where scheme_name = ?";
 
-    /** Counts the rights by the day of their first event of a kind. */
+    /** Counts rights by the date of their first event of a given type. */
     private static final String FIRSTS = "select first_day, count(*) from (select cast(min(block_time) at time zone '"
             + Town.ZONE.getId()
             + "' as date) as first_day from ledger_entitlement_%s_events where scheme_name = ? group by right_) x"
@@ -28,7 +28,7 @@ public final class StatisticsPart {
     /** Returns the statistics of a scheme. */
     public record ShowFigures(Scheme scheme) implements Operation.Read<SchemeFigures> {}
 
-    /** The totals at the end of a week's last day. They are empty for weeks to come; {@code spent} is in cents, less refunds. */
+    /** End-of-week totals; empty for future weeks. {@code spent} is in cents, net of refunds. */
     public record WeekFigures(
             LocalDate day,
             Optional<Long> spent,
@@ -36,7 +36,7 @@ public final class StatisticsPart {
             Optional<Long> activated,
             Optional<Expected> expected) {}
 
-    /** The weeks of a scheme, and how many of its rights have paid at least once, by whatever means. */
+    /** A scheme's weekly totals, and the number of rights used for at least one payment of any kind. */
     public record SchemeFigures(List<WeekFigures> weeks, long used) {}
 
     private StatisticsPart() {}

@@ -40,7 +40,8 @@ final class BillingTask {
             return;
         }
         try {
-            // With these reasons a person or another node was first, or the node's clock is ahead of the block's.
+            // These reasons mean that a user or another node got there first, or that this node's clock is ahead of
+            // block time.
             clerk.callEach(
                     dueCalls,
                     NothingToBill.class,

@@ -23,13 +23,13 @@ final class IndentedXml {
     }
 
     IndentedXml() throws XMLStreamException {
-        // Not newFactory: a library of the host could supply a writer that escapes or quotes in another way.
+        // Avoids newFactory: a library in the host could supply a writer that escapes or quotes differently.
         writer = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
     }
 
     /**
-     * Replaces by a space each character that XML forbids or that a parser would change, and strips spaces from the ends. StAX
-     * would write such characters unchanged.
+     * Replaces characters that XML forbids or a parser would normalise with spaces, and trims the result. StAX would write such
+     * characters unchanged.
      */
     static String printable(String value) {
         StringBuilder clean = new StringBuilder();
@@ -72,12 +72,12 @@ final class IndentedXml {
         writer.writeEndElement();
     }
 
-    /** Writes an element with a text, or nothing if the text is empty: Peppol forbids empty elements. */
+    /** Writes a text element, or nothing if the text is empty, since Peppol forbids empty elements. */
     void text(String name, String value) throws XMLStreamException {
         element(name, Map.of(), value);
     }
 
-    /** As {@link #text(String, String)}, with an attribute. */
+    /** Like {@link #text(String, String)}, with an attribute. */
     void text(String name, String attribute, String attributeValue, String value) throws XMLStreamException {
         element(name, Map.of(attribute, attributeValue), value);
     }

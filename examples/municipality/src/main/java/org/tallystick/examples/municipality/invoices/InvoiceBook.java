@@ -46,7 +46,7 @@ public record InvoiceBook(Organisation organisation) {
             long paid,
             boolean isBooked,
             boolean isUnderway) {
-        /** What is paid, without VAT. */
+        /** Returns the amount paid, excluding VAT. */
         public long paidNet() {
             BigDecimal share = BigDecimal.valueOf(net).multiply(BigDecimal.valueOf(paid));
             return share.divide(BigDecimal.valueOf(gross), 0, RoundingMode.HALF_UP)
@@ -55,15 +55,15 @@ public record InvoiceBook(Organisation organisation) {
     }
 
     /**
-     * An invoice on the node's day.
+     * An invoice's status as of the node's current date.
      *
-     * @param overdue what should have been paid by now, with VAT and less its open credit notes
+     * @param overdue the overdue amount, including VAT and net of open credit notes
      */
     public record InvoiceStanding(InvoiceEntry entry, InvoiceProgress progress, long overdue) {}
 
-    /** All that a party has sent or got, the newest first. */
+    /** Returns all invoices a party has sent or received, newest first. */
     public List<InvoiceStanding> of(Party party) {
-        // Two queries, since H2 uses no index for a condition with "or".
+        // Two queries, since H2 does not use an index for OR conditions.
         List<InvoiceEntry> entries = Stream.of("supplier_name", "client_name")
                 .flatMap(side ->
                         organisation
@@ -86,7 +86,7 @@ public record InvoiceBook(Organisation organisation) {
                 .toList();
     }
 
-    /** A client that has ordered the payment has done its part. A supplier waits for the money itself. */
+    /** For the client, ordering the payment is enough. For the supplier, the money must have arrived. */
     private static InvoiceStanding standing(Party party, InvoiceEntry entry, long open, LocalDate today) {
         boolean hasOrdered = entry.isUnderway() && entry.client().equals(party);
         if (entry.paid() == entry.gross()) {

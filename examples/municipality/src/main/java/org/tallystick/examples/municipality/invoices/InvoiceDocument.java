@@ -33,14 +33,14 @@ public record InvoiceDocument(
         lines = List.copyOf(lines);
     }
 
-    /** The day of issue, the last day to pay, and the first and last day of the work. */
+    /** The issue date, the due date, and the first and last day of the work. */
     public record Dates(LocalDate issued, LocalDate due, LocalDate first, LocalDate last) {}
 
-    /** The register that has given an organisation its number. */
+    /** The register that issued an organisation's number. */
     public enum NumberRegister {
-        /** Organisatie-identificatienummer, of 20 digits. */
+        /** Organisatie-identificatienummer, 20 digits. */
         OIN,
-        /** The chamber of commerce, 8 digits. */
+        /** Chamber of Commerce number, 8 digits. */
         KVK
     }
 
@@ -56,10 +56,10 @@ public record InvoiceDocument(
             String iban) {}
 
     /**
-     * What lets the buyer's financial system match and book the document.
+     * References that let the buyer's financial system match and book the document.
      *
      * @param agreement the id of the agreement
-     * @param version of its terms
+     * @param version the version of its terms
      * @param routing the buyer's routing number, or empty
      * @param booking the buyer's accounting codes, or empty
      */
@@ -92,23 +92,23 @@ public record InvoiceDocument(
      *
      * @param unit a code of UN/ECE Recommendation 20, such as {@code HUR}
      * @param hundredths the quantity
-     * @param price of one unit
-     * @param rounding what the amount has more than quantity times price. It is a cent or none, and only in a credit note: all
+     * @param price the unit price
+     * @param rounding the amount minus quantity times price. At most one cent, and non-zero only in a credit note: all
      *     credits of a line must add up to what was billed
      */
     public record InvoiceItem(String name, String unit, long hundredths, long price, long rounding, long amount) {}
 
-    /** Whether this document lowers a debt. */
+    /** Whether this document is a credit note. */
     public boolean isCreditNote() {
         return credits.isPresent();
     }
 
-    /** The amount with VAT. */
+    /** Returns the amount including VAT. */
     public long total() {
         return net + vat;
     }
 
-    /** A number of hundredths with two decimals. */
+    /** Formats hundredths with two decimal places. */
     static String decimal(long hundredths) {
         return BigDecimal.valueOf(hundredths, 2).toPlainString();
     }

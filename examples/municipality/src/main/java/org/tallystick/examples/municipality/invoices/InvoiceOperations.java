@@ -17,22 +17,22 @@ public final class InvoiceOperations {
 
     /** An invoice's status for the caller's party. */
     public enum InvoiceProgress {
-        /** The contract has made it. */
+        /** Issued by the contract. */
         ISSUED,
-        /** The party's financial system has booked it. */
+        /** Booked by the party's financial system. */
         BOOKED,
-        /** Its payment is ordered, or the other side says that it has paid. */
+        /** Payment has been ordered, or the other party reports having paid. */
         UNDERWAY,
-        /** It is not paid, and its last day has passed. */
+        /** Unpaid and past its due date. */
         OVERDUE,
-        /** It is paid, or settled by a netting. */
+        /** Paid, or settled by netting. */
         PAID
     }
 
     /**
-     * The invoices and credit notes of the caller's party, the newest first.
+     * Lists the invoices and credit notes of the caller's party, newest first.
      *
-     * @param year of issue; by default the latest that has any. It is ignored with either filter
+     * @param year the year of issue; defaults to the latest year with invoices. Ignored if either filter is set
      */
     public record ListInvoices(Optional<Integer> year, Optional<Hash> agreement, boolean onlyOverdue)
             implements Operation.Read<InvoiceList> {}
@@ -41,11 +41,11 @@ public final class InvoiceOperations {
     public record InvoiceList(int year, List<Integer> years, List<ListedInvoice> invoices) {}
 
     /**
-     * A line of the list. The amounts of a credit note are below zero.
+     * An invoice list entry. Credit notes have negative amounts.
      *
      * @param isSent whether the caller's party is the supplier
-     * @param title of the agreement
-     * @param firstDay of the work
+     * @param title the agreement's title
+     * @param firstDay the first day of the work
      */
     public record ListedInvoice(
             InvoiceId id,
@@ -66,10 +66,10 @@ public final class InvoiceOperations {
     public record ShowInvoice(InvoiceId invoice) implements Operation.Read<InvoiceView> {}
 
     /**
-     * The document, and what the page shows around it.
+     * The document and related details for the web UI.
      *
-     * @param credits for a credit note, its invoice
-     * @param creditNotes for an invoice, those that have corrected it
+     * @param credits for a credit note, the invoice it corrects
+     * @param creditNotes for an invoice, the credit notes that correct it
      */
     public record InvoiceView(
             InvoiceDocument document,
@@ -80,32 +80,32 @@ public final class InvoiceOperations {
             List<InvoiceId> creditNotes,
             List<WorkAcceptance> works) {}
 
-    /** When each side signed one statement. {@code silenceSince} is the time of the notice, if silence has accepted it. */
+    /** When each side signed a work statement. If it was tacitly accepted, {@code silenceSince} is the time of the notice. */
     public record WorkAcceptance(
             Hash work, long amount, Instant approved, Instant accepted, Optional<Instant> silenceSince) {}
 
     /** Downloads an invoice as UBL. */
     public record DownloadInvoice(InvoiceId invoice, Profile profile) implements Operation.Read<InvoiceFile> {}
 
-    /** Its {@linkplain Invoices#proof proof}, for a reader that trusts an epoch; 0 is that of the genesis. */
+    /** Returns an invoice's {@linkplain Invoices#proof proof} for a verifier that trusts the given epoch (0 for genesis). */
     public record ProveInvoice(InvoiceId invoice, long sinceEpoch) implements Operation.Read<InvoiceFile> {}
 
-    /** A file to save. */
+    /** A file download. */
     public record InvoiceFile(String name, Blob content) {}
 
-    /** The cut-off of a year; by default that of the last year until the end of March, and then that of this one. */
+    /** Returns a year-end cut-off. Defaults to last year until the end of March, and to the current year after that. */
     public record ShowYearEnd(Optional<Integer> year) implements Operation.Read<YearCutOff> {}
 
     /** The response, with the selectable years. */
     public record YearCutOff(int year, List<Integer> years, List<YearShare> agreements) {}
 
     /**
-     * The work of one year under one agreement, without VAT and less credits.
+     * One year's work under one agreement, excluding VAT and net of credits.
      *
-     * @param cutOff the last day on which the supplier can approve it
-     * @param billedLater on invoices that bear a later year's date
-     * @param unbilled accepted, and on no invoice
-     * @param awaiting approved by the supplier, and not answered
+     * @param cutOff the supplier's approval deadline, inclusive
+     * @param billedLater invoiced in a later year
+     * @param unbilled accepted but not invoiced
+     * @param awaiting approved by the supplier and awaiting a response
      * @param disputed disputed or outdated, and not corrected
      * @param prepared not yet approved
      */

@@ -29,7 +29,7 @@ record InvoiceSources(
         Wording wording,
         Particulars supplier,
         Particulars client) {
-    /** Has a line for each item of each statement, since the contract has rounded each of these. */
+    /** Emits one line per work statement item, since the contract rounds each item separately. */
     InvoiceDocument document() {
         List<InvoiceItem> lines = row.works().stream()
                 .flatMap(work -> work.priced().stream())

@@ -26,7 +26,7 @@ import org.tallystick.model.Bytes;
  * id with {@code NoInvoice}.
  */
 public final class Invoices {
-    /** The hexadecimal digits of the code in a {@link #paymentReference}. */
+    /** The number of hex digits in a {@link #paymentReference} code. */
     public static final int CODE_DIGITS = 6;
 
     private final Organisation organisation;
@@ -38,14 +38,14 @@ public final class Invoices {
         this.agreements = new Agreements(organisation);
     }
 
-    /** A name for its files, without an ending, such as {@code delft-2027-00012}. */
+    /** Returns an invoice's file name without an extension, such as {@code delft-2027-00012}. */
     public static String fileName(InvoiceId id) {
         return id.supplier().name().replaceAll("[^A-Za-z0-9-]", "_") + "-" + id.printed();
     }
 
     /**
-     * What a payment quotes, such as {@code 2027-00012-7C2E55}: the number and a code of the debt. After lost blocks a number is
-     * given again, but another debt gets another code.
+     * Returns the payment reference, such as {@code 2027-00012-7C2E55}: the invoice number plus a code derived from the debt. A
+     * number can be reused after blocks are lost, but a different debt gets a different code.
      */
     public static String paymentReference(InvoiceId id, InvoiceDues dues) {
         String debt = String.join(
@@ -65,7 +65,7 @@ public final class Invoices {
         return getFor(organisation.party(), id);
     }
 
-    /** The same for a caller's party, which must be its supplier or its client. */
+    /** Returns an invoice for the caller's party, which must be its supplier or client. */
     public InvoiceRow getFor(Party party, InvoiceId id) {
         return organisation
                 .kit()
@@ -94,20 +94,20 @@ public final class Invoices {
         return xml(id, Profile.PEPPOL);
     }
 
-    /** The same under any profile. */
+    /** Returns an invoice's UBL in the given profile. */
     public byte[] xml(InvoiceId id, Profile profile) {
         return UblWriter.write(document(id), profile);
     }
 
     /**
-     * A file for {@code tallystick check-proof}. It proves the invoice with the signers of each statement, the signed terms, and
-     * both parties' particulars. It is made at the newest block, so two files for one invoice differ.
+     * Returns a proof file for {@code tallystick check-proof}. It covers the invoice, the signers of each work statement, the
+     * signed terms and both parties' details. It is generated at the latest block, so two proofs of the same invoice differ.
      */
     public byte[] proof(InvoiceId id) {
         return proof(id, 0);
     }
 
-    /** The same for a reader that trusts a later epoch. */
+    /** Returns a proof for a verifier that trusts a later epoch. */
     byte[] proof(InvoiceId id, long sinceEpoch) {
         get(id);
         Ledger ledger = organisation.kit().ledger();

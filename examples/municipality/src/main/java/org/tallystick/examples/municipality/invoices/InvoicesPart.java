@@ -16,7 +16,7 @@ import org.tallystick.examples.municipality.invoices.InvoiceOperations.ShowYearE
 import org.tallystick.examples.municipality.invoices.UblWriter.Profile;
 import org.tallystick.model.Bytes;
 
-/** Bills what is due, and serves invoices as pages, UBL and proofs. */
+/** Issues invoices when due, and serves them as web pages, UBL and proofs. */
 public final class InvoicesPart {
     private static final Duration BILLING_INTERVAL = Duration.ofMillis(500);
 

@@ -20,12 +20,12 @@ public record PartyAgreements(Organisation organisation, Agreements agreements) 
             + " where state = 'SIGNED' and (terms_client_name = ? or terms_supplier_name = ?) group by agreement";
 
     /**
-     * An agreement as one party sees it.
+     * One party's view of an agreement.
      *
-     * @param terms of the last version in which it is client or supplier
-     * @param isTransferred whether another party has taken its place
-     * @param hasTakenOver whether it has taken another party's place
-     * @param title empty if the words cannot be read
+     * @param terms the terms of the last version in which the party is client or supplier
+     * @param isTransferred whether another party has replaced it
+     * @param hasTakenOver whether it has replaced another party
+     * @param title empty if the wording cannot be read
      */
     public record PartyAgreement(
             Hash id,
@@ -40,7 +40,7 @@ public record PartyAgreements(Organisation organisation, Agreements agreements) 
     /** The first and last version of an agreement in which a party is client or supplier. */
     private record PartyVersions(Hash agreement, int first, int last) {}
 
-    /** In the order of their titles. */
+    /** Returns a party's agreements, sorted by title. */
     public List<PartyAgreement> of(Party party) {
         Map<Party, String> names = new HashMap<>();
         return organisation

@@ -12,10 +12,10 @@ import org.tallystick.examples.municipality.invoices.InvoiceDocument.References;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Trader;
 
 /**
- * Writes an invoice or a credit note as UBL 2.1. The order of the elements is that of the schema.
+ * Writes an invoice or credit note as UBL 2.1, with elements in schema order.
  *
- * <p>No XML is stored: both parties write it again when they need it, and must get the same bytes years later. So the output for
- * an issued document must never change. A new edition of the rules is a new {@link Profile}.
+ * <p>The XML is not stored: both parties regenerate it on demand and must get identical bytes years later. The output for an
+ * issued document must therefore never change. A new edition of the rules requires a new {@link Profile}.
  */
 public final class UblWriter {
     private static final String NAMESPACE = "urn:oasis:names:specification:ubl:schema:xsd:";
@@ -28,7 +28,7 @@ public final class UblWriter {
     private final InvoiceDocument document;
     private final IndentedXml xml;
 
-    /** The rules that a file declares to follow. The content is the same for both. */
+    /** The rule set that a file declares. The content is the same for both. */
     public enum Profile {
         /** Peppol BIS Billing 3.0. */
         PEPPOL("urn:cen.eu:en16931:2017#compliant#urn:fdc:peppol.eu:2017:poacc:billing:3.0"),
@@ -93,7 +93,7 @@ public final class UblWriter {
     private void references() throws XMLStreamException {
         References references = document.references();
         xml.text("cbc:AccountingCost", references.booking());
-        // Both rule sets demand a reference of the buyer.
+        // Both rule sets require a buyer reference.
         xml.text("cbc:BuyerReference", orElse(references.routing(), references.agreement()));
         xml.group("cac:InvoicePeriod", () -> {
             xml.text("cbc:StartDate", document.dates().first().toString());
@@ -129,7 +129,7 @@ public final class UblWriter {
         });
     }
 
-    /** The account is that of the party that gets the money, which for a credit note is the buyer. */
+    /** Uses the payee's account, which for a credit note is the buyer's. */
     private void payment() throws XMLStreamException {
         Trader payee = document.isCreditNote() ? document.buyer() : document.seller();
         xml.group("cac:PaymentMeans", () -> {
@@ -160,13 +160,13 @@ public final class UblWriter {
         });
     }
 
-    /** The rules forbid a reason for the first two categories, and demand one for the others. */
+    /** The rules forbid a reason for the first two categories and require one for the others. */
     private String exemptionReason() {
         String agreed = document.tax().reason();
         return switch (document.tax().category()) {
             case S, Z -> "";
             case E -> orElse(agreed, "Vrijgesteld van btw");
-            case AE -> "Btw verlegd"; // the words that the law asks for
+            case AE -> "Btw verlegd"; // legally required wording
             case O -> orElse(agreed, "Buiten de heffing van btw");
         };
     }

@@ -22,10 +22,10 @@ public record WorkSums(Organisation organisation) {
             + " from ledger_agreement_works where %s = ? group by " + GROUPS;
 
     /**
-     * The statements of one agreement and period that are in one state.
+     * The total of the work statements with the same agreement, period and state.
      *
-     * @param invoiceYear that of the date of their invoices; 0 unless they are billed
-     * @param cents without VAT. A credit lowers it once both sides have signed
+     * @param invoiceYear the year of the invoice date; 0 if not billed
+     * @param cents excluding VAT. Credits are deducted once both sides have signed
      */
     public record WorkSum(Hash agreement, YearMonth period, WorkState state, int invoiceYear, long cents) {
         /** Whether the supplier has signed it and the client has not rejected it. */
@@ -33,7 +33,7 @@ public record WorkSums(Organisation organisation) {
             return state.awaitsClient() || state == WorkState.ACCEPTED || state == WorkState.BILLED;
         }
 
-        /** Whether the supplier must state it again, or withdraw it. */
+        /** Whether the supplier must resubmit or withdraw the work. */
         public boolean needsCorrection() {
             return state == WorkState.DISPUTED || state == WorkState.OUTDATED;
         }
@@ -47,7 +47,7 @@ public record WorkSums(Organisation organisation) {
                 .collect(Collectors.groupingBy(WorkSum::agreement));
     }
 
-    /** The cents of those sums that fit a condition. */
+    /** Totals the sums that match a condition, in cents. */
     public static long total(List<WorkSum> sums, Predicate<WorkSum> condition) {
         return sums.stream().filter(condition).mapToLong(WorkSum::cents).sum();
     }

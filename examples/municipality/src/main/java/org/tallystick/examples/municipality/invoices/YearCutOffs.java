@@ -27,7 +27,7 @@ import org.tallystick.model.Hash;
 
 /** Breaks down a year's work by status, for the annual accounts. Thread-safe; methods block. */
 record YearCutOffs(Organisation organisation, Agreements agreements) {
-    /** Until its end, the accounts of the last year are usually open. */
+    /** The previous year's accounts usually stay open until the end of this month. */
     private static final Month LAST_CLOSING_MONTH = Month.MARCH;
 
     YearCutOff of(Party party, Optional<Integer> chosen) {

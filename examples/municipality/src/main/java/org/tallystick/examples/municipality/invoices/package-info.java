@@ -1,2 +1,2 @@
-/** Invoices and credit notes: billing what is due, their UBL, and the proof that both sides accepted them. */
+/** Invoices and credit notes: billing, UBL output, and proof of acceptance by both sides. */
 package org.tallystick.examples.municipality.invoices;

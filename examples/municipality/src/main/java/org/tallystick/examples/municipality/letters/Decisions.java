@@ -67,7 +67,7 @@ record Decisions(Town town) {
         return rights;
     }
 
-    /** Empty if there is nothing to announce, or the letter is blocked. It has no code yet. */
+    /** Builds an envelope without a code. Returns empty if there is nothing to announce or the letter is blocked. */
     Optional<Envelope> envelopeFor(Addressee addressee) {
         Handset handset = new Handsets(town).stateOf(addressee);
         if (handset.isBlocked()
@@ -75,7 +75,7 @@ record Decisions(Town town) {
                 || rightsOf(addressee).isEmpty()) {
             return Optional.empty();
         }
-        // Ended rights count too, so that the end of a scheme makes no letter due.
+        // Includes ended rights, so that a scheme ending does not trigger a new letter.
         String grants = addressee.rights().stream()
                 .flatMap(id -> town
                         .kit()
@@ -89,7 +89,7 @@ record Decisions(Town town) {
         return Optional.of(new Envelope(addressee.household().id(), handset.letter(), decision, Optional.empty()));
     }
 
-    /** The parent's rights in schemes that have not ended, and for which the ledger does not have this code. */
+    /** Returns the parent's rights in schemes that have not ended for which this code is not registered on-chain. */
     List<AccountId> unopened(Addressee addressee, AccountId code) {
         return addressee.rights().stream()
                 .filter(id -> !town.kit()

@@ -20,19 +20,22 @@ import org.tallystick.model.MaxItems;
  * account. It works once a colleague approves, and another officer sends the family a separate notice.
  */
 public final class LetterOperations {
-    /** Finds the parents whose present rights no letter has announced or opened; of 250 households after a position, from 0. */
+    /**
+     * Finds parents with current rights that no letter has announced or unlocked. Scans 250 households after a cursor, which
+     * starts at 0.
+     */
     public record FindDueLetters(long after) implements Operation.Read<DueLetters> {}
 
-    /** Some that are due, and where to continue. */
+    /** A page of due letters and the next cursor. */
     public record DueLetters(List<DueLetter> letters, Optional<Long> next) {}
 
-    /** A parent, with the id of the present letter. */
+    /** A parent and the id of their current letter. */
     public record DueLetter(Hash household, Parent parent, AccountId letter) {}
 
-    /** A parent's letter, with the account of a new code. That is used only if the letter has none yet. */
+    /** A letter request with the account of a new code, used only if the letter has no code yet. */
     public record LetterWish(Hash household, Parent parent, AccountId code) {}
 
-    /** Prepares letters, whether or not they are due. Leaves out those that are blocked, or have nothing to announce. */
+    /** Prepares letters whether or not they are due, skipping those that are blocked or have nothing to announce. */
     public record PrepareLetters(@MaxItems(500) List<LetterWish> letters) implements Operation.Write<PreparedLetters> {}
 
     /** Prepares a letter with a new code for a parent. Once approved, the old letter and phone stop working. */
@@ -69,10 +72,10 @@ public final class LetterOperations {
             List<AnnouncedRight> rights,
             boolean hasCode) {}
 
-    /** What one person gets in one scheme. */
+    /** One person's entitlement in one scheme. */
     public record AnnouncedRight(String member, Offer offer, Quantity granted, LocalDate first, LocalDate last) {}
 
-    /** A page of the approved runs, the newest first; from 0. For officers and auditors. */
+    /** Returns a page of approved print runs, newest first; pass 0 for the first page. For officers and auditors. */
     public record ListPrintRuns(long before) implements Operation.Read<PrintRuns> {}
 
     /** Some runs. */
@@ -96,14 +99,14 @@ public final class LetterOperations {
     /**
      * A code that an officer has seen.
      *
-     * @param isEarly whether it was used within 12 hours of its printing, so before the post could bring it
+     * @param isEarly whether it was used within 12 hours of its printing, before it could have arrived by post
      */
     public record SeenCode(Hash household, Optional<Instant> used, boolean isEarly) {}
 
     /** Returns the status of a household's letters. */
     public record LettersOf(Hash household) implements Operation.Read<List<ParentLetter>> {}
 
-    /** One parent's present letter, with the officers who have seen its code. */
+    /** A parent's current letter and the officers who have seen its code. */
     public record ParentLetter(
             Parent parent, String name, List<Staff> seenBy, Optional<Instant> used, boolean isBlocked) {}
 

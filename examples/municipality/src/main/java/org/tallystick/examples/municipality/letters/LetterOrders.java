@@ -45,13 +45,13 @@ import org.tallystick.model.Hash;
 final class LetterOrders {
     private static final Duration RECENT_MOVE = Duration.ofDays(30);
 
-    /** Each takes some forty queries, and a request must end well within the gateway's timeout on a busy machine too. */
+    /** Each household takes about 40 queries, and a request must finish well within the gateway timeout even under load. */
     private static final int HOUSEHOLDS_PER_REQUEST = 250;
 
-    /** With two parents each, and their guards, these fit one step. */
+    /** This many rights, with two parents each and their guards, fit in one step. */
     private static final int RIGHTS_PER_STEP = 8;
 
-    /** A letter to print, with the rights that its order opens for the parent's code. */
+    /** A letter to print, with the rights that its order unlocks for the parent's code. */
     private record Mail(Addressee addressee, Envelope envelope, List<IssueLetter> openings) {}
 
     private final Town town;
@@ -87,7 +87,7 @@ final class LetterOrders {
         return new DueLetters(letters, page.next());
     }
 
-    /** A right stays unopened if its household changed while the letter waited for approval. */
+    /** A right stays locked if its household changed while the letter was awaiting approval. */
     private boolean isDue(Addressee addressee, Set<Hash> awaited) {
         return decisions
                 .envelopeFor(addressee)
@@ -128,7 +128,7 @@ final class LetterOrders {
                 .toList();
     }
 
-    /** Every right gets the new letter, also one that has ended, so that no key of the old phone signs in. */
+    /** Applies the new letter to every right, including ended ones, so no key from the old phone can sign in. */
     PreparedLetters replace(ReplaceLetter requested, WriteRequest request) {
         Addressee old = decisions.addressee(requested.household(), requested.parent());
         Operation.require(!town.households().isBeingErased(old.household()), "BeingErased");
@@ -224,7 +224,7 @@ final class LetterOrders {
         return notes;
     }
 
-    /** The auditor's node reads no household, and says no. */
+    /** Always false on the auditor's node, which cannot read households. */
     private boolean hasJustMoved(Hash household) {
         List<Version<Household>> versions = town.dossiers().history(household, Household.class);
         Instant since = town.kit().now().minus(RECENT_MOVE);

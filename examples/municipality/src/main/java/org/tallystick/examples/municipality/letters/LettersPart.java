@@ -14,11 +14,11 @@ import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLett
 import org.tallystick.examples.municipality.letters.PrintRun.LetterUse;
 import org.tallystick.examples.municipality.letters.PrintRun.Notices;
 
-/** Letters: what they say, who may print them, and who has. */
+/** Letters: their content, print permissions and print history. */
 public final class LettersPart {
     private LettersPart() {}
 
-    /** Registers the kinds and the list of runs at both nodes, and the officers' operations at the town's. */
+    /** Registers the kinds and the print run list on both nodes, and the officers' operations on the town's node. */
     public static void install(Town town, Application.Definition application) {
         application.keep(PrintRun.KIND);
         application.keep(Kind.of(Notices.class).listed());

@@ -9,7 +9,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * Letters that one officer has printed, and whose codes work since another has agreed. It holds no code and no name, and the auditor reads it.
+ * A batch of letters printed by one officer, whose codes become valid when another approves. It contains no codes or names, and
+ * the auditor can read it.
  *
  * @param printer the pseudonym of the one officer who has seen the codes
  */
@@ -22,7 +23,7 @@ public record PrintRun(Hash printer, List<Envelope> envelopes) {
             "letter",
             run -> run.envelopes().stream().map(Envelope::letter).toList());
 
-    /** A letter gets one code, for good. */
+    /** A letter's code is assigned once and never changes. */
     static final Index<PrintRun> BY_CODED_LETTER = Index.unique(
             PrintRun.class,
             "coded-letter",
@@ -46,7 +47,7 @@ public record PrintRun(Hash printer, List<Envelope> envelopes) {
      *
      * @param letter its id
      * @param decision a keyed hash of the rights and amounts that it announces
-     * @param code the account of its code; empty if the parent got that with an earlier decision
+     * @param code the account of its code; empty if the parent received the code with an earlier decision
      */
     public record Envelope(Hash household, AccountId letter, Hash decision, Optional<AccountId> code) {}
 

@@ -45,7 +45,7 @@ public record Printings(Town town) {
                 .flatMap(Envelope::code);
     }
 
-    /** The parent whose present letter has a code with this account, whether or not it has been used. */
+    /** Finds the parent whose current letter's code maps to this account, whether or not it has been used. */
     public Optional<Addressee> addresseeOf(AccountId code) {
         return codedIn(PrintRun.BY_CODE, code)
                 .filter(envelope -> envelope.code().equals(Optional.of(code)))
@@ -64,7 +64,7 @@ public record Printings(Town town) {
         }
     }
 
-    /** An officer with the name that this node knows. */
+    /** Looks up an officer, with the name known to this node. */
     public Staff staff(Hash person) {
         return new Staff(
                 person,

@@ -7,14 +7,14 @@ import java.util.Map;
 
 /** Daily quota in which each origin gets a fair share of the remainder. A restart resets it. Thread-safe. */
 final class NotaryDailyQuota {
-    /** Every origin gets this many while any are left. */
+    /** The minimum quota per origin, while any quota remains. */
     private static final int MIN_PER_ORIGIN = 5;
 
-    /** Beyond that it gets what is left, divided by this. */
+    /** Above the minimum, an origin's quota is the remainder divided by this value. */
     private static final int FAIR_SHARE_DIVISOR = 8;
 
     private final int perDay;
-    private final Map<String, Integer> usedByName = new HashMap<>(); // of the origins that have counted today
+    private final Map<String, Integer> usedByName = new HashMap<>(); // only origins counted today
     private LocalDate day = LocalDate.MIN;
     private int used;
 

@@ -42,7 +42,7 @@ public final class NotaryPart {
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
-    /** The authorities that the page trusts unless its reader names others. */
+    /** The authorities the web UI trusts unless the user specifies others. */
     public static final Option AUTHORITIES = new Option(
             "notary.authorities", "", "A PEM file with the root certificates of the time-stamping authorities");
 
@@ -88,7 +88,7 @@ public final class NotaryPart {
             return "";
         }
         try {
-            // Every visitor gets this text, and a PEM file can have a private key too.
+            // This text is served to every visitor, and a PEM file may also contain a private key.
             String certificates = CERTIFICATE
                     .matcher(Files.readString(values.path(AUTHORITIES.key()), StandardCharsets.ISO_8859_1))
                     .results()
@@ -106,7 +106,7 @@ public final class NotaryPart {
                 .orElseGet(() -> send(new Notary.Notarize(operation.root()), request));
     }
 
-    /** Checks first what the contract would revert, since a reverted call costs the town too. */
+    /** Checks the contract's revert conditions first, since the town also pays for reverted calls. */
     private Notarization recordSigned(RecordSignedRoot operation, WriteRequest request) {
         require(kit.isSigned(operation.signed(), Notary.NotarizeSigned.class), "WrongSignature");
         Ownership ownership = operation.signed().statement();

@@ -13,7 +13,10 @@ import org.tallystick.model.Hash;
 public final class OverviewOperations {
     private OverviewOperations() {}
 
-    /** The signed agreements of the caller's party, and what waits for the caller. {@code year} is that of chart and budget. */
+    /**
+     * Returns the signed agreements of the caller's party and the caller's pending tasks. {@code year} applies to the chart and
+     * budget.
+     */
     public record ShowOverview(Optional<Integer> year) implements Operation.Read<Overview> {}
 
     /**
@@ -37,10 +40,10 @@ public final class OverviewOperations {
             Optional<NextStep> nextStep) {}
 
     /**
-     * An agreement as the caller's party sees it.
+     * An agreement as seen by the caller's party.
      *
-     * @param isTransferred whether another party has taken the caller's place; then only the caller's own work counts
-     * @param months those of the chosen year that have work
+     * @param isTransferred whether another party has replaced the caller's; if so, only the caller's own work is counted
+     * @param months the months of the selected year that have work
      */
     public record AgreementFigures(
             Hash id,
@@ -62,28 +65,28 @@ public final class OverviewOperations {
     public record AgreementSums(
             long agreed, long done, long awaiting, long disputed, long billed, long paid, long byOthers, long left) {}
 
-    /** The work of the period that begins in a month, from 1, and how much of it is billed and paid by now. */
+    /** The work for the period starting in a month (1-based), and the amounts billed and paid so far. */
     public record MonthFigures(int month, long done, long billed, long paid) {}
 
-    /** The steps from nothing to a first invoice. */
+    /** The onboarding steps leading to a first invoice. */
     public enum StartingStep {
-        /** Publish the organisation's particulars. */
+        /** Publish the organisation's details. */
         PARTICULARS,
         /** Propose terms, or wait for a proposal. */
         PROPOSE,
         /** Both sides sign the terms. */
         SIGN,
-        /** The supplier states its work. */
+        /** The supplier submits a work statement. */
         STATE,
-        /** Both sides sign the statement, and the invoice follows. */
+        /** Both sides sign the work statement, which triggers the invoice. */
         ACCEPT
     }
 
     /**
-     * The step that is next.
+     * The next onboarding step.
      *
-     * @param isYours whether the caller can begin it
-     * @param order one that takes this step, and is not yet carried out
+     * @param isYours whether the caller can start it
+     * @param order an order for this step that has not been executed yet
      */
     public record NextStep(StartingStep step, boolean isYours, Optional<Hash> order) {}
 
@@ -93,35 +96,35 @@ public final class OverviewOperations {
         ANSWER_NOTICE,
         /** The financial system has rejected entries. */
         REFUSED_ENTRIES,
-        /** Invoices of others are overdue. */
+        /** Incoming invoices are overdue. */
         PAY_OVERDUE,
-        /** A colleague's order waits. */
+        /** A colleague's order is awaiting approval. */
         APPROVE_ORDER,
         /** Another party has proposed terms. */
         SIGN_TERMS,
         /** Another party has proposed a netting. */
         SIGN_NETTING,
-        /** Transfers are ordered, and their payment file has not been fetched. */
+        /** Transfers have been ordered, but their payment file has not been downloaded. */
         FETCH_TRANSFERS,
-        /** Payments or reports of the financial system did not fit an invoice. */
+        /** Payments or financial system reports did not match an invoice. */
         CLEAR_DISCREPANCIES,
-        /** The client has no budget for this year, so its suppliers can state nothing. */
+        /** The client has no budget for this year, so its suppliers cannot submit work. */
         SET_BUDGET,
-        /** The client accepts or disputes statements. */
+        /** The client must accept or dispute work statements. */
         ACCEPT_WORK,
-        /** The same for credits. */
+        /** The client must accept or dispute credits. */
         ACCEPT_CREDIT,
-        /** A second person of the supplier approves statements. */
+        /** A second person at the supplier must approve work statements. */
         APPROVE_WORK,
-        /** The same for credits. */
+        /** A second person at the supplier must approve credits. */
         APPROVE_CREDIT,
-        /** The client has disputed statements, or an amendment has outdated them. */
+        /** Work statements were disputed by the client or invalidated by an amendment. */
         CORRECT_WORK,
-        /** The client asks for a credit. */
+        /** The client has requested a credit. */
         ANSWER_WISH,
-        /** The period is over, and has no statement. */
+        /** The period has ended without a work statement. */
         STATE_WORK,
-        /** Own invoices are overdue. */
+        /** Outgoing invoices are overdue. */
         CHASE_OVERDUE
     }
 

@@ -28,7 +28,10 @@ import org.tallystick.examples.municipality.overview.OverviewOperations.WaitingC
 import org.tallystick.examples.municipality.statements.WaitingWork;
 import org.tallystick.model.Hash;
 
-/** Puts the overview together. Its cost grows with agreements and open statements, and only in SQL with all statements. */
+/**
+ * Builds the overview. Its cost grows with the number of agreements and open work statements; only the SQL cost grows with all
+ * work statements.
+ */
 record Overviews(Organisation organisation, Agreements agreements) {
     Overview of(Request request, Optional<Integer> chosen) {
         Viewer viewer = Viewer.of(organisation, request);

@@ -36,7 +36,7 @@ record PendingOfficeTasks(Organisation organisation, Agreements agreements, View
     private static final String NETTINGS = "select id from ledger_agreement_settlements"
             + " where state = 'PROPOSED' and by_name <> ? and (plan_payer_name = ? or plan_payee_name = ?)";
 
-    /** The orders of the budget holders that have not ended. */
+    /** Returns the budget holders' open orders. */
     static List<Content> openOrders(Organisation organisation) {
         Kit kit = organisation.kit();
         return kit

@@ -29,7 +29,7 @@ record PendingWorkTasks(Portfolio portfolio, LocalDate today) {
         return Stream.concat(stated, missing).toList();
     }
 
-    /** The last day is the last whole one: on the next, silence accepts at the hour of the notice. */
+    /** The deadline is the last full day. Tacit acceptance occurs the next day, at the same time of day as the notice. */
     private static WaitingChore toPendingTask(WorkTask task, String title) {
         return new WaitingChore(
                 kindOf(task),

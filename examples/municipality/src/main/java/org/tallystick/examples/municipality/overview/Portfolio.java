@@ -26,7 +26,7 @@ import org.tallystick.examples.municipality.overview.OverviewOperations.Agreemen
 import org.tallystick.examples.municipality.overview.OverviewOperations.MonthFigures;
 import org.tallystick.model.Hash;
 
-/** One party's agreements, work and invoices, as they were read for one request. */
+/** A per-request snapshot of one party's agreements, work and invoices. */
 record Portfolio(List<PartyAgreement> agreements, Map<Hash, List<WorkSum>> work, List<InvoiceStanding> invoices) {
     static Portfolio read(Organisation organisation, Agreements agreements, Party party) {
         return new Portfolio(
@@ -39,7 +39,7 @@ record Portfolio(List<PartyAgreement> agreements, Map<Hash, List<WorkSum>> work,
         return work.getOrDefault(agreement.id(), List.of());
     }
 
-    /** From the first year of any agreement to the present one. */
+    /** Returns the years from the earliest agreement to the current year. */
     List<Integer> years(LocalDate today) {
         int first = agreements.stream()
                 .mapToInt(agreement -> agreement.row().firstDay().getYear())
@@ -72,7 +72,7 @@ record Portfolio(List<PartyAgreement> agreements, Map<Hash, List<WorkSum>> work,
         long done = total(sums, WorkSum::isDone);
         AgreementRow row = agreement.row();
         long agreed = agreement.isTransferred() ? done : row.maximum().units();
-        // Only after a transfer has the agreement work that is not this party's.
+        // An agreement includes another party's work only after a transfer.
         long left = agreement.hasTakenOver() ? Math.min(row.left().units(), agreed - done) : agreed - done;
         return new AgreementSums(
                 agreed,

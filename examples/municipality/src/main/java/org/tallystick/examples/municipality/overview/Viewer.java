@@ -9,9 +9,9 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * Who looks at the overview, with the roles that the person has now.
+ * The user viewing the overview, with their current roles.
  *
- * @param person empty for an outside supplier
+ * @param person empty for an external supplier
  */
 record Viewer(Party party, Optional<Hash> person, boolean isBudgetHolder, boolean isManager) {
     static Viewer of(Organisation organisation, Request request) {

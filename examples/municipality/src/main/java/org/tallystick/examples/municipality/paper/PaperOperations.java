@@ -21,10 +21,10 @@ import org.tallystick.model.MaxItems;
 
 /** Coupon and PIN card operations for officers, points of sale and parents. See {@code docs/paper.md} for permissions. */
 public final class PaperOperations {
-    /** The first character of a coupon's code. Its key is that of the code, without a purpose. */
+    /** The first character of a coupon code. The coupon's key is derived from the code with an empty purpose. */
     public static final char COUPON_KIND = 'B';
 
-    /** The first character of a PIN card's code. It has a key for each right, with the name of the scheme as purpose. */
+    /** The first character of a PIN card code. One key is derived per right, using the scheme name as the purpose. */
     public static final char CARD_KIND = 'P';
 
     /** How long a card or coupon order can await approval. A key's {@link Possession} must be valid as long. */
@@ -39,10 +39,10 @@ public final class PaperOperations {
     /** A PIN card's balance and daily limit for one entitlement. */
     public record CardShare(Signed<Possession> key, Quantity value, Quantity daily) {}
 
-    /** Prepares a PIN card for some rights of one person. The person's earlier card is blocked with its approval. */
+    /** Prepares a PIN card for some of a person's rights. Approval blocks the person's previous card. */
     public record IssuePinCard(@MaxItems(8) List<CardShare> shares) implements Operation.Write<Draft> {}
 
-    /** Prepares more credit for one key of a PIN card. */
+    /** Prepares a top-up for one key of a PIN card. */
     public record TopUpCard(AccountId card, Quantity amount) implements Operation.Write<Draft> {}
 
     /** Immediately and permanently blocks coupons, and PIN cards with all their keys. For an officer or the family's phone. */
@@ -51,23 +51,23 @@ public final class PaperOperations {
     /** Prepares an order that reverses a coupon payment. The credit returns to the entitlement, not to the coupon. */
     public record ReverseCoupon(AccountId coupon) implements Operation.Write<Draft> {}
 
-    /** For an officer: the working PIN cards whose letter nobody has printed. */
+    /** Lists the active PIN cards whose PIN letter has not been printed. For officers. */
     public record ListPinLetters() implements Operation.Read<List<DuePinLetter>> {}
 
     /**
      * A PIN letter to print.
      *
-     * @param order that issued the card
-     * @param mayPrint false for the person who prepared that, and so has seen the code
+     * @param order the order that issued the card
+     * @param mayPrint false for the order's preparer, who has seen the code
      */
     public record DuePinLetter(Hash order, String preparer, Instant at, boolean mayPrint) {}
 
-    /** Gives the PIN of a card once, and never to the person who prepared it. Only then can the card pay. */
+    /** Reveals a card's PIN once, and never to the card's preparer. The card cannot be used until then. */
     public record PrintPinLetter(Hash order) implements Operation.Write<PinLetter> {}
 
-    /** What a PIN letter says. */
+    /** The content of a PIN letter. */
     public record PinLetter(String parent, Address address, String holder, String pin) {
-        /** Without the PIN and the names, which must not reach a log. */
+        /** Omits the PIN and names, which must not be logged. */
         @Override
         public String toString() {
             return "a PIN letter";
@@ -79,7 +79,7 @@ public final class PaperOperations {
      * and after a right PIN with {@code CardHasLess}, whose {@code measure} and {@code units} say what the card can pay today.
      */
     public record CheckPin(Signed<Pass> pass, @MaxBytes(16) String pin) implements Operation.Write<Signed<PinCheck>> {
-        /** Without the PIN, which must not reach a log. */
+        /** Omits the PIN, which must not be logged. */
         @Override
         public String toString() {
             return "a check of a PIN";
@@ -92,23 +92,23 @@ public final class PaperOperations {
         WORKS,
         /** Its PIN letter has not been printed. */
         AWAITS_PIN,
-        /** Its PIN was wrong too often. */
+        /** Too many incorrect PIN attempts. */
         LOCKED,
         /** It was blocked or replaced. */
         BLOCKED,
-        /** The coupon has paid. */
+        /** The coupon has been redeemed. */
         SPENT
     }
 
-    /** Where and when paper has paid, and how much of that has been given back. */
+    /** A payment by card or coupon, with the amount refunded. */
     public record PaperSale(AccountId shop, String name, Instant at, Quantity amount, Quantity refunded) {}
 
     /**
      * A coupon, or a PIN card's key for one right.
      *
-     * @param value all that was put on it
-     * @param sales the last five
-     * @param order with the names of both officers; only for staff
+     * @param value the total amount loaded
+     * @param sales the last five sales
+     * @param order includes both officers' names; for staff only
      */
     public record PaperView(
             AccountId card,
@@ -123,15 +123,15 @@ public final class PaperOperations {
             List<PaperSale> sales,
             Optional<Summary> order) {}
 
-    /** For an officer: the paper of some rights, the latest first. */
+    /** Lists the cards and coupons for the given rights, newest first. For officers. */
     public record ListPaper(@MaxItems(100) List<AccountId> rights) implements Operation.Read<List<PaperView>> {}
 
-    /** For a phone: the paper that was made on the rights of its family. */
+    /** Lists the cards and coupons issued on the rights of the calling phone's family. */
     public record MyPaper() implements Operation.Read<List<OwnPaper>> {}
 
-    /** The paper of one member, the latest first. */
+    /** One member's cards and coupons, newest first. */
     public record OwnPaper(String name, List<PaperView> paper) {}
 
-    /** For staff: all paper, 50 at a time and the latest first, from an offset on. */
+    /** Lists all cards and coupons in pages of 50 from an offset, newest first. For staff. */
     public record TracePaper(int offset) implements Operation.Read<List<PaperView>> {}
 }

@@ -113,7 +113,10 @@ final class PaperOrders {
         return request.prepare(cards, new Step(calls));
     }
 
-    /** An order blocks only the cards that exist when it is prepared, so a second one would leave a person with two. */
+    /**
+     * An order blocks only the cards that exist when it is prepared, so a second pending order would leave a person with two
+     * cards.
+     */
     private void requireNoCardAwaited(List<AccountId> rights) {
         boolean isAwaited = town.kit().orders().open(cards).stream()
                 .flatMap(order -> register.loadsOf(order).stream())

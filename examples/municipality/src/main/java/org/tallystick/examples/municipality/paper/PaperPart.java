@@ -22,7 +22,7 @@ public final class PaperPart {
 
     private PaperPart() {}
 
-    /** Registers its kinds of order at both nodes, and the operations that belong to this one. */
+    /** Registers the order kinds on both nodes, plus the operations for this node. */
     public static void install(Town town, Application.Definition application) {
         PaperOrders orders = new PaperOrders(town);
         PaperRegister register = new PaperRegister(town);

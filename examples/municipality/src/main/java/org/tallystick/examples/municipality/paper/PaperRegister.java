@@ -41,7 +41,7 @@ record PaperRegister(Town town) {
     private static final int PAGE = 50;
     private static final int MAX_SALES = 5;
 
-    /** What a call puts on paper. */
+    /** The amount a call loads onto a card or coupon. */
     record PaperLoad(AccountId right, Quantity amount) {}
 
     /** Returns a coupon or a PIN card key; rejects the operation with {@code NotFound} for a phone. */

@@ -49,7 +49,7 @@ import org.tallystick.model.Hash;
 record PinService(Town town) {
     private static final int POSSIBLE_PINS = 10_000;
 
-    /** The contract takes no exact pass that lasts longer. */
+    /** The maximum lifetime the contract accepts for an exact pass. */
     private static final Duration MAX_PASS_LIFETIME = Duration.ofMinutes(15);
 
     /** The account of the PIN key. */
@@ -102,7 +102,7 @@ record PinService(Town town) {
         return letter;
     }
 
-    /** By person, so that a second browser does not help. */
+    /** Compares by person, so a second browser cannot bypass the check. */
     private static boolean isPreparer(Summary order, Request request) {
         return order.preparer()
                 .orElseThrow()
@@ -139,7 +139,7 @@ record PinService(Town town) {
         return codec().sign(town.kit().ledger().chainId(), check, account(), town.pinKey());
     }
 
-    /** Only a shop that holds the card can use up its tries; the accounts of cards are no secret. */
+    /** Only a shop that has the card may consume its PIN attempts, since card accounts are not secret. */
     private Card cardOf(Signed<Pass> signed, AccountId shop) {
         Pass pass = signed.statement();
         Instant now = town.kit().now();
@@ -147,7 +147,7 @@ record PinService(Town town) {
         Operation.require(
                 pass.mode() == Mode.EXACT && pass.submitter().equals(Optional.of(shop)) && isForNow, "BadCardPass");
         Operation.require(town.kit().isSigned(signed, Pay.class), "WrongSignature");
-        town.kit().query(new ScanOf(signed.signer(), shop, now)); // reverts unless the card can pay here
+        town.kit().query(new ScanOf(signed.signer(), shop, now)); // reverts unless the card is valid at this shop
         return town.kit()
                 .query(new CardOf(signed.signer()))
                 .filter(card -> card.pin().map(Pin::key).equals(Optional.of(account())))

@@ -61,10 +61,10 @@ public final class Pins extends RecordContract {
             left = pogingen over
             """;
 
-    /** A PIN is known by the order that issued its card. */
+    /** A PIN is identified by the order that issued its card. */
     public record PinId(@MaxBytes(64) String town, Hash order) {}
 
-    /** The wrong tries of a PIN whose letter has been printed. */
+    /** Failed attempt counters for a PIN whose letter has been printed. */
     public record WrongTries(int inARow, int inAll) {
         /** Returns the number of attempts left. */
         public int left() {
@@ -72,28 +72,28 @@ public final class Pins extends RecordContract {
         }
     }
 
-    /** A clerk notes that it gives out a PIN. That happens once. */
+    /** Called by a clerk to record that a PIN was disclosed. Allowed only once. */
     public record SendPin(PinId pin) implements Call<Void> {}
 
-    /** A clerk counts a try at a shop. It reverts for a locked PIN, whether right or wrong. */
+    /** Called by a clerk to record a PIN attempt at a shop. Reverts if the PIN is locked, even for a correct attempt. */
     public record TryPin(PinId pin, AccountId shop, boolean isRight) implements Call<WrongTries> {}
 
-    /** The tries of a PIN; empty until its letter is printed. */
+    /** Returns a PIN's failed attempts, or empty if its letter has not been printed. */
     public record TriesOf(PinId pin) implements Query<Optional<WrongTries>> {}
 
     /** A PIN letter was printed. */
     public record PinSent(PinId pin) implements Event {}
 
-    /** A try was wrong. */
+    /** An incorrect PIN was entered. */
     public record PinMissed(PinId pin, AccountId shop, int left) implements Event {}
 
-    /** The letter has been printed before. */
+    /** The letter has already been printed. */
     public record PinAlreadySent() implements Reason {}
 
     /** The letter has not been printed, so nobody can know the PIN. */
     public record PinNotSent() implements Reason {}
 
-    /** No tries are left. */
+    /** No attempts remain. */
     public record PinLocked() implements Reason {}
 
     private final StateMap<PinId, WrongTries> tries = lookup("tries", PinId.class, WrongTries.class);

@@ -99,7 +99,7 @@ final class OwnParty {
                 budgetOrder, Step.of(new SetYearBudget(organisation.party(), operation.year(), operation.maximum())));
     }
 
-    /** Clients pay to the published account, so a change of it is what a fraud needs. */
+    /** Clients pay into the published account, so changing it is a fraud risk. */
     private List<Note> changesOfParticulars(Content order) {
         List<Note> notes = new ArrayList<>();
         for (PublishParticulars call : order.calls(PublishParticulars.class)) {

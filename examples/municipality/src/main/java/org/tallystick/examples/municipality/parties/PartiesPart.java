@@ -18,29 +18,29 @@ import org.tallystick.model.Amount;
  * budget holders.
  */
 public final class PartiesPart {
-    /** Lists the parties with which this organisation can agree. */
+    /** Lists the parties this organisation can enter into agreements with. */
     public record ListParties() implements Operation.Read<PartyList> {}
 
     /**
-     * The directory.
+     * The party directory.
      *
-     * @param own absent until the organisation has published its particulars
-     * @param others by name
+     * @param own absent until the organisation has published its details
+     * @param others sorted by name
      * @param maySign whether the caller is a budget holder
      */
     public record PartyList(Optional<ListedParty> own, List<ListedParty> others, boolean maySign, LocalDate today) {}
 
-    /** A party with its newest particulars. */
+    /** A party with its latest details. */
     public record ListedParty(Party party, Particulars particulars) {}
 
     /** Shows this organisation. */
     public record ShowOrganisation() implements Operation.Read<OrganisationView> {}
 
     /**
-     * What this organisation has published.
+     * This organisation's published data.
      *
-     * @param budgets the earliest year first
-     * @param waiting the orders that would change any of it
+     * @param budgets earliest year first
+     * @param waiting pending orders that would change this data
      */
     public record OrganisationView(
             Optional<Particulars> particulars,
@@ -52,10 +52,10 @@ public final class PartiesPart {
     /** The budget of one year. */
     public record ListedBudget(int year, YearBudget budget) {}
 
-    /** Prepares the next version of the organisation's particulars. Spaces, dots and small letters in numbers are forgiven. */
+    /** Prepares a new version of the organisation's details. Spaces, dots and lower-case letters in numbers are tolerated. */
     public record ChangeParticulars(Particulars particulars) implements Operation.Write<Draft> {}
 
-    /** Prepares what the organisation may spend as a client on all work of a year, without VAT. */
+    /** Prepares the organisation's annual spending limit as a client, across all work and excluding VAT. */
     public record ChangeYearBudget(int year, Amount maximum) implements Operation.Write<Draft> {}
 
     private PartiesPart() {}

@@ -26,7 +26,7 @@ public final class PartyDirectory {
         this.organisation = organisation;
     }
 
-    /** One version. Empty if there is none, if it is erased, or if it is that of another organisation's outside supplier. */
+    /** Returns one version, or empty if it does not exist, was erased, or belongs to another organisation's external supplier. */
     public Optional<Particulars> find(Party party, int version) {
         if (party.isOutside()) {
             return new OutsideSuppliers(organisation).particulars(party, version);
@@ -34,17 +34,17 @@ public final class PartyDirectory {
         return profile(party, version).flatMap(ProfileRow::particulars);
     }
 
-    /** The newest version; otherwise as {@link #find(Party, int)}. */
+    /** Like {@link #find(Party, int)}, for the latest version. */
     public Optional<Particulars> find(Party party) {
         return find(party, versionOf(party));
     }
 
-    /** The version that was the newest at a moment, or else the first; otherwise as {@link #find(Party, int)}. */
+    /** Like {@link #find(Party, int)}, for the version current at the given time, falling back to the first. */
     public Optional<Particulars> findAt(Party party, Instant moment) {
         return find(party, versionAt(party, moment));
     }
 
-    /** The number of that version. */
+    /** Returns the number of the version current at the given time, falling back to the first. */
     public int versionAt(Party party, Instant moment) {
         int version = versionOf(party);
         while (version > 1 && profile(party, version).orElseThrow().at().isAfter(moment)) {
@@ -58,7 +58,7 @@ public final class PartyDirectory {
         return find(party, version).orElseThrow(() -> Operation.rejection("NoParticulars", "name", party.name()));
     }
 
-    /** The name in the newest particulars, or else that on the ledger. */
+    /** Returns the name from the latest details, falling back to the ledger name. */
     public String nameOf(Party party) {
         return find(party).map(Particulars::name).orElse(party.name());
     }
@@ -72,7 +72,7 @@ public final class PartyDirectory {
                 .orElse(0);
     }
 
-    /** The newest particulars of all members, this organisation among them. */
+    /** Returns the latest details of all members, including this organisation. */
     public List<Particulars> members() {
         return parties().stream()
                 .filter(party -> !party.isOutside())
@@ -80,7 +80,7 @@ public final class PartyDirectory {
                 .toList();
     }
 
-    /** Another party of the directory whose name is nearly the same. Any party can give itself any name. */
+    /** Finds another party in the directory with a near-identical name. Parties choose their own names. */
     public Optional<Party> namesakeOf(Party party) {
         PlainName name = PlainName.of(nameOf(party));
         return parties().stream()
@@ -88,7 +88,10 @@ public final class PartyDirectory {
                 .findFirst();
     }
 
-    /** This organisation and those with which it can agree: members with particulars, and its outside suppliers unless suspended. */
+    /**
+     * Returns this organisation and its possible counterparties: members with published details, and its non-suspended external
+     * suppliers.
+     */
     List<Party> parties() {
         return organisation
                 .kit()

@@ -1,2 +1,2 @@
-/** The particulars and budgets of an organisation. */
+/** An organisation's details and budgets. */
 package org.tallystick.examples.municipality.parties;

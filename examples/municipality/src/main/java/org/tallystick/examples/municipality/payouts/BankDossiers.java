@@ -20,13 +20,13 @@ import org.tallystick.examples.municipality.Versions;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The further kinds of dossier of this package. Only {@link BankFile} has personal data. */
+/** This package's remaining dossier kinds. Only {@link BankFile} contains personal data. */
 public final class BankDossiers {
     /**
-     * An uploaded file, which is the dossier's file. It is erased with any family that it may name.
+     * An uploaded file, stored as the dossier's file. It is erased along with any family it may mention.
      *
-     * @param periods whose payouts it names
-     * @param households whose accounts it names besides
+     * @param periods the periods whose payouts it mentions
+     * @param households any other households whose accounts it mentions
      */
     public record BankFile(List<Long> periods, List<Hash> households) {
         static final Index<BankFile> BY_PERIOD = Index.of(BankFile.class, "period", BankFile::periods);
@@ -38,10 +38,10 @@ public final class BankDossiers {
         }
     }
 
-    /** A debit or a return that a statement has shown. It tells a second booking from a repeated report. */
+    /** A debit or return seen on a bank statement. Used to distinguish a second booking from a repeated report. */
     public record SeenBooking(String reference, boolean isReturn, Booking booking) {}
 
-    /** Some of those, of one period. */
+    /** A batch of seen bookings for one period. */
     public record SeenBookings(long period, Hash upload, List<SeenBooking> bookings) {
         static final Index<SeenBookings> BY_PERIOD =
                 Index.of(SeenBookings.class, "period", seen -> List.of(seen.period()));
@@ -54,12 +54,12 @@ public final class BankDossiers {
     }
 
     /**
-     * Why two officers book something, or close a task. It counts once their order has adopted it.
+     * Two officers' justification for a booking or for closing a task. Takes effect once their order adopts it.
      *
-     * @param explanation empty if they follow the task's file
+     * @param explanation empty if they act on the task's file as is
      */
     public record BankDecision(Optional<Hash> task, String explanation) {
-        /** A task has one decision, so a second order about it fails. */
+        /** A task can have only one decision, so a second order for it fails. */
         static Edit<BankDecision> about(Optional<Hash> task, String explanation) {
             return Edit.create(
                     task.map(BankDecision::idOf).orElseGet(Secrets::random), new BankDecision(task, explanation));
@@ -70,13 +70,13 @@ public final class BankDossiers {
         }
     }
 
-    /** An officer has fetched the payment file of a period, with this SHA-256. */
+    /** Records that an officer downloaded a period's payment file, with its SHA-256. */
     public record FileHandout(long period, PainVersion version, Hash sha256, Hash person) {
         static final Index<FileHandout> BY_PERIOD =
                 Index.of(FileHandout.class, "period", handout -> List.of(handout.period()));
     }
 
-    /** A payee says that a payout which is booked as debited has not arrived. */
+    /** A payee's report that a payout booked as debited has not arrived. */
     public record NotReceived(PayoutId payout) {
         static final Index<NotReceived> BY_PERIOD = Index.of(
                 NotReceived.class, "period", report -> List.of(report.payout().period()));
@@ -94,7 +94,7 @@ public final class BankDossiers {
 
     private BankDossiers() {}
 
-    /** All current versions that have a value, however many they are. */
+    /** Returns all current versions with the given index value, across all pages. */
     static <T> List<Version<T>> all(Town town, Index<T> index, Object value) {
         return Versions.collectPages(after -> town.dossiers().lookup(index, value, after, Dossiers.MAX_PAGE));
     }

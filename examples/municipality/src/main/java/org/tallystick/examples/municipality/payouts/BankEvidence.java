@@ -31,12 +31,12 @@ record BankEvidence(Town town) {
     /** Maximum ids that fit in a dossier. */
     private static final int MAX_HOUSEHOLDS = 400;
 
-    /** Keyed, since the ledger keeps the id after the file is erased. */
+    /** Uses a keyed hash, since the id stays on the ledger after the file is erased. */
     Hash idOf(Bytes file) {
         return town.kit().secret("bank upload " + Sha256.hash(file).toHex());
     }
 
-    /** Stores a file unless it is there. The journal has every upload. */
+    /** Stores a file if absent. Every upload is recorded in the journal. */
     void store(Bytes file, List<BankStatement> statements, Set<Long> periods, WriteRequest request) {
         Hash id = idOf(file);
         if (town.dossiers().find(BankFile.idOf(id), BankFile.class).isEmpty()) {
@@ -71,7 +71,7 @@ record BankEvidence(Town town) {
         return town.dossiers().find(upload, BankUpload.class).map(this::rowOf);
     }
 
-    /** Of this year and the last, the latest first. */
+    /** Returns uploads from this year and last year, newest first. */
     List<UploadRow> latest() {
         int year = town.today().getYear();
         return Stream.of(year, year - 1)
@@ -103,7 +103,7 @@ record BankEvidence(Town town) {
         return new Download("bank-" + upload.toHex().substring(0, 8) + (isZip ? ".zip" : ".xml"), Blob.of(file));
     }
 
-    /** The steps that erase a file, unless an open task rests on it. */
+    /** Returns the steps that erase a file, provided no open task depends on it. */
     List<Step> erasure(Hash upload) {
         Operation.require(
                 town.dossiers().find(BankFile.idOf(upload), BankFile.class).isPresent(), "BankFileErased");
@@ -114,7 +114,7 @@ record BankEvidence(Town town) {
         return town.dossiers().erasure(List.of(BankFile.idOf(upload)));
     }
 
-    /** The files that may name a family which has had some payouts. */
+    /** Returns the files that may mention a family with the given payouts. */
     List<Hash> filesNaming(Hash household, List<Line> payouts) {
         Stream<Version<BankFile>> ofPeriods = payouts.stream()
                 .map(line -> line.id().period())

@@ -39,7 +39,7 @@ final class BankIntake {
     private static final int MAX_TASKS = 10_000;
     private static final int BOOKINGS_PER_DOSSIER = 100;
 
-    /** The number of last periods, beside the open ones, with which an entry without a reference is compared. */
+    /** How many recent periods, besides the open ones, an entry without a reference is matched against. */
     private static final int RECENT_PERIODS = 2;
 
     private final Town town;
@@ -74,7 +74,7 @@ final class BankIntake {
         }
     }
 
-    /** An archive may have status reports beside its statements. */
+    /** An archive may contain status reports as well as bank statements. */
     private static List<Rejected> rejectionsOf(byte[] file) throws UnreadableFileException {
         try {
             return PaymentFile.readRejections(file);
@@ -90,7 +90,7 @@ final class BankIntake {
         return List.of();
     }
 
-    /** One at a time: two files with different bookings of one payout must not both be its first. */
+    /** Serialised, so two files with different bookings of one payout cannot both be treated as the first. */
     private synchronized UploadReport process(
             Bytes file, List<BankStatement> statements, List<Rejected> rejections, WriteRequest request) {
         long open = book.openPeriod();

@@ -44,7 +44,10 @@ public final class BankOperations {
             List<Hash> tasks,
             Optional<Draft> order) {}
 
-    /** Compares statements that the auditor has got from the bank with the approved payouts. Only at the auditor's node, which keeps nothing. */
+    /**
+     * Compares bank statements that the auditor obtained from the bank with the approved payouts. Runs only on the auditor's
+     * node and stores nothing.
+     */
     public record CheckStatement(Blob file) implements Read<StatementCheck> {}
 
     /**
@@ -56,14 +59,14 @@ public final class BankOperations {
     public record StatementCheck(List<Long> periods, int asOrdered, int amountOnly, List<Discrepancy> discrepancies) {}
 
     /**
-     * Something in which the bank and the town differ.
+     * A mismatch between the bank's records and the town's.
      *
      * @param matter a {@code Reconciliation.Conclusion}; or {@code NOT_SHOWN} for a payout that is booked as debited,
      *     and {@code RETURN_NOT_SHOWN} for one that is booked as returned
      */
     public record Discrepancy(String matter, Optional<PayoutRow> payout) {}
 
-    /** Lists the open tasks, the oldest first and at most 200. For officers and auditors. */
+    /** Lists up to 200 open tasks, oldest first. For officers and auditors. */
     public record ListBankTasks() implements Read<TaskList> {}
 
     /**
@@ -76,8 +79,8 @@ public final class BankOperations {
     /**
      * An open task.
      *
-     * @param payout that it concerns, if it concerns one
-     * @param waiting the order that would close it
+     * @param payout the related payout, if any
+     * @param waiting the pending order that would close it
      */
     public record TaskRow(
             Hash id,
@@ -100,14 +103,14 @@ public final class BankOperations {
     /** Fetches an uploaded file. For officers. */
     public record DownloadBankFile(Hash upload) implements Read<Download> {}
 
-    /** Prepares the erasure of an uploaded file. What it has settled, and who brought it, stays. */
+    /** Prepares the erasure of an uploaded file. Its settlements and the uploader's identity are retained. */
     public record EraseBankFile(Hash upload) implements Write<Draft> {}
 
     /**
-     * Prepares a decision by hand: it closes a task, settles payouts, or both.
+     * Prepares a manual decision that closes a task, settles payouts, or both.
      *
-     * @param settlement of all the payouts; empty if there are none
-     * @param explanation the auditor reads it, so it must name no resident
+     * @param settlement applies to all the payouts; empty if there are none
+     * @param explanation visible to the auditor, so it must not identify any resident
      */
     public record SettleByHand(
             Optional<Hash> task,
@@ -116,6 +119,6 @@ public final class BankOperations {
             @MaxBytes(2_000) String explanation)
             implements Write<Draft> {}
 
-    /** Closes a task in which no money is at stake. One officer can. */
+    /** Closes a task with no money at stake. Requires only one officer. */
     public record DismissBankTask(Hash task) implements Write<Void> {}
 }

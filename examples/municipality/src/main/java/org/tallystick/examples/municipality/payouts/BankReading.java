@@ -66,24 +66,24 @@ final class BankReading {
         return tasks;
     }
 
-    /** The bookings that no statement had shown, by period. */
+    /** Returns the bookings not seen on any earlier bank statement, by period. */
     Map<Long, List<SeenBooking>> seen() {
         return seen.stream()
                 .collect(Collectors.groupingBy(
                         booking -> byReference.get(booking.reference()).id().period()));
     }
 
-    /** The references of the bookings that an earlier statement had shown too, by period. */
+    /** Returns the references of bookings already seen on an earlier bank statement, by period. */
     Map<Long, Set<String>> repeated() {
         return repeated;
     }
 
-    /** The payouts whose debit the ledger lacks. */
+    /** Returns the payouts whose debit is not yet on the ledger. */
     Set<PayoutId> debits() {
         return debits;
     }
 
-    /** The periods of which the file may name a payee. */
+    /** Returns the periods whose payees the file may mention. */
     Set<Long> named() {
         return named;
     }
@@ -107,7 +107,7 @@ final class BankReading {
         result.findings().forEach(finding -> take(finding, debited.contains(finding.reference())));
     }
 
-    /** A booking by hand has no date and reference, so the first statement that shows it is not taken for a second one. */
+    /** A manual booking has no date or reference, so its first appearance on a bank statement is not treated as a second booking. */
     private List<Ordered> transfers() {
         Map<String, Booking> debited = new HashMap<>();
         Map<String, Booking> returned = new HashMap<>();
@@ -162,7 +162,7 @@ final class BankReading {
         }
     }
 
-    /** A return that was read before its debit is the same task afterwards. */
+    /** A return read before its debit maps to the same task once the debit arrives. */
     private void addTask(Finding finding, Optional<Line> line) {
         String key = finding.key().replaceFirst("^" + Conclusion.RETURN_WITHOUT_DEBIT, Conclusion.RETURNED.name());
         BankTask task = new BankTask(
@@ -175,12 +175,12 @@ final class BankReading {
                 cut(finding.amount()),
                 cut(finding.returnReason()),
                 /* isOpen= */ true);
-        // Banks reuse the ids of statements. What one officer has dismissed must not silence another file.
+        // Banks reuse statement ids. A task dismissed by one officer must not suppress a task from another file.
         String scope = task.needsFourEyes() ? "" : upload.toHex();
         tasks.putIfAbsent(town.kit().secret("bank task " + scope + key), task);
     }
 
-    /** Where a report names transfers of a file that it rejects as a whole, the one task covers them. */
+    /** If a report rejects a whole file and also lists its transfers, a single task covers them all. */
     void readRejections(List<Rejected> rejections) {
         Set<String> wholeFiles = rejections.stream()
                 .filter(rejected -> rejected.reference().isEmpty())

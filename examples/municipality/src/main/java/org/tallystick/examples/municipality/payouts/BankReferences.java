@@ -37,17 +37,17 @@ record BankReferences(Hash chainId, String town) {
         return payout.period() + "-" + digits.toUpperCase(Locale.ROOT);
     }
 
-    /** What the ledger takes as the bank's entry for a settlement. */
+    /** Returns the hash that identifies a settlement's bank entry on the ledger. */
     Hash mark(PayoutId payout, Settlement settlement) {
         return hash(settlement + " " + describe(payout));
     }
 
-    /** The periods that anything in a text could be an id of. */
+    /** Extracts the periods of all possible ids in a text. */
     static Stream<Long> periodsIn(String text) {
         return OURS.matcher(text).results().map(id -> Long.valueOf(id.group(id.group(1) == null ? 2 : 1)));
     }
 
-    /** The same for all references and texts of a statement. */
+    /** Extracts the periods from all references and texts in a bank statement. */
     static Stream<Long> periodsIn(BankStatement statement) {
         return statement.entries().stream().flatMap(BankReferences::textsOf).flatMap(BankReferences::periodsIn);
     }

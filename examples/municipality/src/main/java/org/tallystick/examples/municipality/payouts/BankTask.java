@@ -52,7 +52,7 @@ public record BankTask(
         return matter.equals(conclusion.name());
     }
 
-    /** Whether money came in that is no return. Anyone who knows a payout's reference can send that. */
+    /** Whether this is incoming money other than a return. Anyone who knows a payout's reference can send such a credit. */
     boolean isPlainCredit() {
         return !amount.isEmpty()
                 && !amount.startsWith("-")
@@ -65,7 +65,7 @@ public record BankTask(
         return (matter.equals(REJECTED) || matter.equals(FILE_REJECTED)) && Rejected.meansDuplicate(code);
     }
 
-    /** What the file asks to be booked, if it is plain. */
+    /** Returns the settlement the file calls for, if unambiguous. */
     Optional<Settlement> requestedSettlement() {
         if (matter.equals(REJECTED) || matter.equals(FILE_REJECTED)) {
             return isDuplicate() ? Optional.empty() : Optional.of(Settlement.REJECTED);

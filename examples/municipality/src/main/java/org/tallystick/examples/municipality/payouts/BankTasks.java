@@ -24,7 +24,7 @@ import org.tallystick.model.Hash;
 
 /** Finds, files and closes bank tasks. Thread-safe; methods block. */
 record BankTasks(Town town) {
-    /** How long after the closing of a period a statement should have shown its payouts. */
+    /** How soon after a period closes its payouts should appear on a bank statement. */
     private static final Duration OVERDUE_AFTER = Duration.ofDays(7);
 
     static final int MAX_LISTED = 200;
@@ -43,7 +43,7 @@ record BankTasks(Town town) {
         return task;
     }
 
-    /** The decision closes a task. Its last version only takes it out of the index, a moment later. */
+    /** The decision is what closes a task. The task's final version merely removes it from the index shortly afterwards. */
     private boolean isOpen(Version<BankTask> task) {
         return task.value().isOpen() && !isDecided(task.id());
     }
@@ -52,7 +52,7 @@ record BankTasks(Town town) {
         return town.dossiers().find(BankDecision.idOf(task), BankDecision.class).isPresent();
     }
 
-    /** The shops and rights with an open task of some sort about one of their payouts. */
+    /** Returns the shops and rights with a matching open task about one of their payouts. */
     Set<AccountId> payeesInDoubt(Predicate<BankTask> sort) {
         return open().stream()
                 .map(Version::value)
@@ -63,8 +63,8 @@ record BankTasks(Town town) {
     }
 
     /**
-     * Files those that were never filed, and returns all that are open. A file that is read again no longer gives the task of a
-     * return, whose booking is known by then, so those that it gave before are added.
+     * Files the new tasks and returns all that are open. Re-reading a file does not regenerate the task for a return, whose
+     * booking is known by then, so the file's earlier tasks are included.
      */
     List<Version<BankTask>> raise(Hash upload, Map<Hash, BankTask> tasks, Clerk clerk) {
         List<Version<BankTask>> open = open().stream()
@@ -107,7 +107,10 @@ record BankTasks(Town town) {
                 .toList();
     }
 
-    /** All that needs a person, given the order that waits for each task that has one. Plain credits come last, so they hide nothing. */
+    /**
+     * Lists everything needing manual action, given each task's pending order. Plain credits come last, so they cannot crowd
+     * out other tasks.
+     */
     TaskList list(Map<Hash, Hash> waiting) {
         PayoutBook book = new PayoutBook(town);
         Recipients recipients = new Recipients(town);

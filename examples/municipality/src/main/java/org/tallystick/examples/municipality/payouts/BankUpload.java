@@ -10,13 +10,13 @@ import org.tallystick.application.bank.BankStatement.BalanceCheck;
 import org.tallystick.model.Hash;
 
 /**
- * The dossier that says who uploaded a bank's file. It has no names or accounts of payees, and the auditor reads it.
+ * Records who uploaded a bank file. Contains no payee names or accounts, and the auditor can read it.
  *
  * @param person the officer's pseudonym
- * @param statements in the file; 0 for a status report
- * @param addsUp whether it has statements, and all have balances that fit their entries
- * @param openings the balances with which its runs of statements begin
- * @param closings the balances with which they end
+ * @param statements the number of bank statements in the file; 0 for a status report
+ * @param addsUp whether there are bank statements and all their balances match their entries
+ * @param openings the opening balance of each run of consecutive bank statements
+ * @param closings the closing balance of each run
  */
 public record BankUpload(
         Hash person, LocalDate day, int statements, boolean addsUp, List<String> openings, List<String> closings) {
@@ -30,7 +30,7 @@ public record BankUpload(
     static final Kind<BankUpload> KIND =
             Kind.of(BankUpload.class).listed().with(BY_CLOSING).with(BY_YEAR);
 
-    /** Where one statement ends and another begins, the balance is neither an opening nor a closing of the file. */
+    /** A balance shared by two consecutive bank statements is neither an opening nor a closing balance of the file. */
     static BankUpload of(Hash person, LocalDate day, List<BankStatement> statements) {
         List<String> allOpenings = balances(statements, "OPBD", "PRCD");
         List<String> allClosings = balances(statements, "CLBD");
@@ -41,7 +41,7 @@ public record BankUpload(
                 openings.add(opening);
             }
         }
-        if (openings.isEmpty() && !allOpenings.isEmpty()) { // it ends as it began
+        if (openings.isEmpty() && !allOpenings.isEmpty()) { // the closing balance equals the opening balance
             openings.add(allOpenings.get(0));
             closings.add(allOpenings.get(0));
         }

@@ -46,7 +46,7 @@ final class CounterClaims {
         return List.of(repaying, writingOff);
     }
 
-    /** The mark leaves out the payee, so one entry cannot be booked for two of them in a scheme. */
+    /** The mark excludes the payee, so one entry cannot be booked for two payees in a scheme. */
     Draft repay(BookRepayment operation, WriteRequest request) {
         long open = repayable(operation.payee());
         Operation.require(operation.cents() > 0 && operation.cents() <= open, "MoreThanClaimed", "cents", open);

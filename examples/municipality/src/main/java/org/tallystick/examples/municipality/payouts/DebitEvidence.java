@@ -26,8 +26,8 @@ public record DebitEvidence(Town town) {
     public record DebitReport(String reference, Hash person, Instant at) {}
 
     /**
-     * The debits of a period that only one officer has shown, who also fetched its payment file. If nobody has fetched it, any
-     * officer may have written one from the period's screen.
+     * Returns a period's debits reported by only one officer, who also downloaded the payment file. If nobody downloaded it,
+     * any officer could have built one from the period's screen.
      */
     public List<DebitReport> unconfirmed(long period) {
         Stream<DebitReport> first =
@@ -66,7 +66,7 @@ public record DebitEvidence(Town town) {
                 .map(booking -> new DebitReport(booking.reference(), person, seen.at()));
     }
 
-    /** What to file when a person's upload shows known debits again, whose references are given by period. */
+    /** Returns the confirmations to file when an upload repeats known debits, given their references by period. */
     List<Edit<ConfirmedDebits>> confirmations(Map<Long, Set<String>> repeated, Hash person) {
         List<Edit<ConfirmedDebits>> edits = new ArrayList<>();
         repeated.forEach((period, shown) -> {

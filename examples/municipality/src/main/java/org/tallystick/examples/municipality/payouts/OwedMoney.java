@@ -25,7 +25,7 @@ final class OwedMoney {
 
     private static final String SELECT = "select scheme_name, account from ledger_entitlement_balances where ";
 
-    /** A balance, with the version of the dossier that it was judged by. */
+    /** A balance and the dossier version used to assess it. */
     record Debt(Owed owed, Optional<Recipient> recipient) {}
 
     private final Town town;
@@ -46,7 +46,7 @@ final class OwedMoney {
         return period;
     }
 
-    /** The largest amount first. Two queries, so that each can use an index. */
+    /** Returns all balances, largest first. Uses two queries so that each can use an index. */
     List<Debt> all() {
         return debts(Stream.concat(payees("owed > 0").stream(), payees("debt > 0").stream()));
     }
@@ -86,7 +86,7 @@ final class OwedMoney {
         return new Debt(owed, recipient);
     }
 
-    /** {@link Hold#RETURNED} comes last, since it alone can be overruled. */
+    /** {@link Hold#RETURNED} is checked last, since it is the only hold that can be overridden. */
     private Optional<Hold> holdOf(Payee payee, Optional<Recipient> recipient) {
         PayoutId next = new PayoutId(period, payee);
         if (town.kit().query(new ShopOf(town.id(), payee.account())).suspended()) {

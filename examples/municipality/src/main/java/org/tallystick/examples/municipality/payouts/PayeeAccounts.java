@@ -98,7 +98,7 @@ final class PayeeAccounts {
         new MissingTransfers(town).report(row.id(), request);
     }
 
-    /** A member that has moved leaves its payouts behind: they went to the account of another family. */
+    /** Payouts do not follow a member who moves, since they went to the previous family's account. */
     private OwnMoney moneyOf(Recipient payee, List<AccountId> accounts) {
         PayoutBook book = new PayoutBook(town);
         Recipients recipients = new Recipients(town);

@@ -35,8 +35,8 @@ record PaymentFiles(Town town) {
     private static final int ACCOUNT_DIGITS = 10;
 
     /**
-     * Both versions have the same id, so a bank takes only one of them. A rejected file is never made again as it was: its amounts
-     * are owed again, and join a later period under new references.
+     * Both format versions share an id, so a bank accepts only one. A rejected file is never regenerated: its amounts become
+     * payable again and go into a later period under new references.
      */
     Download download(DownloadPaymentFile operation, WriteRequest request) {
         PayoutBook book = new PayoutBook(town);
@@ -114,7 +114,7 @@ record PaymentFiles(Town town) {
                 .toList();
     }
 
-    /** The sum of the last ten digits of each account; empty if this node does not know all of them. */
+    /** Sums the last ten digits of each account number; empty if any is unknown to this node. */
     static Optional<Long> hashTotal(List<String> ibans) {
         if (ibans.contains("")) {
             return Optional.empty();

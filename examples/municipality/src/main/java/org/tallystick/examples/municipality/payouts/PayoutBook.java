@@ -53,7 +53,7 @@ record PayoutBook(Town town) {
         return town.kit().query(new PayoutOf(id)).filter(payout -> isOurs(id)).map(payout -> new Line(id, payout));
     }
 
-    /** The payouts of a period, in an order that no database's collation changes. */
+    /** Returns a period's payouts, sorted independently of database collation. */
     List<Line> of(long period) {
         return select("period = ?", period).stream()
                 .sorted(Comparator.comparing(
@@ -63,7 +63,7 @@ record PayoutBook(Town town) {
                 .toList();
     }
 
-    /** The last payouts to a shop or a right, the latest first. */
+    /** Returns the most recent payouts to a shop or right, newest first. */
     List<Line> latestTo(AccountId account, int max) {
         return select("payee_account = ? order by period desc fetch first " + max + " rows only", account);
     }
@@ -76,7 +76,7 @@ record PayoutBook(Town town) {
                 .findFirst();
     }
 
-    /** The payouts of closed periods about which the bank has said nothing. */
+    /** Returns the payouts in closed periods that the bank has not reported on. */
     List<Line> unsettled() {
         return select("settlement = ? and period < ?", Settlement.ORDERED, openPeriod());
     }

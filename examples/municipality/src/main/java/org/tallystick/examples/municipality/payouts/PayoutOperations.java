@@ -23,68 +23,68 @@ import org.tallystick.model.MaxItems;
 public final class PayoutOperations {
     private PayoutOperations() {}
 
-    /** Why an amount that is owed stays out of the next period. */
+    /** Why an amount owed is withheld from the next period. */
     public enum Hold {
         /** The shop is suspended. */
         SUSPENDED,
         /** The right is blocked. */
         BLOCKED,
-        /** No account is known that a SEPA transfer can reach. */
+        /** No SEPA-reachable account is on file. */
         NO_ACCOUNT,
         /** A task about an earlier payout is open. */
         IN_DOUBT,
-        /** The last payout came back from the present account. Two officers can try it again. */
+        /** The last payout to the current account was returned. Two officers can retry it. */
         RETURNED,
-        /** An order that was ended half-way has put a payout into the open period. */
+        /** A partially executed order has already added a payout to the open period. */
         IN_PERIOD
     }
 
-    /** What an approver must know about the account of a payout. */
+    /** A warning to the approver about a payout's bank account. */
     public enum Caution {
-        /** It was changed in the 45 days before, or since the payee's last payout. */
+        /** The account changed in the preceding 45 days or since the payee's last payout. */
         CHANGED_LATELY,
-        /** It is no longer the payee's. */
+        /** The account is no longer the payee's. */
         CHANGED_SINCE,
-        /** Another shop or family has it too. */
+        /** Another shop or family uses the same account. */
         SHARED,
         /** The payee has had no payout in this scheme yet. */
         FIRST
     }
 
     /**
-     * A shop or a family. The texts are empty after an erasure, and for a family at the auditor's node.
+     * A shop or family. The strings are empty after an erasure, and for families on the auditor's node.
      *
      * @param holder the name on the account
      */
     public record Creditor(boolean isShop, String name, String iban, String holder) {}
 
-    /** Lists all that is owed by or to payees, the largest amount first. For officers. */
+    /** Lists all amounts owed by or to payees, largest first. For officers. */
     public record ListOwed() implements Read<OwedList> {}
 
     /**
-     * The balances, for the open period.
+     * The balances for the open period.
      *
-     * @param waiting the orders to close it that wait for approval
+     * @param waiting the orders to close it that are awaiting approval
      */
     public record OwedList(long period, List<Owed> owed, List<Hash> waiting) {}
 
-    /** What a payee can be paid, or else must pay back. */
+    /** The amount payable to, or repayable by, a payee. */
     public record Owed(
             Payee payee, String title, Creditor creditor, long payable, long repayable, Optional<Hold> hold) {}
 
     /**
-     * Prepares the order that pays all that is owed and not held, up to 5,000 payees, and closes the period.
+     * Prepares an order that pays all balances not on hold, for up to 5,000 payees, and closes the period.
      *
-     * @param schemes only these; all if empty
-     * @param leftOut payees that must wait
-     * @param retried payees that are paid although they are held as {@link Hold#RETURNED}
+     * @param schemes the schemes to include; empty for all
+     * @param leftOut payees to defer
+     * @param retried payees to pay despite a {@link Hold#RETURNED} hold
      */
     public record PreparePeriod(
             @MaxItems(100) List<Scheme> schemes,
             @MaxItems(5_000) List<Payee> leftOut,
             @MaxItems(5_000) List<Payee> retried)
             implements Write<PreparedPeriod> {
-        /** For all payees of some schemes. */
+        /** Includes all payees of the given schemes. */
         public static PreparePeriod of(Scheme... schemes) {
             return new PreparePeriod(List.of(schemes), List.of(), List.of());
         }
@@ -93,14 +93,14 @@ public final class PayoutOperations {
     /** The number of a period, and the order that closes it. */
     public record PreparedPeriod(long period, Draft order) {}
 
-    /** Lists up to 24 closed periods before a number, the latest first. For officers and auditors. */
+    /** Lists up to 24 closed periods before the given number, newest first. For officers and auditors. */
     public record ListPeriods(Optional<Long> before) implements Read<List<PeriodRow>> {}
 
     /**
      * A closed period.
      *
-     * @param open the payouts about which the bank has said nothing
-     * @param undone those that were rejected or have come back
+     * @param open the payouts the bank has not reported on
+     * @param undone the rejected or returned payouts
      */
     public record PeriodRow(long period, Instant closed, long payouts, long cents, long open, long undone) {}
 
@@ -108,13 +108,13 @@ public final class PayoutOperations {
     public record ShowPeriod(long period) implements Read<PeriodView> {}
 
     /**
-     * A closed period in full.
+     * The details of a closed period.
      *
-     * @param orders those that have ordered its payouts, with both officers
-     * @param downloads who has fetched its payment file
-     * @param digests of those files, to compare with what the bank shows before it pays
-     * @param hashTotal the sum of the last ten digits of all accounts, for the same; empty if this node does not know them all
-     * @param notReceived the payouts that their payees have reported
+     * @param orders the orders behind its payouts, with both officers
+     * @param downloads who downloaded its payment file
+     * @param digests digests of those files, to compare with what the bank shows before paying
+     * @param hashTotal the sum of the last ten digits of all accounts, for the same check; empty if any is unknown to this node
+     * @param notReceived the payouts that payees have reported missing
      */
     public record PeriodView(
             PeriodRow row,
@@ -140,13 +140,13 @@ public final class PayoutOperations {
             Hash order,
             List<Caution> cautions) {}
 
-    /** Fetches the payment file of a period about which the bank has said nothing yet. The journal gets each download. */
+    /** Downloads the payment file of a period that the bank has not yet reported on. Each download is recorded in the journal. */
     public record DownloadPaymentFile(long period, PainVersion version) implements Write<Download> {}
 
-    /** A file to save. */
+    /** A file download. */
     public record Download(String name, Blob content) {}
 
-    /** Prepares the booking of money that a payee has transferred for its counter-claims. A bank entry counts once a scheme. */
+    /** Prepares the booking of a payee's repayment of counter-claims. A bank entry can be booked once per scheme. */
     public record BookRepayment(
             Payee payee,
             long cents,
@@ -157,7 +157,7 @@ public final class PayoutOperations {
     public record WriteOffClaims(
             Payee payee, @MaxBytes(2_000) String explanation) implements Write<Draft> {}
 
-    /** Prepares another account for a family. */
+    /** Prepares a change to a family's bank account. */
     public record ChangeFamilyAccount(
             Hash household,
             @MaxBytes(280) String holder,
@@ -167,9 +167,9 @@ public final class PayoutOperations {
     public record OwnPayouts() implements Read<OwnMoney> {}
 
     /**
-     * What a payee sees.
+     * A payee's own view.
      *
-     * @param changed when the account was last changed, if that was lately
+     * @param changed when the account last changed, if recently
      */
     public record OwnMoney(Creditor creditor, Optional<Instant> changed, List<Owed> owed, List<OwnPayout> payouts) {}
 

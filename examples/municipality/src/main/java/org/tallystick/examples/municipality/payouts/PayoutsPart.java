@@ -33,11 +33,11 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.WriteOffCla
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Registers what this package adds to the application. */
+/** Registers this package with the application. */
 public final class PayoutsPart {
     private PayoutsPart() {}
 
-    /** Registers its kinds of dossier and order, and the lists, at both nodes; all else at the town's. */
+    /** Registers the dossier kinds, order kinds and listings on both nodes, and everything else on the town's node. */
     public static void install(Town town, Application.Definition application) {
         PeriodOrders periods = new PeriodOrders(town);
         SettlementOrders settlements = new SettlementOrders(town);
@@ -88,7 +88,10 @@ public final class PayoutsPart {
                 accounts::report);
     }
 
-    /** The bank's files that may name a family. It is open while one of the family's payouts is unsettled, or has a task. */
+    /**
+     * Returns the bank files that may mention a family. The annex is open while any of the family's payouts is unsettled or has
+     * a task.
+     */
     public static Annex annex(Town town, Hash household) {
         PayoutBook book = new PayoutBook(town);
         List<AccountId> rights = town.dossiers().history(household, Household.class).stream()

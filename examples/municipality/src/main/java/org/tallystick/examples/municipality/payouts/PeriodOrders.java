@@ -69,7 +69,7 @@ final class PeriodOrders {
         return new OwedList(money.period(), money.all().stream().map(Debt::owed).toList(), waiting);
     }
 
-    /** A payout's step fails if its dossier has got another version since, so the approver never signs for a stale account. */
+    /** A payout step fails if its dossier has since changed, so the approver never signs for a stale account. */
     PreparedPeriod prepare(PreparePeriod operation, WriteRequest request) {
         OwedMoney money = new OwedMoney(town);
         long period = money.period();
@@ -137,7 +137,7 @@ final class PeriodOrders {
         return notes;
     }
 
-    /** The order's own payouts, and those that its total shows an earlier order to have left in the period. */
+    /** Returns the order's own payouts, plus any that its total shows were left in the period by an earlier order. */
     private List<Line> linesOf(Content order) {
         Hash id = order.summary().order();
         List<Line> lines = new ArrayList<>();

@@ -13,9 +13,9 @@ import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Creditor;
 import org.tallystick.model.Hash;
 
-/** A shop or a family as one version of its dossier has it. */
+/** A shop or family as of one dossier version. */
 record Recipient(Version<?> dossier, boolean isShop, String name, Optional<BankAccount> account) {
-    /** How long a change of account counts as recent. A draft is dated when it is filed, up to 14 days before it counts. */
+    /** How long an account change counts as recent. A draft is dated when filed, up to 14 days before it takes effect. */
     static final Duration RECENT_CHANGE_WINDOW = Duration.ofDays(45);
 
     /** Empty for a dossier of another kind. */
@@ -28,7 +28,7 @@ record Recipient(Version<?> dossier, boolean isShop, String name, Optional<BankA
         return Optional.empty();
     }
 
-    /** When the account was last changed in the days up to a moment. The history has the newest version first. */
+    /** Returns the last account change in the window before the given time. The history must be newest first. */
     static Optional<Instant> changedLately(List<Recipient> history, Instant moment) {
         return IntStream.range(1, history.size())
                 .filter(older -> !history.get(older)

@@ -49,7 +49,7 @@ final class Recipients {
         return town.kit().query(new RightOf(account)).isEmpty();
     }
 
-    /** The version with the account that the payout names, whatever has changed since. */
+    /** Returns the version with the payout's account, regardless of later changes. */
     Optional<Recipient> pinned(Line line) {
         Hash bankAccount = line.payout().bankAccount();
         return present(line.id().payee().account())
@@ -62,7 +62,7 @@ final class Recipients {
                         .filter(then -> then.has(bankAccount)));
     }
 
-    /** Each step that pays out begins with the version of the dossier on which it relies. */
+    /** Each payout step starts with the dossier version it depends on. */
     private Map<PayoutId, VersionId> pinsOf(Hash order) {
         Map<PayoutId, VersionId> pins = new HashMap<>();
         town.kit().orders().find(order).ifPresent(content -> {
@@ -79,12 +79,12 @@ final class Recipients {
         return recipient.map(Recipient::creditor).orElseGet(() -> new Creditor(isShop(account), "", "", ""));
     }
 
-    /** A payout without cautions. */
+    /** Builds a payout row without warnings. */
     PayoutRow row(Line line) {
         return row(line, pinned(line), List.of());
     }
 
-    /** A payout with what had to be known of its account at a moment, and whether that has changed since. */
+    /** Builds a payout row with the account warnings that applied at the given time, and whether the account has changed since. */
     PayoutRow row(Line line, Instant moment) {
         Optional<Recipient> pinned = pinned(line);
         Optional<Line> last = book.before(line.id());

@@ -30,7 +30,7 @@ import org.tallystick.examples.municipality.payouts.BankOperations.SettleByHand;
 import org.tallystick.examples.municipality.payouts.PayoutBook.Line;
 import org.tallystick.model.Hash;
 
-/** Prepares the orders that book returns and rejections or close tasks, and shows the approver on what they rest. */
+/** Prepares orders that book returns and rejections or close tasks, and shows the approver the supporting evidence. */
 final class SettlementOrders {
     static final int MAX_EXPLANATION = 500;
 
@@ -52,7 +52,7 @@ final class SettlementOrders {
         return List.of(following, byHand);
     }
 
-    /** For each task that has one, the order that waits to close it. */
+    /** Maps each task to the pending order that would close it, if any. */
     Map<Hash, Hash> waiting() {
         Map<Hash, Hash> waiting = new HashMap<>();
         kinds().stream()
@@ -62,7 +62,7 @@ final class SettlementOrders {
         return waiting;
     }
 
-    /** The order that books the returns and rejections among some tasks, where they fit the books and none waits yet. */
+    /** Prepares an order to book the tasks' returns and rejections, where they match the books and have no pending order. */
     Optional<Draft> follow(List<Version<BankTask>> raised, WriteRequest request) {
         Set<Hash> awaited = waiting().keySet();
         Map<Hash, List<Settle>> plain = new LinkedHashMap<>();
@@ -84,7 +84,7 @@ final class SettlementOrders {
         return Optional.of(request.prepare(following, steps));
     }
 
-    /** A file that is rejected after part of it was debited is most likely a second copy, and needs a person. */
+    /** A file rejected after being partly debited is most likely a duplicate and needs manual review. */
     private List<Settle> requestedBy(BankTask task) {
         if (task.requestedSettlement().isEmpty()) {
             return List.of();

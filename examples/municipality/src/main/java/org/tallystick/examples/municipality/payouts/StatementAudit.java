@@ -76,7 +76,7 @@ record StatementAudit(Town town) {
         return new StatementCheck(periods, asOrdered, debited.size() - asOrdered, discrepancies);
     }
 
-    /** The payouts that the town has booked in one way, and of which there is no evidence. */
+    /** Returns the payouts booked with the given settlement that have no supporting evidence. */
     private static Stream<PayoutRow> notShown(Collection<PayoutRow> rows, Settlement booked, Stream<Finding> evidence) {
         Set<String> shown = evidence.map(Finding::reference).collect(Collectors.toSet());
         return rows.stream().filter(row -> row.settlement() == booked && !shown.contains(row.reference()));
@@ -105,7 +105,7 @@ record StatementAudit(Town town) {
         }
     }
 
-    /** The auditor's node need not know the town's account, and the auditor has chosen which one to ask the bank for. */
+    /** The auditor's node need not know the town's account, since the auditor chose which account to request from the bank. */
     private static Iban accountOf(List<BankStatement> statements) {
         return statements.stream()
                 .map(statement -> statement.account().replaceFirst("EUR$", ""))
@@ -115,7 +115,7 @@ record StatementAudit(Town town) {
                 .orElseThrow(() -> Operation.rejection("StatementWithoutIban"));
     }
 
-    /** Each pair of a reference and the account that has got the money. */
+    /** Returns all pairs of reference and receiving account. */
     private static Set<List<String>> accountsIn(List<BankStatement> statements) {
         return statements.stream()
                 .flatMap(statement -> statement.entries().stream())

@@ -65,7 +65,7 @@ final class CodeSeeds {
         }
     }
 
-    /** Overwrites a seed with zeros, has that reported, and only then deletes the file. So a crash loses no report. */
+    /** Overwrites a seed with zeros, reports that, and only then deletes the file, so a crash cannot lose the report. */
     void destroy(String poll, Runnable report) {
         try {
             synchronized (this) {

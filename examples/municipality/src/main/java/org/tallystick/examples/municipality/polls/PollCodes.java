@@ -9,7 +9,7 @@ import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The letters of one poll. Each code follows from the seed, the roll's salt and the letter's number, so none is stored. */
+/** The letters of one poll. Codes are derived from the seed, the voter roll's salt and the letter number, and are never stored. */
 final class PollCodes {
     private final String poll;
     private final String secret;
@@ -21,7 +21,7 @@ final class PollCodes {
         this.voters = roll.voters();
     }
 
-    /** By its number, from 1. */
+    /** Returns a letter by its 1-based number. */
     PollLetter letter(int number) {
         return new PollLetter(voters.get(number - 1), code(number));
     }

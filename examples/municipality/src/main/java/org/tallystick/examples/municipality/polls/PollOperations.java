@@ -21,10 +21,10 @@ import org.tallystick.model.MaxItems;
 public final class PollOperations {
     private PollOperations() {}
 
-    /** The organisation's polls and drafts, the last changed first, before a position. */
+    /** Lists the organisation's polls and drafts before a cursor, most recently changed first. */
     public record ListPolls(Optional<Long> before) implements Operation.Read<PollPage> {}
 
-    /** Some polls, and where to continue. */
+    /** A page of polls and the next cursor. */
     public record PollPage(List<PollView> polls, Optional<Long> next) {}
 
     /** One poll or draft. */
@@ -34,7 +34,7 @@ public final class PollOperations {
      * A poll or its draft.
      *
      * @param outline from the ledger once it is proposed
-     * @param order the proposal that waits for a second officer
+     * @param order the proposal awaiting a second officer
      * @param head present once it is proposed
      */
     public record PollView(String poll, PollOutline outline, Optional<Hash> order, Optional<Head> head) {}
@@ -42,45 +42,48 @@ public final class PollOperations {
     /** Saves a draft and returns its id. Without an id, creates a new draft. */
     public record SavePollDraft(Optional<String> poll, PollOutline outline) implements Operation.Write<String> {}
 
-    /** Takes a draft off the list. */
+    /** Removes a draft from the list. */
     public record DropPollDraft(String poll) implements Operation.Write<Void> {}
 
-    /** Shows the first lines of a list of residents, and suggests its columns. */
+    /** Previews the first rows of a resident list and suggests a column mapping. */
     public record InspectResidents(Blob file, Optional<Integer> sheet) implements Operation.Read<ListLayout> {}
 
     /**
-     * A list of residents, and how to read it.
+     * A resident list and its parsing options.
      *
-     * @param sheet counted from 0; by default the one whose headings fit best
-     * @param mapping by default the suggested one
+     * @param sheet zero-based; defaults to the sheet whose headers match best
+     * @param mapping defaults to the suggested mapping
      */
     public record ResidentFile(Blob file, Optional<Integer> sheet, Optional<ColumnMapping> mapping) {}
 
-    /** Counts the residents of each district in a list, and keeps nothing. A write, since it can outlast a read's timeout. */
+    /**
+     * Counts a list's residents per district without storing anything. Declared as a write because it can exceed the read
+     * timeout.
+     */
     public record CountResidents(ResidentFile list) implements Operation.Write<ResidentCount> {}
 
-    /** The usable lines by district, whose name is empty if the list has none, and the others by their flaw. */
+    /** Valid rows by district (unnamed if the list has no districts) and excluded rows by reason. */
     public record ResidentCount(List<District> districts, List<LeftOut> leftOut) {}
 
     /** A district in a list. */
     public record District(String name, int residents) {}
 
-    /** Why a line gets no letter. */
+    /** Why a row gets no letter. */
     public enum LineFlaw {
-        /** It has no name or no address. */
+        /** The name or address is missing. */
         INCOMPLETE,
-        /** Name or address does not fit an envelope. */
+        /** The name or address does not fit on an envelope. */
         TOO_LONG,
-        /** It equals an earlier line in every cell. */
+        /** The row exactly duplicates an earlier one. */
         REPEATED,
-        /** The workbook hides it. */
+        /** The row is hidden in the workbook. */
         HIDDEN
     }
 
-    /** The number of lines with a flaw, and the numbers of the first few. */
+    /** The count of rows with a flaw, and the first few row numbers. */
     public record LeftOut(LineFlaw flaw, int count, List<Integer> firstLines) {}
 
-    /** Makes the residents of some districts the voters of a draft, in the place of earlier ones. Keeps no other line or column. */
+    /** Replaces a draft's voters with the residents of the given districts. No other rows or columns are stored. */
     public record ChooseVoters(
             String poll,
             ResidentFile list,
@@ -92,7 +95,7 @@ public final class PollOperations {
     /** Returns the first voters whose name and address match each search word by prefix. */
     public record FindVoters(String poll, @MaxBytes(200) String text) implements Operation.Read<List<ListedVoter>> {}
 
-    /** A voter, and the number of that voter's letter, from 1. */
+    /** A voter and their 1-based letter number. */
     public record ListedVoter(int number, String name, String address) {}
 
     /** Prepares the order that proposes a draft to the trustees, and sets the day on which its names are erased. */
@@ -134,11 +137,11 @@ public final class PollOperations {
     public record ShowPollLetters(String poll) implements Operation.Read<PollLetterLog> {}
 
     /**
-     * The printing of a poll's letters so far.
+     * The print log for a poll's letters.
      *
-     * @param maxPrints of one part
-     * @param reprints of single letters, the newest first
-     * @param maxReprints of all single letters together
+     * @param maxPrints the print limit per part
+     * @param reprints reprints of individual letters, newest first
+     * @param maxReprints the overall limit on individual reprints
      * @param permittedLetters the lost letters that the caller may print now
      */
     public record PollLetterLog(
@@ -148,16 +151,16 @@ public final class PollOperations {
             int maxReprints,
             List<Integer> permittedLetters) {}
 
-    /** A part, counted from 1, with the numbers of its first and last letter, and whether the caller may print it now. */
+    /** A part (1-based), its first and last letter numbers, and whether the caller may print it now. */
     public record LetterPart(int part, int first, int last, List<Printed> prints, boolean isPermitted) {}
 
-    /** That an officer was given the codes of a part, or of one letter. */
+    /** Records that an officer received the codes for a part or a single letter. */
     public record Printed(int first, Staff officer, Instant at) {}
 
-    /** Prepares the order that lets the caller print each of some parts once. For an open poll. */
+    /** Prepares an order that lets the caller print each of the given parts once. The poll must be open. */
     public record AskToPrintParts(String poll, int firstPart, int lastPart) implements Operation.Write<Draft> {}
 
-    /** The same for one lost letter. */
+    /** Prepares an order that lets the caller reprint one lost letter once. The poll must be open. */
     public record AskToReprintLetter(String poll, int number) implements Operation.Write<Draft> {}
 
     /** The letters of a part, with their codes, after {@link AskToPrintParts} is approved. */
@@ -166,9 +169,9 @@ public final class PollOperations {
     /** A lost letter, with the same code as before, after {@link AskToReprintLetter} is approved. */
     public record ReprintPollLetter(String poll, int number) implements Operation.Write<PollLetter> {}
 
-    /** What differs between the letters of a poll. */
+    /** The voter-specific content of a poll letter. */
     public record PollLetter(ListedVoter voter, String code) {
-        /** Without name and code, which must not reach a log. */
+        /** Omits the name and code, which must not be logged. */
         @Override
         public String toString() {
             return "letter " + voter.number();

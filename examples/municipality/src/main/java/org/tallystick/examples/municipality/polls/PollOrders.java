@@ -44,7 +44,7 @@ import org.tallystick.model.Hash;
 
 /** Orders that propose and withdraw a poll, with four-eyes approval. */
 final class PollOrders {
-    /** More voters at one address are worth a look: a care home, or invented people. */
+    /** More voters than this at one address warrant review: it may be a care home, or they may be fictitious. */
     static final int MANY_AT_ONE_ADDRESS = 10;
 
     final OrderKind proposing = Town.orderKind("propose-poll").notes(this::notesOnProposal);
@@ -60,7 +60,7 @@ final class PollOrders {
         this.trustees = trustees;
     }
 
-    /** The proposals that are signed and have not ended, by their polls. */
+    /** Returns the signed, unfinished proposals, keyed by poll. */
     Map<String, Hash> waiting() {
         Map<String, Hash> orders = new HashMap<>();
         for (Content order : kit.orders().open(proposing)) {
@@ -108,7 +108,7 @@ final class PollOrders {
         return request.prepare(proposing, steps);
     }
 
-    /** Earlier uploads have the same names, and must not outlive the receipt of the list that counts. */
+    /** Earlier uploads contain the same names, so they must not outlive the erasure receipt of the final list. */
     private List<Step> endingEarlierUploads(Version<VoterRoll> roll, Instant end) {
         DossierId dossier = new DossierId(kit.organisation(), roll.id());
         return IntStream.range(1, roll.number())
@@ -157,7 +157,7 @@ final class PollOrders {
         return notes;
     }
 
-    /** Two uploads at one moment leave two drafts, and the order must adopt the one in which the approver looks voters up. */
+    /** Concurrent uploads leave two drafts, and the order must adopt the one that the approver uses to look up voters. */
     private List<Note> notesOnRoll(Terms terms, Content order) {
         Optional<Hash> shown = store.roll(terms.poll()).map(Version::commitment);
         Optional<Version<VoterRoll>> fitting = order.adoptions(VoterRoll.class).stream()

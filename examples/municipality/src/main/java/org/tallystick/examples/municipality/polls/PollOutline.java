@@ -12,9 +12,9 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
- * What an officer decides about a poll: its terms, without trustees and voters.
+ * The poll terms that an officer defines, excluding trustees and voters.
  *
- * @param options of all questions, in their order; costs and budgets are cents
+ * @param options the options of all questions, in order; costs and budgets are in cents
  */
 public record PollOutline(
         @MaxBytes(200) String name,
@@ -36,7 +36,7 @@ public record PollOutline(
                 terms.minTurnout());
     }
 
-    /** The same with each text on one line, and without invisible characters. */
+    /** Returns a copy with each text reduced to one line and stripped of invisible characters. */
     PollOutline cleaned() {
         List<QuestionTerms> asked = questions.stream()
                 .map(question -> new QuestionTerms(
@@ -69,7 +69,7 @@ public record PollOutline(
                 credentials);
     }
 
-    /** More than two thirds, as 3 of 4 and 5 of 7, but never all: one lost seed must not end a poll. */
+    /** More than two thirds (3 of 4, 5 of 7) but never all, so that a poll survives one lost seed. */
     static int thresholdOf(int trustees) {
         return Math.min(trustees - 1, 2 * trustees / 3 + 1);
     }

@@ -46,20 +46,20 @@ final class PollPost {
     static final int MAX_PRINTS_OF_PART = 3;
     static final int MAX_REPRINTS_OF_LETTER = 2;
 
-    /** From the request until the last print. */
+    /** The time allowed from the request to the last print. */
     static final Duration PERMIT_LIFETIME = Duration.ofDays(7);
 
-    /** One letter in fifty can be printed again, within these bounds. The upper one is the longest history of a dossier. */
+    /** One letter in fifty can be reprinted, within these bounds. The upper bound is a dossier's maximum history length. */
     private static final int LETTERS_PER_REPRINT = 50;
 
     private static final int MIN_REPRINTS = 20;
 
-    /** That an officer was given the letters with some numbers. A poll has one dossier of these for parts, and one for reprints. */
+    /** Records that an officer received a range of letters. Each poll has one such dossier for parts and one for reprints. */
     public record CodeHandout(String poll, int first, int last, Hash officer) {
         static final Kind<CodeHandout> KIND = Kind.of(CodeHandout.class).listed();
     }
 
-    /** A poll's handouts of one sort, the newest first: of lost letters, or of parts. */
+    /** A poll's handouts of one type (lost letters or parts), newest first. */
     private record Handouts(String poll, boolean isLost, List<Version<CodeHandout>> versions) {
         Hash id() {
             return idOf(poll, isLost);
@@ -69,7 +69,7 @@ final class PollPost {
             return PollStore.idOf(poll, isLost ? "reprints" : "parts");
         }
 
-        /** The oldest first, each by its first letter. */
+        /** Returns each handout's first letter number, oldest handout first. */
         IntStream firstLetters() {
             return IntStream.rangeClosed(1, versions.size())
                     .map(age -> versions.get(versions.size() - age).value().first());
@@ -209,7 +209,7 @@ final class PollPost {
     private List<PollLetter> handOut(int first, int last, Handouts before, WriteRequest request) {
         require(before.isPermitted(first, permitsOf(before.poll(), request)), "PrintNotApproved");
         PollCodes codes = store.codes(before.poll());
-        // A poll that was proposed again, on another server or without the volume of the seeds, has had two seeds.
+        // A poll that was proposed again on another server, or without the seed volume, has had two seeds.
         require(
                 store.kit()
                         .query(new VoterOf(before.poll(), codes.credential(first)))
@@ -223,7 +223,7 @@ final class PollPost {
         return IntStream.rangeClosed(first, last).mapToObj(codes::letter).toList();
     }
 
-    /** The caller's permits that are within their term, used or not. */
+    /** Returns the caller's unexpired permits, whether used or not. */
     private List<PrintPermit> permitsOf(String poll, Request request) {
         Instant oldest = store.kit().now().minus(PERMIT_LIFETIME);
         List<PrintPermit> permits = new ArrayList<>();

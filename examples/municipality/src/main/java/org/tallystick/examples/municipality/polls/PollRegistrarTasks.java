@@ -31,15 +31,15 @@ record PollRegistrarTasks(PollStore store) {
     }
 
     /**
-     * Without a poll, a seed is needed until its draft is dropped and no order can adopt the roll. A missing roll alone says
-     * nothing: the node may lack the last blocks.
+     * If no poll exists, the seed is needed until its draft is dropped and no order can adopt the roll. A missing roll alone is
+     * inconclusive: the node may lack the latest blocks.
      */
     private boolean isNeeded(String poll) {
         return store.head(poll)
                 .map(head -> head.phase().isPreparing() || head.phase() == Phase.OPEN)
                 .orElseGet(() -> !store.isDropped(poll)
                         || store.roll(poll).isPresent()
-                        || store.head(poll).isPresent()); // it may be proposed just now
+                        || store.head(poll).isPresent()); // it may have just been proposed
     }
 
     private void report(String poll, Clerk clerk) {

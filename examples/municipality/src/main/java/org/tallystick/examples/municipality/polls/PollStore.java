@@ -26,7 +26,7 @@ import org.tallystick.model.Hash;
 record PollStore(Kit kit, CodeSeeds seeds) {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9]{1," + Poll.MAX_ID + "}");
 
-    /** The dossier of a poll from its first draft on. It has no personal data. */
+    /** A poll's dossier, starting with its first draft. Contains no personal data. */
     public record PollDraft(String poll, PollOutline outline, boolean isDropped) {
         static final Kind<PollDraft> KIND = Kind.of(PollDraft.class).listed();
     }
@@ -71,7 +71,7 @@ record PollStore(Kit kit, CodeSeeds seeds) {
                 .isPresent();
     }
 
-    /** Empty unless this organisation has proposed the poll; another can take the id of a draft. */
+    /** Empty unless this organisation proposed the poll; another organisation could claim a draft's id. */
     Optional<Head> head(String poll) {
         require(isId(poll), "NotFound");
         return kit.query(new HeadOf(poll))
@@ -86,9 +86,9 @@ record PollStore(Kit kit, CodeSeeds seeds) {
         return kit.query(new TermsOf(poll));
     }
 
-    /** The roll that an order has adopted, or else its draft. */
+    /** Returns the voter roll adopted by an order, falling back to the draft. */
     Optional<Version<VoterRoll>> roll(String poll) {
-        // The draft is read first, since its adoption between the two reads would else hide both.
+        // Read the draft first; otherwise an adoption between the two reads would make both miss.
         Optional<Version<VoterRoll>> draft = kit.dossiers().draftOf(rollId(poll), VoterRoll.class);
         return kit.dossiers().find(rollId(poll), VoterRoll.class).or(() -> draft);
     }
@@ -97,7 +97,7 @@ record PollStore(Kit kit, CodeSeeds seeds) {
         return RollFile.parse(kit.dossiers().file(roll));
     }
 
-    /** The entry of the adopted roll in the register of attachments, also when it is erased. Reads no personal data. */
+    /** Returns the adopted roll's attachment registry entry, even after erasure. Reads no personal data. */
     Optional<Registration> rollEntry(String poll) {
         return kit.query(new StatusOf(new VersionId(new DossierId(kit.organisation(), rollId(poll)), 0)))
                 .flatMap(status -> kit.query(new EntryOf(status.stored().commitment())));

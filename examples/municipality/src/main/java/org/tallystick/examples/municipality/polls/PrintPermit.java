@@ -6,11 +6,11 @@ import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.model.Hash;
 
 /**
- * A colleague's consent that one officer sees the codes of some letters. It counts once an order has adopted it. For each of its
- * letters it ends with the next print, by any officer.
+ * A colleague's authorisation for one officer to see the codes in a range of letters. It takes effect once an order adopts it,
+ * and expires for each letter when any officer next prints that letter.
  *
- * @param isLost whether it is for one lost letter, and not for whole parts
- * @param earlierPrints how many handouts of that sort the poll had when the officer asked
+ * @param isLost whether it covers one lost letter rather than whole parts
+ * @param earlierPrints the poll's number of handouts of that type at the time of the request
  */
 public record PrintPermit(String poll, boolean isLost, int first, int last, Hash officer, int earlierPrints) {
     static final Index<PrintPermit> BY_POLL = Index.of(PrintPermit.class, "poll", permit -> List.of(permit.poll()));

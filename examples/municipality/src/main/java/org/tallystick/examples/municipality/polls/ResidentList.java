@@ -29,7 +29,7 @@ import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
 import org.tallystick.examples.municipality.polls.PollOperations.ResidentCount;
 import org.tallystick.examples.municipality.polls.PollOperations.ResidentFile;
 
-/** An uploaded list of residents, sorted into the lines that can get a letter and those that cannot. */
+/** An uploaded resident list, split into rows that are eligible for a letter and rows that are not. */
 final class ResidentList {
     static final int MAX_DISTRICTS = 500;
 
@@ -54,7 +54,7 @@ final class ResidentList {
     private final Map<LineFlaw, List<Integer>> leftOut = new TreeMap<>();
 
     private ResidentList(MappedLines list) {
-        Set<String[]> seen = new TreeSet<>(Arrays::compare); // a file can give all its lines one hash code
+        Set<String[]> seen = new TreeSet<>(Arrays::compare); // a crafted file could make all hash codes collide
         ColumnMapping columns = list.mapping();
         for (Line line : list.lines()) {
             Resident resident = new Resident(
@@ -78,7 +78,7 @@ final class ResidentList {
                 ListFile.read(upload.file(), FIELDS).lines(upload.sheet(), upload.mapping(), MAX_LINES));
     }
 
-    /** Father and son can share name and address, so only a line that equals another in every cell is repeated. */
+    /** Father and son can share a name and address, so a row is a duplicate only if every cell matches. */
     private static Optional<LineFlaw> flawOf(Line line, Resident resident, Set<String[]> seen) {
         if (line.hidden()) {
             return Optional.of(LineFlaw.HIDDEN);
@@ -108,7 +108,7 @@ final class ResidentList {
         return new LeftOut(flaw, lines.size(), lines.stream().limit(SHOWN_LINES).toList());
     }
 
-    /** The residents of some districts, numbered in the order of the list. */
+    /** Returns the residents of the given districts, numbered in list order. */
     List<ListedVoter> votersOf(Set<String> districts) {
         List<ListedVoter> voters = new ArrayList<>();
         Set<String> found = new HashSet<>();

@@ -12,9 +12,10 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The file of a {@link VoterRoll}: a line with the salt, and for each voter a line with name, tab and address.
+ * The file format of a {@link VoterRoll}: a salt line, then one line per voter with tab-separated name and address.
  *
- * @param salt random. The codes follow from it together with the poll's {@linkplain CodeSeeds seed}; neither tells anything alone
+ * @param salt a random value. The codes are derived from it and the poll's {@linkplain CodeSeeds seed}; neither reveals
+ *     anything alone
  */
 record RollFile(Hash salt, List<ListedVoter> voters) {
     static final int MAX_RESULTS = 20;
@@ -51,7 +52,7 @@ record RollFile(Hash salt, List<ListedVoter> voters) {
                 .toList();
     }
 
-    /** In lower case, without accents, and with single spaces. */
+    /** Normalises to lower case, without accents and with single spaces. */
     static String wordsOf(String text) {
         String bare =
                 ACCENTS.matcher(Normalizer.normalize(text, Normalizer.Form.NFD)).replaceAll("");
@@ -61,7 +62,7 @@ record RollFile(Hash salt, List<ListedVoter> voters) {
                 .strip();
     }
 
-    /** Without salt and names, which must not reach a log. */
+    /** Omits the salt and names, which must not be logged. */
     @Override
     public String toString() {
         return voters.size() + " voters";

@@ -22,7 +22,7 @@ final class BillPhotos {
     private static final int MAX_SIDE = 2_048;
     private static final int MAX_SCANS = 32;
 
-    /** The decoder goes through all pixels for each scan. This fits the pages' largest photo with the usual ten of a progressive one. */
+    /** Each scan decodes all pixels. This allows the web UI's largest photo with the usual ten scans of a progressive image. */
     private static final long MAX_SCANNED_PIXELS = 10L * 1_600 * 1_600;
 
     private static final int SUBSAMPLING = 8;
@@ -65,7 +65,7 @@ final class BillPhotos {
             small.setSourceSubsampling(SUBSAMPLING, SUBSAMPLING, 0, 0);
             reader.readRaster(0, small);
             return !isCorrupt.get();
-        } catch (IOException | RuntimeException e) { // the decoder throws many kinds at malformed input
+        } catch (IOException | RuntimeException e) { // the decoder throws various exceptions on malformed input
             return false;
         } finally {
             reader.dispose();

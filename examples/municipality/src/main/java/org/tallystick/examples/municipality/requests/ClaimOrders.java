@@ -114,7 +114,7 @@ final class ClaimOrders {
         return request.prepare(entering, Step.of(town.dossiers().whileCurrent(filed), entry));
     }
 
-    /** The oldest requests that wait, for an officer or for the colleague. */
+    /** Returns the oldest requests awaiting an officer or a second approver. */
     List<ClaimView> waiting(int max) {
         Map<Bill, Hash> orders = openOrders();
         return open().filter(claim -> isWaiting(claim.value().bill(), orders))
@@ -124,7 +124,7 @@ final class ClaimOrders {
                 .toList();
     }
 
-    /** Takes out of the inbox's index what was withdrawn, or entered and never signed. */
+    /** Removes requests from the inbox index that were withdrawn, or entered but never signed. */
     void closeSettled(Clerk clerk) {
         Map<Bill, Hash> orders = openOrders();
         Instant old = town.kit().now().minus(entering.openFor());

@@ -29,7 +29,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Finds requests for school costs, and advises on new ones. */
+/** Looks up school cost claims and recommends a decision on new ones. */
 record Claims(Town town) {
     private static final int RIGHTS_PER_SPOT_CHECK = 10;
     private static final int MAX_PER_RIGHT = 40;
@@ -45,14 +45,14 @@ record Claims(Town town) {
         return town.isOperator() ? town.dossiers().find(idOf(bill), CostClaim.class) : Optional.empty();
     }
 
-    /** The scheme of a right that pays bills back. */
+    /** Returns the scheme of a reimbursement entitlement. */
     SchemeView schemeOf(AccountId right) {
         SchemeView scheme = town.schemes().get(town.right(right).scheme());
         Operation.require(!scheme.offer().form().atTill(), "NoClaims");
         return scheme;
     }
 
-    /** Checks all that the town's rules say of a new request, and advises on it. Stores nothing. */
+    /** Validates a new request against the town's rules and adds a recommendation. Stores nothing. */
     CostClaim checked(Version<Household> household, Bill bill, ClaimTerms terms, Bytes photo) {
         Right right = town.right(bill.right());
         SchemeView scheme = schemeOf(bill.right());
@@ -91,7 +91,7 @@ record Claims(Town town) {
         return isDrawn ? Advice.SPOT_CHECK : Advice.PAID_AUTOMATICALLY;
     }
 
-    /** The photo of a declined request may be sent again. */
+    /** The photo from a declined request may be resubmitted. */
     private boolean isInUse(Hash photo) {
         return town.dossiers().lookup(CostClaim.BY_PHOTO, photo, 0, Dossiers.MAX_PAGE).versions().stream()
                 .map(Version::value)
@@ -108,7 +108,7 @@ record Claims(Town town) {
         return town.kit().query(new PaymentOf(payment)).map(Payment::booking);
     }
 
-    /** Leaves out what the ledger has not booked. */
+    /** Omits claims that are not booked on the ledger. */
     List<ClaimView> of(Hash household) {
         return town.dossiers().lookup(CostClaim.BY_HOUSEHOLD, household).stream()
                 .map(claim -> view(claim, Optional.empty()))

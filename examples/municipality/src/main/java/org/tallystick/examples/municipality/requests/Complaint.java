@@ -19,16 +19,16 @@ public record Complaint(
     public enum Topic {
         /** A payment in a shop. */
         PAYMENT,
-        /** A card or coupon that the family has not asked for. */
+        /** A card or coupon that the family did not request. */
         PAPER,
         /** A change of the bank account. */
         BANK_ACCOUNT,
-        /** A letter or a phone in other hands. */
+        /** Someone else has the letter or phone. */
         LETTER,
-        /** Told to an officer. */
+        /** Reported to an officer. */
         AT_DESK
     }
 
-    /** How two officers have closed a complaint. The auditor reads it. */
+    /** The outcome of a complaint closed by two officers. Visible to the auditor. */
     public record ComplaintFinding(Hash complaint, boolean isUpheld) {}
 }

@@ -19,7 +19,7 @@ import org.tallystick.examples.municipality.requests.Complaint.ComplaintFinding;
 import org.tallystick.examples.municipality.requests.RequestOperations.CloseComplaint;
 import org.tallystick.model.Hash;
 
-/** Closing a complaint is an order, so that it has two names for the auditor. */
+/** Closes complaints through orders, so that the auditor sees two officers' names. */
 final class ComplaintOrders {
     private final Town town;
     private final Complaints complaints;
@@ -37,7 +37,7 @@ final class ComplaintOrders {
 
     Draft close(CloseComplaint operation, WriteRequest request) {
         Hash id = town.dossiers().get(operation.id(), Complaint.class).id();
-        // Read before the check, so that words which have left the inbox since cannot be put back.
+        // Read before the check, so that an inquiry that has since left the inbox cannot be put back.
         Optional<Version<Inquiry>> open = inquiryOf(id);
         Operation.require(complaints.isOpen(id), "Overtaken");
         Optional<String> text = Optional.of(TypedText.required(operation.text(), Questions.MAX_LENGTH));

@@ -46,12 +46,12 @@ public record Complaints(Town town) {
 
     static final int MAX_AT_DESK = 50;
 
-    /** Whether a family has complained of a card, or of one of its payments. */
+    /** Whether a family has complained about a card or one of its payments. */
     public boolean isDisputed(AccountId card, Optional<Long> payment) {
         return town.dossiers().find(idOf(card, payment), Complaint.class).isPresent();
     }
 
-    /** Opens the one complaint that a parent's letter can have. */
+    /** Opens a complaint about a parent's letter; each letter can have only one. */
     public void openForLetter(Addressee addressee, Clerk clerk) {
         AccountId letter = addressee.guardian().letter();
         Complaint complaint = new Complaint(
@@ -112,7 +112,7 @@ public record Complaints(Town town) {
         open(Secrets.random(), complaint, Optional.empty(), text, request);
     }
 
-    /** The auditor's part is filed first. A repetition files what is missing. */
+    /** Files the auditor's part first. A retry files whatever is missing. */
     private void open(Hash id, Complaint complaint, Optional<Parent> parent, String text, Clerk clerk) {
         if (town.dossiers().find(id, Complaint.class).isEmpty()) {
             List<Inquiry> earlier = town.dossiers().lookup(Inquiry.BY_SENDER, complaint.household()).stream()

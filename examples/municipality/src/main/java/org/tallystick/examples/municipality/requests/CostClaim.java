@@ -12,11 +12,11 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The dossier of a request for school costs. Its first version has the photo. The ledger says what has become of the money.
+ * The dossier of a school cost claim. The first version contains the photo. The payment status is on the ledger.
  *
- * @param bill the right, and the {@linkplain ClaimTerms#request hash of the whole request}
- * @param ruling an officer's words; an approval counts only once the ledger has paid
- * @param isOpen whether it may still wait for an officer
+ * @param bill the entitlement and the {@linkplain ClaimTerms#request hash of the whole request}
+ * @param ruling an officer's decision; an approval takes effect only once the ledger has paid
+ * @param isOpen whether it may still be awaiting an officer
  */
 public record CostClaim(
         Hash household,
@@ -35,7 +35,7 @@ public record CostClaim(
     static final Kind<CostClaim> KIND =
             Kind.of(CostClaim.class).with(BY_HOUSEHOLD).with(BY_PHOTO).with(BY_OPEN);
 
-    /** What was paid for. */
+    /** The expense category. */
     public enum Expense {
         SCHOOL_FUND,
         TRIP,
@@ -52,7 +52,7 @@ public record CostClaim(
         OUTSIDE_YEAR,
         SAME_PHOTO;
 
-        /** Whether it advises to pay. */
+        /** Whether payment is recommended. */
         public boolean isInFavour() {
             return this == MEETS_RULES || this == PAID_AUTOMATICALLY || this == SPOT_CHECK;
         }
@@ -65,7 +65,7 @@ public record CostClaim(
      * @param date on the bill
      */
     public record ClaimTerms(Hash salt, Expense expense, LocalDate date, long cents) {
-        /** The hash that the phone signs. It covers all of the request; {@code holder/claims.js} computes the same. */
+        /** Returns the hash that the phone signs, covering the entire request. Must match {@code holder/claims.js}. */
         public Hash request(AccountId right, Bytes photo) {
             return Sha256.hash(Bytes.utf8(String.join(
                     " ",
@@ -79,7 +79,7 @@ public record CostClaim(
         }
     }
 
-    /** An officer's decision, with its reason as the family reads it. */
+    /** An officer's decision and the reason shown to the family. */
     public record Ruling(Hash officer, boolean approved, String reason) {}
 
     CostClaim with(Optional<Ruling> nextRuling, boolean nextOpen) {

@@ -22,7 +22,7 @@ import org.tallystick.examples.municipality.requests.RequestOperations.QuestionV
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Questions of parents and shops. */
+/** Handles questions from parents and shops. */
 record Questions(Town town) {
     static final int MAX_LENGTH = 1_000;
 
@@ -66,7 +66,7 @@ record Questions(Town town) {
         request.file(version.revise(question.with(text, question.complaint().isPresent())));
     }
 
-    /** Complaints first. They have their own bound, so that neither kind pushes the other out. */
+    /** Lists complaints first. They have a separate limit, so that neither kind crowds out the other. */
     List<QuestionView> waiting(int max) {
         return Stream.of(true, false)
                 .flatMap(

@@ -36,27 +36,27 @@ public final class RequestOperations {
     public record ClaimCosts(ClaimTerms terms, Blob photo, Signed<Instruction> claim)
             implements Operation.Write<ClaimView> {}
 
-    /** Prepares the payment of a bill that a person without a phone has brought. */
+    /** Prepares payment of a bill handed in by a person without a phone. */
     public record EnterCosts(AccountId right, ClaimTerms terms, Blob photo) implements Operation.Write<Draft> {}
 
-    /** Prepares the payment of some requests. */
+    /** Prepares payment of the given requests. */
     public record ApproveClaims(@MaxItems(50) List<ReasonedClaim> claims) implements Operation.Write<Draft> {}
 
     /** Declines a request immediately. */
     public record DeclineClaim(Hash id, String reason) implements Operation.Write<Void> {}
 
-    /** A request, and the reason as the family reads it. */
+    /** A request and the reason shown to the family. */
     public record ReasonedClaim(Hash id, String reason) {}
 
-    /** The photo of a request. */
+    /** Returns the photo attached to a request. */
     public record ShowBill(Hash id) implements Operation.Read<Blob> {}
 
     /**
-     * A request.
+     * A view of a request.
      *
-     * @param booking empty for a bill that an officer has entered, until a colleague approves
-     * @param ruling the reason of the decision that stands
-     * @param order that waits for a colleague; only in the inbox
+     * @param booking empty for a bill entered by an officer, until a colleague approves it
+     * @param ruling the reason for the decision in effect
+     * @param order the order awaiting a colleague's approval; set only in the inbox
      */
     public record ClaimView(
             Hash id,
@@ -73,7 +73,7 @@ public final class RequestOperations {
             Optional<String> ruling,
             Optional<Hash> order) {}
 
-    /** A parent or a shop asks a person. The same text is filed only once while it waits. */
+    /** Submits a parent's or shop's question to staff. Duplicates of a pending question are not filed again. */
     public record AskQuestion(String text) implements Operation.Write<Void> {}
 
     /** Answers a question, which closes it; a complaint stays open. */
@@ -83,17 +83,20 @@ public final class RequestOperations {
     public record QuestionView(
             Hash id, String name, boolean fromFamily, Inquiry question, Optional<ComplaintView> complaint) {}
 
-    /** A parent says "this was not me". Card and payment are as in {@link Complaint}; paper that is meant is blocked at once. */
+    /**
+     * A parent reports "this was not me". Card and payment are as in {@link Complaint}; any paper card or coupon concerned is
+     * blocked immediately.
+     */
     public record Complain(Topic topic, Optional<AccountId> card, Optional<Long> payment, String text)
             implements Operation.Write<Void> {}
 
     /** An officer opens a complaint for a family without a phone. */
     public record EnterComplaint(Hash household, String text) implements Operation.Write<Void> {}
 
-    /** Prepares the end of a complaint, with the answer that the family reads. */
+    /** Prepares the closure of a complaint, with the response shown to the family. */
     public record CloseComplaint(Hash id, boolean isUpheld, String text) implements Operation.Write<Draft> {}
 
-    /** A page of all complaints, the newest first; from 0. For officers and auditors. */
+    /** Lists a page of complaints, newest first; pass 0 for the first page. For officers and auditors. */
     public record ListComplaints(long before) implements Operation.Read<ComplaintPage> {}
 
     /** Some complaints. */
@@ -117,7 +120,7 @@ public final class RequestOperations {
     /** The payment that a complaint is about. */
     public record DisputedSale(PaymentId id, String shop, Amount cents, Basis basis, Instant at) {}
 
-    /** The 50 oldest requests, questions and complaints that wait for an officer. */
+    /** Lists the 50 oldest requests, questions and complaints awaiting an officer. */
     public record ShowInbox() implements Operation.Read<RequestList> {}
 
     /** Lists the requests and questions of the calling parent or shop. */
@@ -126,7 +129,7 @@ public final class RequestOperations {
     /** Lists the requests and questions of a household or shop, for an officer. */
     public record RequestsOf(Hash id) implements Operation.Read<RequestList> {}
 
-    /** Requests and questions, the oldest first. */
+    /** Requests and questions, oldest first. */
     public record RequestList(List<ClaimView> claims, List<QuestionView> questions) {}
 
     private RequestOperations() {}

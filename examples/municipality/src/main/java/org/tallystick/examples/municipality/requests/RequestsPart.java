@@ -40,7 +40,7 @@ public final class RequestsPart {
 
     private RequestsPart() {}
 
-    /** Registers the kinds and the list of complaints at both nodes, and all else at the town's. */
+    /** Registers the kinds and the complaint list on both nodes, and everything else on the town's node. */
     public static void install(Town town, Application.Definition application) {
         application.keep(CostClaim.KIND);
         application.keep(Inquiry.KIND);
@@ -117,7 +117,7 @@ public final class RequestsPart {
         new ClaimOrders(town, new Claims(town)).closeAllOf(id, clerk);
     }
 
-    /** Whether a request, question or complaint of a household waits for an officer. */
+    /** Whether a household has a request, question or complaint awaiting an officer. */
     public static boolean hasOpen(Town town, Hash id) {
         Complaints complaints = new Complaints(town);
         return new Claims(town)
@@ -128,7 +128,10 @@ public final class RequestsPart {
                                 question.complaint().map(complaints::isOpen).orElse(question.isOpen()));
     }
 
-    /** A reduced runtime would otherwise fail only at a family's first bill. It cannot even load {@link BillPhotos}. */
+    /**
+     * Fails fast on a trimmed Java runtime, which cannot load {@link BillPhotos} and would otherwise fail at a family's first
+     * bill.
+     */
     static void requirePhotoDecoder(ModuleLayer runtime) {
         if (runtime.findModule("java.desktop").isEmpty()) {
             throw new LedgerException("the Java runtime lacks the module java.desktop, which reads the photos of bills:"

@@ -1,2 +1,2 @@
-/** The public pages with the results of polls, and their verifier. */
+/** The public poll results pages and their verifier. */
 package org.tallystick.examples.municipality.results;

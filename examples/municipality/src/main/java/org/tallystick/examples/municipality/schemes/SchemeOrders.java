@@ -46,7 +46,7 @@ final class SchemeOrders {
         return List.of(creating, resuming, closing, extending);
     }
 
-    /** If the name has been taken meanwhile, the first step reverts as a whole. */
+    /** If the name has since been taken, the first step reverts atomically. */
     NewScheme create(CreateScheme operation, WriteRequest request) {
         Terms terms = SchemeTerms.of(operation, town.today());
         Scheme scheme = SchemeTerms.nameOf(town.id().name(), operation.offer(), operation.first());
@@ -65,7 +65,7 @@ final class SchemeOrders {
         return new NewScheme(scheme, request.prepare(creating, steps));
     }
 
-    /** A shop whose details change meanwhile is left out: it may have another trade, or a successor. */
+    /** Skips a shop whose details change in the meantime: it may have a different trade or a successor. */
     private List<Step> admissions(Scheme scheme, Trade trade) {
         return town.dossiers().lookup(Business.BY_TRADE, trade).stream()
                 .filter(shop -> !town.kit()

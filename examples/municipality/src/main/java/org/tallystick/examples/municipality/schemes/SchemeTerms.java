@@ -26,12 +26,12 @@ final class SchemeTerms {
     private static final int MAX_TITLE_LENGTH = 40;
     private static final int MAX_NAME_LENGTH = 64;
 
-    /** Officers can correct a grant up to this multiple of the highest amount of its offer. */
+    /** Officers can adjust a grant up to this multiple of the offer's highest amount. */
     private static final int CORRECTION_FACTOR = 2;
 
     private SchemeTerms() {}
 
-    /** Such as {@code kerfstede/kindpakket/2027}. */
+    /** Builds a scheme name such as {@code kerfstede/kindpakket/2027}. */
     static Scheme nameOf(String town, Offer offer, LocalDate first) {
         String title = TypedText.required(offer.title(), MAX_TITLE_LENGTH);
         String slug = Normalizer.normalize(title, Normalizer.Form.NFD)
@@ -70,7 +70,7 @@ final class SchemeTerms {
                 operation.guardsRepeats() ? rules : rules.withPauses(Duration.ZERO, Duration.ZERO));
     }
 
-    /** The same terms with a higher budget, a later last day, or both. */
+    /** Returns the terms with a higher budget, a later end date, or both. */
     static Terms extended(Terms old, long budget, LocalDate last, LocalDate today) {
         Operation.require(isPossibleEnd(last, today), "BadPeriod");
         Instant until = Town.startOf(last.plusDays(1));

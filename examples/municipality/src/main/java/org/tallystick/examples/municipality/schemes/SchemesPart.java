@@ -18,14 +18,14 @@ import org.tallystick.model.Amount;
 
 /** Scheme operations. One officer can pause a scheme; other changes need four-eyes approval. */
 public final class SchemesPart {
-    /** Lists the schemes of all years, the latest first. Anyone may. */
+    /** Lists the schemes of all years, newest first. Open to everyone. */
     public record ListSchemes() implements Operation.Read<List<ListedScheme>> {}
 
     /**
-     * A scheme for the pages.
+     * A scheme as shown in the web UI.
      *
-     * @param price the cents of one use; 1 in a scheme of money
-     * @param plan with its budget and totals; only for staff
+     * @param price the price per use in cents; 1 for a monetary scheme
+     * @param plan the plan with its budget and totals; staff only
      */
     public record ListedScheme(
             Scheme scheme,
@@ -56,7 +56,7 @@ public final class SchemesPart {
             boolean guardsRepeats)
             implements Operation.Write<NewScheme> {}
 
-    /** The name that the scheme will have, and its order. */
+    /** The new scheme's name and the order that creates it. */
     public record NewScheme(Scheme scheme, Draft order) {}
 
     /** Immediately stops all payments in a scheme. */
@@ -68,12 +68,12 @@ public final class SchemesPart {
     /** Prepares an order that permanently closes a paused scheme. Unspent credit expires. */
     public record CloseScheme(Scheme scheme) implements Operation.Write<Draft> {}
 
-    /** Prepares a higher budget in cents, a later last day, or both. */
+    /** Prepares an order that raises the budget (in cents), extends the end date, or both. */
     public record ExtendScheme(Scheme scheme, long budget, LocalDate last) implements Operation.Write<Draft> {}
 
     private SchemesPart() {}
 
-    /** Registers the kinds of order and the list at both nodes, and the officers' operations at the town's. */
+    /** Registers the order kinds and the list on both nodes, and the officers' operations on the town's node. */
     public static void install(Town town, Application.Definition application) {
         SchemeOrders orders = new SchemeOrders(town);
         orders.kinds().forEach(application::order);

@@ -16,7 +16,7 @@ public final class LookAlikes {
 
     private static final Set<String> LEGAL_FORMS = Set.of("bv", "nv", "vof", "stichting");
 
-    /** Shorter names must be equal; longer ones may differ in one letter, and in one more for each twelve. */
+    /** Shorter names must match exactly; longer ones may differ by one letter, plus one per twelve letters. */
     private static final int SHORT_NAME = 6;
 
     private static final int LETTERS_PER_TYPO = 12;
@@ -24,7 +24,7 @@ public final class LookAlikes {
     /** A name of at least this length also matches as a substring of another. */
     private static final int MIN_SUBSTRING_LENGTH = 10;
 
-    /** Three letters for each of 80 Korean syllables fit. One character can stand for 18 letters. */
+    /** Enough for 80 Korean syllables of three letters each. A single character can decompose into 18 letters. */
     private static final int MAX_DECOMPOSED = 256;
 
     private LookAlikes() {}
@@ -37,7 +37,7 @@ public final class LookAlikes {
             return new PlainName(Set.copyOf(words), String.join("", words));
         }
 
-        /** Whether a reader could take one for the other. */
+        /** Whether a reader could mistake one name for the other. */
         public boolean resembles(PlainName other) {
             int shortest = Math.min(letters.length(), other.letters.length());
             int slips = shortest < SHORT_NAME ? 0 : 1 + shortest / LETTERS_PER_TYPO;
@@ -53,7 +53,7 @@ public final class LookAlikes {
         return PlainName.of(one).resembles(PlainName.of(other));
     }
 
-    /** Whether a name has letters beyond the usual Latin ones, which may resemble those in ways that this class does not know. */
+    /** Whether a name has letters outside the common Latin range, which may be homoglyphs unknown to this class. */
     static boolean hasUnusualLetters(String name) {
         return decomposed(name).codePoints().anyMatch(point -> Character.isLetter(point) && point > 'ſ');
     }
@@ -71,7 +71,7 @@ public final class LookAlikes {
                 .toList();
     }
 
-    /** A name in plain letters without accents. It ends after 256 of them, which bounds the work of a comparison. */
+    /** Reduces a name to unaccented letters, truncated to 256 to bound the cost of a comparison. */
     public static String withoutAccents(String name) {
         String plain = decomposed(name);
         return plain.substring(0, Math.min(plain.length(), MAX_DECOMPOSED));

@@ -31,7 +31,7 @@ import org.tallystick.model.Hash;
  * Registrations are immutable, so the approver sees what the preparer saw.
  */
 final class Registrations {
-    /** The dossier of an invitation. Its id follows from the code. */
+    /** An invitation's dossier. Its id is derived from the code. */
     record ShopInvitation(Optional<AccountId> usedBy) {}
 
     private static final char INVITATION_KIND = 'N';

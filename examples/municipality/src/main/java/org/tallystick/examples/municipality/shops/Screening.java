@@ -22,9 +22,9 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Compares a shop's details with those of other shops, families and staff. It reads all shops, so it is for orders only. */
+/** Compares a shop's details with those of other shops, families and staff. Reads all shops, so use it only for orders. */
 record Screening(Town town) {
-    /** Keeps the findings of an order within the size of a dossier. */
+    /** Keeps an order's findings within the dossier size limit. */
     private static final int MAX_PER_KIND = 5;
 
     /** Returns the current warnings for the details. The auditor's node does not compare with families. */
@@ -34,7 +34,7 @@ record Screening(Town town) {
         if (LookAlikes.hasUnusualLetters(shop.name())) {
             found.add(new Suspicion(Concern.UNUSUAL_LETTERS, ""));
         }
-        // Read first, so that one which is admitted meanwhile is among the shops.
+        // Read first, so that a concurrently admitted registration appears among the shops.
         List<Version<Business>> registrations = ShopRegister.registrations(town);
         Stream.concat(ShopRegister.all(town).stream(), registrations.stream())
                 .filter(other -> !other.id().equals(version.id()))
@@ -120,7 +120,7 @@ record Screening(Town town) {
         }
     }
 
-    /** What was found when the order was prepared, and while it is open also what is found now. */
+    /** Returns the findings from when the order was prepared, plus current findings while it is open. */
     List<Suspicion> forOrder(Version<Business> version, Summary order) {
         return joined(kept(version), order.state().hasEnded() ? List.of() : of(version));
     }
@@ -129,7 +129,7 @@ record Screening(Town town) {
         return town.dossiers().find(idFor(version), ShopFindings.class);
     }
 
-    /** The dossier that has the findings for one version of a shop. */
+    /** Returns the id of the findings dossier for a version of a shop. */
     static Hash idFor(Version<Business> version) {
         return Sha256.hash(Bytes.utf8("shop findings " + version.commitment().toHex()));
     }

@@ -9,25 +9,25 @@ import java.util.List;
 public record ShopFindings(List<Suspicion> suspicions) {
     /** A reason for closer review. */
     public enum Concern {
-        /** Another shop has nearly this name. */
+        /** Another shop has a very similar name. */
         SIMILAR_NAME,
-        /** The name has letters of another script. */
+        /** The name contains letters from another script. */
         UNUSUAL_LETTERS,
-        /** Another shop has this number at the chamber of commerce. */
+        /** Another shop has the same chamber of commerce number. */
         SAME_NUMBER,
-        /** Another shop is in this house. */
+        /** Another shop has the same address. */
         SAME_ADDRESS,
         /** Another shop has this IBAN. */
         SAME_IBAN,
-        /** A shop that it resembles is suspended. */
+        /** A similar shop is suspended. */
         LIKE_SUSPENDED,
-        /** A family lives in this house. */
+        /** A family lives at this address. */
         FAMILY_ADDRESS,
         /** A family has this IBAN. */
         FAMILY_IBAN,
-        /** The shop's key is that of an officer's browser. */
+        /** The shop's key matches an officer's browser key. */
         STAFF_KEY,
-        /** The bank account is in nearly the name of an officer. */
+        /** The bank account holder's name closely resembles an officer's. */
         STAFF_NAME
     }
 

@@ -15,7 +15,7 @@ import org.tallystick.model.AccountId;
 
 /** Validates and normalises entered shop details. */
 final class ShopForm {
-    /** A bank transfer carries no more of a name. */
+    /** The maximum name length in a bank transfer. */
     private static final int MAX_NAME = 70;
 
     private static final int MAX_ADDRESS_PART = 60;
@@ -25,12 +25,12 @@ final class ShopForm {
 
     private ShopForm() {}
 
-    /** A shop's first details. */
+    /** Validates a shop's initial details. */
     static Business first(ShopDetails typed) {
         return checked(typed, BankAccount.of("", ""), Optional.empty());
     }
 
-    /** A shop's next details. */
+    /** Validates a shop's updated details. */
     static Business next(Business present, ShopDetails typed) {
         return checked(typed, present.account(), present.successor());
     }
@@ -63,7 +63,7 @@ final class ShopForm {
                 TypedText.required(typed.place(), MAX_ADDRESS_PART));
     }
 
-    /** The Dutch chamber's numbers have eight digits, and no check digit. */
+    /** Dutch chamber of commerce numbers have eight digits and no check digit. */
     private static String chamberNumber(String typed) {
         String digits = TypedText.clean(typed).replaceAll("[ .]", "");
         Operation.require(digits.matches("\\d{8}") && !digits.matches("0+"), "BadChamberNumber");

@@ -40,7 +40,7 @@ record ShopNotes(Town town) {
         for (Dismiss call : order.calls(Dismiss.class)) {
             notes.add(inScheme("shops.dismisses", call.shop(), call.scheme()));
         }
-        if (order.adoptions(Business.class).isEmpty()) { // the note of a succession covers its removal
+        if (order.adoptions(Business.class).isEmpty()) { // a succession's note already covers the removal
             for (RemoveAccount call : order.calls(RemoveAccount.class)) {
                 notes.add(Note.of("shops.removes", "name", ShopRegister.nameOf(town, call.account())));
             }

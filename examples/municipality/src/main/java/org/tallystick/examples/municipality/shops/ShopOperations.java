@@ -18,7 +18,7 @@ import org.tallystick.model.MaxItems;
 
 /** Shop operations for shops, officers and parents. See {@code docs/shops.md} for permissions. */
 public final class ShopOperations {
-    /** The first character of a shop's code. The shop's key is that of the code, without a purpose. */
+    /** The first character of a shop's code. The shop's key is derived from the code, with no purpose label. */
     public static final char CODE_KIND = 'S';
 
     /** Maximum pending registrations without an invitation. */
@@ -32,17 +32,19 @@ public final class ShopOperations {
      */
     public record ShopDetails(
             String name, Address address, String chamberNumber, String accountHolder, String iban, Trade trade) {
-        /** The same with another bank account. */
+        /** Returns a copy with a different bank account. */
         public ShopDetails withIban(String other) {
             return new ShopDetails(name, address, chamberNumber, accountHolder, other, trade);
         }
     }
 
     /**
-     * The caller asks to become a shop. That gives it no rights.
+     * Applies to register the caller as a shop. Grants no rights.
      *
-     * @param invitation a code of {@link InviteShop}, which lets it in when {@link #MAX_WAITING} others wait
-     * @param choice of the town, by the caller. Without it another organisation can admit the key first, which blocks the town
+     * @param invitation a code from {@link InviteShop}, which allows registration even when {@link #MAX_WAITING} others are
+     *     pending
+     * @param choice the caller's signed choice of the town. Without it, another organisation can admit the key first and block
+     *     the town
      */
     public record RegisterShop(
             ShopDetails details, Optional<String> invitation, Optional<Signed<OrganisationChoice>> choice)
@@ -53,7 +55,7 @@ public final class ShopOperations {
         }
     }
 
-    /** An officer gets a code for one registration within 14 days. */
+    /** Issues an officer a single-use registration code, valid for 14 days. */
     public record InviteShop() implements Operation.Write<String> {}
 
     /** Declines pending registrations. They are erased 60 days after submission. */
@@ -63,14 +65,14 @@ public final class ShopOperations {
     public record EraseRegistration(AccountId shop) implements Operation.Write<Draft> {}
 
     /**
-     * Prepares the admission of a shop to some schemes, and of its registration if that still waits.
+     * Prepares a shop's admission to the given schemes, and approval of its registration if still pending.
      *
-     * @param replaces the same shop's account whose code is lost; that leaves all schemes and the ledger
+     * @param replaces the shop's previous account, whose code was lost; it is removed from all schemes and from the ledger
      */
     public record AdmitShop(AccountId shop, @MaxItems(20) List<Scheme> schemes, Optional<AccountId> replaces)
             implements Operation.Write<Draft> {}
 
-    /** Prepares the end of a shop's admission to one scheme. It is still paid what it has earned. A suspended shop also loses its account. */
+    /** Prepares a shop's removal from one scheme. Its earnings are still paid. A suspended shop also loses its account. */
     public record DismissShop(AccountId shop, Scheme scheme) implements Operation.Write<Draft> {}
 
     /** Immediately stops a shop's sales, refunds and payouts in all schemes. */
@@ -79,7 +81,7 @@ public final class ShopOperations {
     /** Prepares an order that lifts a suspension. */
     public record ReinstateShop(AccountId shop) implements Operation.Write<Draft> {}
 
-    /** Prepares other details for an admitted shop. */
+    /** Prepares a change to an admitted shop's details. */
     public record ChangeShop(AccountId shop, ShopDetails details) implements Operation.Write<Draft> {}
 
     /** The status of a shop. */
@@ -88,23 +90,23 @@ public final class ShopOperations {
         WAITING,
         /** An officer has declined its registration. */
         TURNED_DOWN,
-        /** Two officers have admitted it. */
+        /** Admitted by two officers. */
         ADMITTED,
-        /** It is admitted, and an officer has stopped it. */
+        /** Admitted, but suspended by an officer. */
         SUSPENDED,
         /** It continues under another account. */
         REPLACED
     }
 
-    /** A shop in a running scheme that is open to its trade. */
+    /** A shop's status in an active scheme that is open to its trade. */
     public record ShopInScheme(Scheme scheme, String title, Wish wish, boolean admitted, boolean takesPart) {}
 
     /**
-     * A shop as it and the staff see it.
+     * A shop as shown to itself and to staff.
      *
-     * @param since when the present details were filed
-     * @param isChanged whether it has had other details
-     * @param awaited details that an open order would give it
+     * @param since when the current details were filed
+     * @param isChanged whether its details have ever changed
+     * @param awaited the details proposed by an open order
      */
     public record ShopView(
             AccountId account,
@@ -124,14 +126,14 @@ public final class ShopOperations {
     /** A shop, with the warnings for a pending registration. */
     public record ShopFile(ShopView shop, List<ShopFindings.Suspicion> suspicions) {}
 
-    /** All details that a shop has had, the latest first. For staff, and for that shop. */
+    /** Lists all versions of a shop's details, newest first. For staff and the shop itself. */
     public record ShopHistory(AccountId shop) implements Operation.Read<List<ShopEdition>> {}
 
     /**
-     * Details that an order has adopted.
+     * A version of a shop's details adopted by an order.
      *
-     * @param at when that was approved
-     * @param order with the names of both officers; only for staff
+     * @param at when the order was approved
+     * @param order the order, with both officers' names; staff only
      */
     public record ShopEdition(Business business, Instant at, Optional<Summary> order) {}
 
@@ -139,24 +141,24 @@ public final class ShopOperations {
     public record ListedShop(AccountId account, String name, Address address, Trade trade, ShopStanding standing) {}
 
     /**
-     * For staff: 25 admitted shops, or the first 100 that match a search by name, street or number.
+     * For staff: lists 25 admitted shops, or the first 100 matching a search by name, street or number.
      *
-     * @param after the {@code next} of the page before
+     * @param after the previous page's {@code next}
      */
     public record ListShops(String search, Optional<Long> after) implements Operation.Read<ShopPage> {}
 
     /** A page of shops, with the cursor for the next page. */
     public record ShopPage(List<ListedShop> shops, Optional<Long> next) {}
 
-    /** For staff: the registrations that wait, and then the admitted shops that ask to join a scheme. */
+    /** For staff: lists pending registrations, followed by admitted shops that have asked to join a scheme. */
     public record ListWaitingShops() implements Operation.Read<List<ListedShop>> {}
 
-    /** Where people can pay in each running scheme. Anyone may ask. */
+    /** Lists where people can pay in each active scheme. Open to everyone. */
     public record ListPlaces() implements Operation.Read<List<SchemePlaces>> {}
 
-    /** The places of a scheme, by name. */
+    /** A scheme's participating shops, sorted by name. */
     public record SchemePlaces(Scheme scheme, String title, List<Place> places) {}
 
-    /** What parents see of a shop. */
+    /** The shop details shown to parents. */
     public record Place(String name, Address address, Trade trade) {}
 }

@@ -32,7 +32,7 @@ import org.tallystick.examples.municipality.shops.ShopOperations.EraseRegistrati
 import org.tallystick.examples.municipality.shops.ShopOperations.ReinstateShop;
 import org.tallystick.model.AccountId;
 
-/** Prepares the orders on shops. */
+/** Prepares shop-related orders. */
 final class ShopOrders {
     /** One shop's limit within the town's quota. Without it a shop could block all payments, and the order that removes it. */
     static final Quota QUOTA = new Quota(32L << 20, 1L << 30);
@@ -60,7 +60,7 @@ final class ShopOrders {
         return List.of(admitting, dismissing, reinstating, changing, erasing);
     }
 
-    /** The details that open orders would give a shop. */
+    /** Returns the shop details proposed by open orders. */
     List<Business> awaited(AccountId shop) {
         return town.kit().orders().open(changing).stream()
                 .flatMap(order -> order.adoptions(Business.class).stream())
@@ -96,8 +96,9 @@ final class ShopOrders {
     }
 
     /**
-     * The old account leaves the ledger in the step that admits the new one, so a finder of its code can send nothing. If the finder
-     * has taken it out of the town already, a removal would make every succession fail.
+     * The step that admits the new account also removes the old one from the ledger, so the lost code cannot be used to submit
+     * anything. If someone who found the code has already moved the account out of the town, a removal would make every
+     * succession fail.
      */
     private List<Step> succession(Step admission, Version<Business> old, AccountId successor, WriteRequest request) {
         AccountId lost = new AccountId(old.id());
@@ -120,7 +121,7 @@ final class ShopOrders {
         return town.kit().query(new MembersContract.OrganisationOf(shop));
     }
 
-    /** A suspended shop also loses its account, with which it could still spend of the town's quota. */
+    /** A suspended shop also loses its account, which could otherwise still consume the town's quota. */
     Draft dismiss(DismissShop operation, WriteRequest request) {
         Scheme scheme = town.schemes().get(operation.scheme()).scheme();
         Operation.require(
@@ -132,7 +133,7 @@ final class ShopOrders {
         return request.prepare(dismissing, steps);
     }
 
-    /** Gives a removed account back, unless the shop has a successor or a later suspension by then. */
+    /** Restores a removed account, unless the shop has been replaced or suspended again by then. */
     Draft reinstate(ReinstateShop operation, WriteRequest request) {
         Operation.require(ShopRegister.isSuspended(town, operation.shop()), "NothingToDo");
         Reinstate reinstatement = new Reinstate(town.id(), operation.shop());
@@ -147,7 +148,7 @@ final class ShopOrders {
         return request.prepare(reinstating, steps);
     }
 
-    /** With another trade the shop sells another product, and leaves the schemes that are not open to it. */
+    /** Changing the trade changes the shop's product and removes it from schemes not open to the new trade. */
     Draft change(ChangeShop operation, WriteRequest request) {
         Version<Business> present = town.dossiers().get(operation.shop().hash(), Business.class);
         Business next = ShopForm.next(present.value(), operation.details());
@@ -166,7 +167,7 @@ final class ShopOrders {
         return request.prepare(changing, steps);
     }
 
-    /** It is turned down first, so that no order can admit what another erases. */
+    /** Rejects the registration first, so that one order cannot admit it while another erases it. */
     Draft erase(EraseRegistration operation, WriteRequest request) {
         Version<Business> registration = ShopRegister.latest(town, operation.shop())
                 .filter(version -> town.shop(operation.shop()).isEmpty())

@@ -11,7 +11,7 @@ import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.Versions;
 import org.tallystick.model.AccountId;
 
-/** Finds shops and registrations. Methods block. */
+/** Looks up shops and registrations. All methods block. */
 final class ShopRegister {
     private ShopRegister() {}
 
@@ -20,21 +20,21 @@ final class ShopRegister {
         return Versions.collectPages(after -> town.dossiers().all(Business.class, after, Dossiers.MAX_PAGE));
     }
 
-    /** The registrations that wait, the oldest first. */
+    /** Returns the pending registrations, oldest first. */
     static List<Version<Business>> registrations(Town town) {
         return Versions.collectPages(after -> town.dossiers().drafts(Business.class, after, Dossiers.MAX_PAGE)).stream()
                 .filter(draft -> town.shop(new AccountId(draft.id())).isEmpty())
                 .toList();
     }
 
-    /** The registration of an account that is no shop yet, if it waits. */
+    /** Returns the pending registration, if any, of an account that is not yet a shop. */
     static Optional<Version<Business>> registration(Town town, AccountId account) {
         return town.dossiers()
                 .draftOf(account.hash(), Business.class)
                 .filter(draft -> town.shop(account).isEmpty());
     }
 
-    /** The present details of a shop, or else its last registration in any stage. */
+    /** Returns a shop's current details, falling back to its latest registration at any stage. */
     static Optional<Version<Business>> latest(Town town, AccountId account) {
         return town.shop(account)
                 .or(() -> town.dossiers().version(account.hash(), filed(town, account), Business.class));
@@ -56,7 +56,7 @@ final class ShopRegister {
         return town.kit().query(new ShopOf(town.id(), account)).suspended();
     }
 
-    /** For a sentence; the start of the account if its dossier is erased. */
+    /** Returns the display name, or a prefix of the account id if the dossier is erased. */
     static String nameOf(Town town, AccountId account) {
         return latest(town, account)
                 .map(shop -> shop.value().name())

@@ -122,7 +122,7 @@ record ShopViews(Town town, ShopOrders orders) {
                 .toList();
     }
 
-    /** The shops in good standing whose admission to a scheme meets a condition in SQL. */
+    /** Returns the shops in good standing whose admission to a scheme matches a SQL condition. */
     private Stream<Version<Business>> shopsWhere(String condition, Scheme scheme) {
         String sql = "select account from ledger_entitlement_admissions where scheme_name = ? and " + condition;
         return town

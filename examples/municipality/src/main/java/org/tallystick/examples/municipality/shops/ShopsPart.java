@@ -21,14 +21,14 @@ import org.tallystick.examples.municipality.shops.ShopOperations.ShowShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.SuspendShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.TurnDownShops;
 
-/** Registers the {@link ShopOperations}. One officer can suspend a shop or turn it down; all else is an order. */
+/** Registers the {@link ShopOperations}. A single officer can suspend or reject a shop; everything else requires an order. */
 public final class ShopsPart {
     /** No global rate limit, because one unauthenticated client could exhaust it. The handlers are cheap for an unknown key. */
     private static final Access EVERY_KEY = Access.of(caller -> true);
 
     private ShopsPart() {}
 
-    /** Registers its kinds of dossier and order at both nodes, and the operations that belong to this one. */
+    /** Registers the dossier and order kinds on both nodes, and the operations specific to this node. */
     public static void install(Town town, Application.Definition application) {
         ShopOrders orders = new ShopOrders(town);
         ShopViews views = new ShopViews(town, orders);

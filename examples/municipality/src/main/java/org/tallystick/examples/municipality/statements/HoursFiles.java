@@ -18,15 +18,15 @@ import org.tallystick.examples.municipality.statements.WorkOperations.HoursFile;
 import org.tallystick.examples.municipality.statements.WorkOperations.TypedLine;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkRemark;
 
-/** Reads the export of a time registration as the rows of a form. */
+/** Parses a time-tracking export into form rows. */
 final class HoursFiles {
-    /** Fifty workers on each day of a quarter. */
+    /** Enough for fifty workers on every day of a quarter. */
     static final int MAX_ROWS = 5_000;
 
-    /** Suppliers upload too, and a file takes many times its size in memory while it is read. */
+    /** Suppliers can upload too, and parsing a file takes many times its size in memory. */
     private static final int MAX_BYTES = 4 << 20;
 
-    /** Longer than any name, rate, day or quantity. The rest of a value is not read. */
+    /** Longer than any name, rate, date or quantity. Longer values are truncated. */
     static final int MAX_VALUE_LENGTH = 128;
 
     private static final String WORKER = "worker";
@@ -76,7 +76,7 @@ final class HoursFiles {
 
     private HoursFiles() {}
 
-    /** The rows of a file, and those of them that were hidden. */
+    /** A file's rows, and remarks on the hidden ones. */
     record FileRows(List<TypedLine> rows, List<WorkRemark> hidden) {}
 
     /** Rejects the operation as {@link ListFile#read} does. */
@@ -84,7 +84,7 @@ final class HoursFiles {
         return ListFile.read(file, FIELDS, MAX_BYTES);
     }
 
-    /** Namesakes with different staff numbers get their number behind their name. */
+    /** Appends the staff number to distinguish workers with the same name. */
     static FileRows read(HoursFile file) throws IOException {
         MappedLines mapped = open(file.content()).lines(file.sheet(), file.mapping(), MAX_ROWS);
         ColumnMapping columns = mapped.mapping();
@@ -117,7 +117,7 @@ final class HoursFiles {
         return read;
     }
 
-    /** A mapping can join a long cell to itself, and each comparison would then work through all of it. */
+    /** A mapping can concatenate a long cell with itself, which would make every comparison expensive. */
     private static String valueOf(ColumnMapping columns, Line line, String field) {
         String value = columns.value(line, field);
         return value.substring(0, Math.min(value.length(), MAX_VALUE_LENGTH));

@@ -41,7 +41,7 @@ final class LineCollector {
     private static final int DOSSIERS_PER_ROUND = 8;
     private static final int MAX_DOUBLINGS = 5;
 
-    /** The contract bounds the open statements of each agreement. */
+    /** The contract limits the number of open work statements per agreement. */
     private static final String APPROVED = "select supplier_name, entry_dossier, id from ledger_agreement_works"
             + " where client_name = ? and state = 'APPROVED' order by trail_approver_at_ms, id";
 
@@ -138,7 +138,7 @@ final class LineCollector {
         return isDone;
     }
 
-    /** Returns false if the lines are not delivered now. */
+    /** Returns false if the lines are currently unavailable. */
     private boolean collect(Delivery delivery, List<Hash> ids, Clerk clerk) {
         LineKinds lines = new LineKinds(organisation, rows);
         Map<Optional<LineFault>, List<StatedWork>> byFault = ids.stream()

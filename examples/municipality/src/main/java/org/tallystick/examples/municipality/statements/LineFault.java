@@ -3,31 +3,31 @@ package org.tallystick.examples.municipality.statements;
 import org.tallystick.application.Operation;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
-/** Why a node does not relay a signature for a statement. */
+/** The reasons why a node refuses to relay a signature on a work statement. */
 public enum LineFault {
     /** The dossier was never filed for this node, or is erased. */
     MISSING,
     /** The dossier exists, but no custodian currently serves it. */
     UNREACHABLE,
-    /** No lines in the dossier have the statement's commitment. */
+    /** No lines in the dossier match the work statement's commitment. */
     CHANGED,
-    /** The lines are out of bounds, or name a rate that the terms lack. */
+    /** The lines are out of bounds, or use a rate that is not in the terms. */
     MALFORMED,
-    /** The statement's subject is not that of the worker in the lines. */
+    /** The work statement's subject does not match the worker in the lines. */
     OTHER_SUBJECT,
-    /** The lines add up to other quantities than the statement has. */
+    /** The line totals do not match the work statement's quantities. */
     OTHER_SUMS,
-    /** A day lies outside the period or the agreement, or had not come when the statement was prepared. */
+    /** A date is outside the period or the agreement, or was in the future when the work statement was prepared. */
     DAY_OUTSIDE,
-    /** The worker has more hours than the day or the period. */
+    /** The worker's hours exceed the length of the day or period. */
     IMPOSSIBLE_TIME,
-    /** A case has more hours than its mother has signed, or than silence has accepted after a notice. */
+    /** A case has more hours than the mother signed for, or than were tacitly accepted after a notice. */
     CARE_NOT_ACCEPTED,
-    /** A case has more hours than its indication, or an indication that cannot be. */
+    /** A case has more hours than its care assessment (indication) allows, or the assessment is invalid. */
     CARE_ABOVE_INDICATION,
-    /** No midwife has signed the extra hours of a case. */
+    /** A case's extra hours lack a midwife's signature. */
     CARE_WITHOUT_MIDWIFE,
-    /** Hours of a birth have been billed before, by this or another organisation. */
+    /** Hours for a birth have already been billed, by this or another organisation. */
     CARE_TWICE;
 
     /** Returns the exception that rejects an operation for this fault. */

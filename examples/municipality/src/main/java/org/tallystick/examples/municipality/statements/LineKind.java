@@ -24,7 +24,7 @@ public interface LineKind {
      */
     Optional<LineFault> faultOf(WorkRow work);
 
-    /** The dossiers that the client's node must file to have its own copy of lines without a fault. None if it has them. */
+    /** Returns the dossiers that the client's node must file to hold its own copy of valid lines; empty if it already has them. */
     List<Edit<?>> copiesOf(List<WorkRow> works);
 
     /** The dossiers through which the client's node reports the findings of {@link #faultOf} to the supplier. None by default. */
@@ -32,6 +32,9 @@ public interface LineKind {
         return List.of();
     }
 
-    /** What both parties' screens show. It asks the supplier's node for nothing that {@link #faultOf} has not read. */
+    /**
+     * Returns the timesheet shown to both parties. Fetches nothing from the supplier's node beyond what {@link #faultOf} has
+     * read.
+     */
     Optional<Timesheet> sheetOf(WorkRow work);
 }

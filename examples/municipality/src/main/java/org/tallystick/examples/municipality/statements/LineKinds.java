@@ -21,7 +21,7 @@ final class LineKinds {
     private final List<LineKind> kinds;
     private final Set<String> unreachable = new HashSet<>();
 
-    /** The first kind that covers a statement has its lines. Timesheets cover all, so they come last. */
+    /** The first matching kind provides a work statement's lines. Timesheets match everything, so they come last. */
     LineKinds(Organisation organisation, WorkRows rows) {
         this.kinds = List.of(new CareLines(organisation), new TimesheetLines(organisation, rows));
     }
@@ -42,7 +42,7 @@ final class LineKinds {
         return kindOf(work).sheetOf(work);
     }
 
-    /** Files the client's copies that are still lacking, the last of them in one transaction with a call. */
+    /** Files the client's missing copies, the last one in the same transaction as the call. */
     void copyAndCall(List<WorkRow> works, Clerk clerk, Call<?> call) {
         fileAndCall(LineKind::copiesOf, works, clerk, call);
     }
@@ -74,7 +74,10 @@ final class LineKinds {
         }
     }
 
-    /** False if the node's task or a colleague has filed it meanwhile. Its id follows from the lines, so that one serves as well. */
+    /**
+     * Returns false if the background task or a colleague filed it first. The id is derived from the lines, so either copy will
+     * do.
+     */
     private static boolean isFiled(Edit<?> edit, Clerk clerk, Call<?>... with) {
         try {
             clerk.file(edit, with);

@@ -26,7 +26,7 @@ import org.tallystick.examples.municipality.statements.WorkViews.WorkIndex;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkPeriodView;
 import org.tallystick.model.Hash;
 
-/** Puts together what the screens for statements show. A party sees only its own. */
+/** Builds the views for the work statement screens. Each party sees only its own work statements. */
 record PeriodViews(Organisation organisation, WorkRows rows) {
     private static final String SUMS = "select entry_agreement, entry_period, state, count(*),"
             + " sum(case when entry_credits is null then amount else -amount end) from ledger_agreement_works where "

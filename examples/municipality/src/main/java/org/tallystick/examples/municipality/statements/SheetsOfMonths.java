@@ -12,13 +12,13 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.examples.municipality.statements.WorkRows.StatedWork;
 import org.tallystick.examples.municipality.statements.WorkerWarnings.PlacedSheet;
 
-/** Collects the lines with which {@link WorkerWarnings} compares a statement. It asks no other node. */
+/** Collects the lines that {@link WorkerWarnings} compares a work statement with. Queries no other node. */
 record SheetsOfMonths(WorkRows rows, LineKinds lines) {
     private static final String AROUND = "supplier_name = ? and " + WorkRows.VISIBLE
             + " and entry_credits is null and entry_period >= ? and entry_period <= ?"
             + " and (entry_period >= ? or entry_period = ?)";
 
-    /** A supplier's statements that count, that a party may see, and whose period may share a day with this one. */
+    /** Returns a supplier's effective work statements that are visible to a party and may overlap this period. */
     List<PlacedSheet> around(Party party, Party supplier, WorkBasis basis, YearMonth period) {
         String quarter = Cycle.QUARTER.periodOf(period.atDay(1)).toString();
         String last = YearMonth.from(basis.terms().cycle().endOf(period)).toString();

@@ -38,7 +38,7 @@ final class ShownWorks {
     private final WorkNotes notes;
     private final Map<Party, List<PlacedSheet>> sheetsOfSuppliers = new HashMap<>();
 
-    /** The terms are those whose mandates count. */
+    /** The given terms determine which mandates apply. */
     ShownWorks(Organisation organisation, WorkRows rows, WorkSigner signer, AgreementTerms terms) {
         this.organisation = organisation;
         this.rows = rows;
@@ -57,7 +57,10 @@ final class ShownWorks {
                 .toList();
     }
 
-    /** A person can dispute before this node has a copy. It then reads the supplier's lines, as it does for an open statement. */
+    /**
+     * A dispute can be raised before this node has a copy. The node then reads the supplier's lines, as for an open work
+     * statement.
+     */
     private Optional<LineFault> faultOf(WorkRow work) {
         WorkTrail trail = work.trail();
         boolean isDisputedUnread = work.state() == WorkState.DISPUTED
@@ -66,7 +69,7 @@ final class ShownWorks {
         boolean needsCheck = work.state().isOpen() || isDisputedUnread;
         try {
             return needsCheck ? lines.faultOf(work) : Optional.empty();
-        } catch (RuntimeException e) { // one statement must not hide the others, which silence may be about to accept
+        } catch (RuntimeException e) { // one failure must not hide other statements, which may soon be tacitly accepted
             LOG.warn(
                     "cannot check the lines of {}: {}",
                     work.supplier().name(),
@@ -111,7 +114,7 @@ final class ShownWorks {
         return WorkerWarnings.of(new PlacedSheet(sheet, basis, entry.period()), others);
     }
 
-    /** Staff see the names of their colleagues, and nobody sees those of another party. */
+    /** Staff see their colleagues' names, but never names from another party. */
     private Map<String, String> names(WorkRow row) {
         Map<String, String> names = new TreeMap<>();
         WorkTrail trail = row.trail();

@@ -12,15 +12,15 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Hash;
 
 /**
- * The lines of one statement. The ledger has only their {@link #commitment}.
+ * The lines of one work statement. Only their {@link #commitment} is stored on the ledger.
  *
- * @param salt random, so that the commitment gives nothing away
+ * @param salt random, so that the commitment reveals nothing
  * @param worker empty for a milestone or a credit
- * @param remark what was delivered, or the reason of a credit; may be empty
- * @param lines by rate, then by day; none for a milestone or a credit
+ * @param remark what was delivered, or the reason for a credit; may be empty
+ * @param lines sorted by rate, then by day; empty for a milestone or a credit
  */
 public record Timesheet(Hash salt, String worker, String remark, List<TimeLine> lines) {
-    /** The parts of a unit: for hours they are seconds. So 7:20 is exact, and only the sum of a rate is rounded. */
+    /** Subdivisions per unit (seconds, for hours), so that 7:20 is exact and only each rate's total is rounded. */
     public static final long PARTS = 3_600;
 
     /** Enough for four rates on each day of a quarter. */
@@ -29,10 +29,10 @@ public record Timesheet(Hash salt, String worker, String remark, List<TimeLine> 
     static final int MAX_REMARK = 500;
 
     /**
-     * What a worker has done at one rate.
+     * The work done by a worker at one rate.
      *
-     * @param rate its position in the terms
-     * @param day empty for the total of the period
+     * @param rate the rate's index in the terms
+     * @param day empty for a period total
      * @param parts the quantity times {@link #PARTS}
      */
     public record TimeLine(int rate, Optional<LocalDate> day, long parts) {}
@@ -57,7 +57,7 @@ public record Timesheet(Hash salt, String worker, String remark, List<TimeLine> 
         return Sha256.hash(out.toBytes());
     }
 
-    /** The sum of each rate in hundredths, rounded half up. */
+    /** Returns the total per rate in hundredths, rounded half up. */
     List<WorkItem> items() {
         NavigableMap<Integer, Long> sums = new TreeMap<>();
         lines.forEach(line -> sums.merge(line.rate(), line.parts(), Long::sum));
@@ -71,7 +71,7 @@ public record Timesheet(Hash salt, String worker, String remark, List<TimeLine> 
         return (parts * 100 + PARTS / 2) / PARTS;
     }
 
-    /** Without the worker, who must not reach a log. */
+    /** Omits the worker's name, which must not be logged. */
     @Override
     public String toString() {
         return "lines " + commitment().shortHex();

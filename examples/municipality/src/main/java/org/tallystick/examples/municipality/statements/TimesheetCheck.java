@@ -8,12 +8,12 @@ import org.tallystick.examples.municipality.TypedText;
 
 /** Validates lines against their work statement. Runs on both parties' nodes, and treats both inputs as untrusted. */
 final class TimesheetCheck {
-    /** A million units, which is the contract's bound of an item. */
+    /** One million units, the contract's limit per item. */
     static final long MAX_PARTS = 1_000_000 * Timesheet.PARTS;
 
     private TimesheetCheck() {}
 
-    /** The day is that on which the statement was prepared. */
+    /** {@code day} is the date on which the work statement was prepared. */
     static Optional<LineFault> faultOf(Timesheet sheet, WorkEntry entry, WorkBasis basis, LocalDate day) {
         if (!sheet.commitment().equals(entry.lines())) {
             return Optional.of(LineFault.CHANGED);

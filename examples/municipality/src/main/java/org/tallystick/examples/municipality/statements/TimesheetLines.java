@@ -14,12 +14,12 @@ import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.model.Hash;
 
-/** The lines that are {@link Timesheet}s. */
+/** The line kind for {@link Timesheet}s. */
 final class TimesheetLines implements LineKind {
     private final Organisation organisation;
     private final WorkRows rows;
 
-    // What has been read, by commitment: from this node's own dossiers, and from those of suppliers.
+    // Timesheets cached by commitment, from this node's dossiers and from suppliers' dossiers.
     private final Map<Hash, Timesheet> own = new HashMap<>();
     private final Map<Hash, Timesheet> received = new HashMap<>();
 

@@ -10,14 +10,14 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 
-/** The dossier with the lines of statements that were prepared together, or a node's own copy of some of them. */
+/** A dossier holding the lines of work statements prepared together, or a node's own copy of some of them. */
 public record Timesheets(@MaxItems(Agreement.MAX_WORKS) List<Timesheet> sheets) {
-    /** Finds a node's own dossiers by the commitment that a statement has. */
+    /** Indexes a node's own dossiers by work statement commitment. */
     static final Index<Timesheets> BY_COMMITMENT = Index.of(Timesheets.class, "commitment", Timesheets::commitments);
 
     static final Kind<Timesheets> KIND = Kind.of(Timesheets.class).shared().with(BY_COMMITMENT);
 
-    // Upper bounds of the JSON, which must fit one version of a dossier.
+    // Upper bounds on the JSON size, which must fit in one dossier version.
     private static final int MAX_BYTES = 30_000;
     private static final int SHEET_BYTES = 130;
     private static final int LINE_BYTES = 52;
@@ -28,7 +28,7 @@ public record Timesheets(@MaxItems(Agreement.MAX_WORKS) List<Timesheet> sheets) 
         sheets = List.copyOf(sheets);
     }
 
-    /** As few dossiers as hold some sheets, in their order. */
+    /** Packs the sheets, in order, into as few dossiers as possible. */
     static List<Timesheets> packed(List<Timesheet> sheets) {
         List<List<Timesheet>> packs = new ArrayList<>();
         int remainingBytes = 0;
@@ -45,7 +45,10 @@ public record Timesheets(@MaxItems(Agreement.MAX_WORKS) List<Timesheet> sheets) 
         return packs.stream().map(Timesheets::new).toList();
     }
 
-    /** The id under which the supplier files it. It follows from the content, so a caller cannot occupy another dossier's id. */
+    /**
+     * Returns the id under which the supplier files it. It is derived from the content, so a caller cannot claim another
+     * dossier's id.
+     */
     public Hash id() {
         CanonicalWriter out = new CanonicalWriter(256).text("tallystick/timesheet/dossier");
         commitments().forEach(commitment -> out.hash(commitment));

@@ -51,7 +51,7 @@ public final class TypedLines {
 
     private record Worker(String name, NavigableMap<Slot, Long> parts) {}
 
-    /** Reads all rows. Those of one worker, rate and day are added up. */
+    /** Parses all rows, summing those with the same worker, rate and day. */
     public TypedLines(WorkBasis basis, YearMonth period, LocalDate today, List<TypedLine> rows) {
         this.basis = basis;
         this.period = period;
@@ -62,12 +62,12 @@ public final class TypedLines {
         workers.values().forEach(this::finish);
     }
 
-    /** The sheets of all workers, in the order of their first rows. They have new salts. */
+    /** Returns each worker's timesheet, in order of first appearance, with fresh salts. */
     public List<Timesheet> sheets() {
         return List.copyOf(sheets);
     }
 
-    /** What was noticed in rows, and then what is impossible for a worker. */
+    /** Returns the per-row findings, followed by findings about impossible per-worker values. */
     public List<WorkRemark> remarks() {
         return List.copyOf(remarks);
     }
@@ -99,7 +99,7 @@ public final class TypedLines {
                 .anyMatch(SUMS::contains);
     }
 
-    /** An agreement with one rate needs no name for it. */
+    /** The rate name is optional if the agreement has only one rate. */
     private Optional<Integer> rateOf(TypedLine row) {
         List<RateName> rates = basis.wording().rates();
         String typed = TypedText.clean(row.rate());
@@ -149,7 +149,7 @@ public final class TypedLines {
         return parts.orElse(0L);
     }
 
-    /** Only hours can have minutes. */
+    /** Minutes are allowed only if the unit is hours. */
     static Optional<Long> partsOf(String typed, Wording.Unit unit) {
         String text = TypedText.clean(typed);
         return CellValues.hours(text)

@@ -28,7 +28,7 @@ public final class WaitingWork {
     private final Organisation organisation;
     private final WorkRows rows;
 
-    /** Credits and statements under notice are counted apart from the others. */
+    /** Credits and work statements under notice are counted separately. */
     private record Group(WorkDuty duty, Hash agreement, YearMonth period, boolean isCredit, boolean isNoticed) {}
 
     /** Does not block. */
@@ -42,8 +42,8 @@ public final class WaitingWork {
     }
 
     /**
-     * What the caller can sign or must correct, by agreement and period. It leaves out what the caller has prepared, and what is above
-     * the caller's mandate. What silence will accept comes first.
+     * Lists the work statements that the caller can sign or must correct, by agreement and period. Omits those prepared by the
+     * caller or exceeding the caller's mandate. Those due for tacit acceptance come first.
      */
     public List<WorkTask> of(Request request) {
         WorkSigner signer = WorkSigner.of(organisation, request);
@@ -80,7 +80,7 @@ public final class WaitingWork {
             return Optional.of(WorkDuty.CORRECT);
         }
         if (work.state() == WorkState.NOTICED && signer.isApprover()) {
-            return Optional.of(WorkDuty.ACCEPT); // to dispute needs no mandate, and silence does not wait for one
+            return Optional.of(WorkDuty.ACCEPT); // neither a dispute nor tacit acceptance needs a mandate
         }
         return signer.awaited(work)
                 .filter(decision -> signer.bar(work, terms).isEmpty())

@@ -24,7 +24,7 @@ import org.tallystick.model.Hash;
  */
 public record WorkBasis(
         Hash agreement, int version, AgreementTerms terms, Wording wording, LocalDate firstDay, LocalDate lastDay) {
-    /** The statements for some sheets of workers, in as few batches as possible. */
+    /** Builds work statements for the given timesheets, in as few batches as possible. */
     public List<WorkBatch> batches(YearMonth period, List<Timesheet> sheets) {
         return Timesheets.packed(sheets).stream()
                 .map(dossier -> batch(period, dossier))
@@ -40,7 +40,7 @@ public record WorkBasis(
                         .toList());
     }
 
-    /** A milestone or a credit, with its words. */
+    /** Builds a batch for a milestone or a credit, with its remark. */
     WorkBatch batch(YearMonth period, List<WorkItem> items, String remark, Optional<Hash> credits) {
         Timesheet sheet = Timesheet.ofRemark(remark);
         Timesheets dossier = new Timesheets(List.of(sheet));
@@ -62,7 +62,7 @@ public record WorkBasis(
         return period.atDay(1).isBefore(firstDay) ? firstDay : period.atDay(1);
     }
 
-    /** The last such day. */
+    /** The last day of a period that lies within the agreement. */
     LocalDate endOf(YearMonth period) {
         LocalDate end = terms.cycle().endOf(period);
         return end.isAfter(lastDay) ? lastDay : end;
@@ -76,7 +76,7 @@ public record WorkBasis(
         return Math.max(0, ChronoUnit.DAYS.between(startOf(period), endOf(period)) + 1);
     }
 
-    /** The periods that have begun, the newest first. */
+    /** Returns the periods that have started, newest first. */
     List<YearMonth> periods(LocalDate today) {
         LocalDate last = today.isAfter(lastDay) ? lastDay : today;
         return Stream.iterate(
@@ -91,7 +91,7 @@ public record WorkBasis(
         return wording.rates().get(rate).unit();
     }
 
-    /** Items with their names. */
+    /** Adds display names to the items. */
     List<ShownItem> shown(List<PricedItem> items) {
         return items.stream().map(this::shown).toList();
     }

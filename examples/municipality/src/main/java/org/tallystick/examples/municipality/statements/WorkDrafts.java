@@ -159,12 +159,15 @@ record WorkDrafts(Organisation organisation, WorkRows rows) {
         return new DraftedWork(sheet, basis.shown(priced), cents, isCorrection);
     }
 
-    /** Whether a statement keeps another from its worker or milestone, or a credit another credit from its statement. */
+    /**
+     * Whether a work statement blocks another for the same worker or milestone, or a credit blocks another for the same
+     * statement.
+     */
     static boolean occupiesSlot(WorkRow work) {
         return work.state().isOpen() || work.state() == WorkState.ACCEPTED || WorkNotes.isCreditable(work);
     }
 
-    /** A supplier is not told what its client's budget has left. */
+    /** The client's remaining budget is not disclosed to a supplier. */
     private List<WorkRemark> budgetShortfalls(WorkBasis basis, YearMonth period, List<DraftedWork> works) {
         long cents = works.stream().mapToLong(DraftedWork::cents).sum();
         long left = rows.agreement(basis.agreement()).left().units();

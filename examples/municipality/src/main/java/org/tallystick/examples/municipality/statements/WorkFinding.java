@@ -8,45 +8,45 @@ public enum WorkFinding {
     BAD_NAME(Weight.BLOCKS),
     /** The agreement has no rate of this name. */
     UNKNOWN_RATE(Weight.BLOCKS),
-    /** The day cannot be read, or may have the month first. */
+    /** The date cannot be parsed, or may be in month-first format. */
     BAD_DAY(Weight.BLOCKS),
-    /** The day has not come. */
+    /** The date is in the future. */
     FUTURE_DAY(Weight.BLOCKS),
-    /** The quantity cannot be read, or is negative. */
+    /** The quantity cannot be parsed, or is negative. */
     BAD_QUANTITY(Weight.BLOCKS),
-    /** A worker has days and a total at one rate, so the hours may count twice. */
+    /** A worker has both daily entries and a total at one rate, so hours may be counted twice. */
     TOTAL_AND_DAYS(Weight.BLOCKS),
-    /** A worker has more than 24 hours on the day of the detail. */
+    /** A worker has more than 24 hours on the day given in the detail. */
     IMPOSSIBLE_DAY(Weight.BLOCKS),
-    /** A worker has more hours than the period. */
+    /** A worker's hours exceed the length of the period. */
     IMPOSSIBLE_TOTAL(Weight.BLOCKS),
-    /** A worker has more lines than a statement holds. */
+    /** A worker has more lines than fit in a work statement. */
     TOO_MANY_LINES(Weight.BLOCKS),
-    /** Together the statements exceed the cents that the agreement has left. */
+    /** The work statements together exceed the agreement's remaining amount. */
     ABOVE_MAXIMUM(Weight.BLOCKS),
-    /** Together they exceed what the client's budget for the year has left. */
+    /** The work statements together exceed the client's remaining annual budget. */
     ABOVE_BUDGET(Weight.BLOCKS),
     /** The row is hidden or filtered out. */
     HIDDEN_ROW(Weight.LEAVES_OUT),
     /** The row is a sum of other rows. */
     SUM_ROW(Weight.LEAVES_OUT),
-    /** The row names a worker, and no quantity. */
+    /** The row has a worker but no quantity. */
     NO_QUANTITY(Weight.LEAVES_OUT),
     /** The day lies outside the period or the agreement. */
     OUTSIDE_PERIOD(Weight.LEAVES_OUT),
-    /** The worker has a statement with exactly these lines. */
+    /** The worker already has a work statement with identical lines. */
     STATED_ALREADY(Weight.LEAVES_OUT),
-    /** The worker has a statement with other lines. */
+    /** The worker already has a work statement with different lines. */
     STATED_OTHERWISE(Weight.LEAVES_OUT),
-    /** The row repeats that of the detail. Both count. */
+    /** The row duplicates the one given in the detail. Both are counted. */
     REPEATED_ROW(Weight.WARNS),
-    /** The name in the detail may be that of the same person. */
+    /** The name given in the detail may refer to the same person. */
     SIMILAR_NAME(Weight.WARNS),
-    /** A worker has more than 12 hours on the day of the detail. */
+    /** A worker has more than 12 hours on the day given in the detail. */
     LONG_DAY(Weight.WARNS),
     /** A worker has more than 60 hours a week. */
     LONG_WEEKS(Weight.WARNS),
-    /** With the statements under other agreements, the worker has more hours than a day or the period. */
+    /** Including other agreements' work statements, the worker's hours exceed the length of a day or the period. */
     BUSY_ELSEWHERE(Weight.WARNS),
     /** The client has disputed exactly these lines. */
     DISPUTED_BEFORE(Weight.WARNS);
@@ -55,7 +55,7 @@ public enum WorkFinding {
     public enum Weight {
         /** Nothing is prepared. */
         BLOCKS,
-        /** The rest is prepared. */
+        /** The affected entry is skipped; the rest is prepared. */
         LEAVES_OUT,
         /** A person decides. */
         WARNS

@@ -15,7 +15,7 @@ public record WorkNote(Hash salt, @MaxBytes(4_000) String text) {
 
     static final int MAX_LENGTH = 1_000;
 
-    /** SHA-256 of a label, the salt in hexadecimal and the text. {@code decisions.js} computes the same. */
+    /** SHA-256 of a label, the hex-encoded salt and the text. Must match {@code decisions.js}. */
     public Hash commitment() {
         return Sha256.hash(Bytes.utf8("work note " + salt.toHex() + text));
     }

@@ -46,7 +46,7 @@ final class WorkNotes {
         this.rows = rows;
     }
 
-    /** The edit with which the client shares a note with the node of a statement's supplier. */
+    /** Returns the edit that shares the client's note with the supplier's node. */
     Edit<WorkNote> forSupplier(Hash id, WorkNote note, WorkRow work) {
         Edit<WorkNote> edit = organisation
                 .dossiers()

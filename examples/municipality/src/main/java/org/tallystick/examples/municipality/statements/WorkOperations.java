@@ -23,27 +23,27 @@ import org.tallystick.model.MaxItems;
 public final class WorkOperations {
     private WorkOperations() {}
 
-    /** Lists the periods that have statements, and what waits for the caller. */
+    /** Lists the periods that have work statements, and the caller's pending tasks. */
     public record ListWork(Optional<Hash> agreement) implements Operation.Read<WorkIndex> {}
 
-    /** Counts the statements that wait for the caller. */
+    /** Counts the work statements awaiting the caller's action. */
     public record CountWork() implements Operation.Read<Integer> {}
 
     /** Shows the statements and credits of one period, with their lines. */
     public record ShowWorkPeriod(Hash agreement, YearMonth period) implements Operation.Read<WorkPeriodView> {}
 
-    /** Gives the supplier what a new statement is made from. */
+    /** Returns the data that a supplier needs to create a work statement. */
     public record ShowWorkForm(Hash agreement) implements Operation.Read<WorkForm> {}
 
-    /** Shows the first rows of a time registration's export, and suggests its columns. */
+    /** Previews the first rows of a time-tracking export and suggests a column mapping. */
     public record InspectHours(Blob file, Optional<Integer> sheet) implements Operation.Read<ListLayout> {}
 
     /**
-     * A row as it was typed.
+     * A row as entered.
      *
-     * @param number counted from 1, as the form or a spreadsheet shows it
-     * @param rate its name; may be empty if the agreement has only one
-     * @param day empty for the total of the period
+     * @param number the 1-based row number, as shown in the form or spreadsheet
+     * @param rate the rate name; may be empty if the agreement has only one rate
+     * @param day empty for a period total
      * @param quantity such as {@code 7,5} or {@code 7:30}
      */
     public record TypedLine(
@@ -66,7 +66,7 @@ public final class WorkOperations {
     public record DraftUploaded(Hash agreement, YearMonth period, HoursFile file)
             implements Operation.Read<WorkDraft> {}
 
-    /** The same for a milestone, by its position in the terms. The remark may be empty. */
+    /** Drafts a work statement for a milestone, identified by its index in the terms. The remark may be empty. */
     public record DraftMilestone(
             Hash agreement,
             YearMonth period,
@@ -74,9 +74,9 @@ public final class WorkOperations {
             @MaxBytes(2_000) String remark) implements Operation.Read<WorkDraft> {}
 
     /**
-     * The same for a credit on a billed statement.
+     * Drafts a credit against a billed work statement.
      *
-     * @param quantities one for each item of the statement, empty for none. That of a milestone is in whole percent
+     * @param quantities one per item of the work statement, empty for no credit. A milestone's quantity is a whole percentage
      */
     public record DraftCredit(
             Hash work,
@@ -87,19 +87,22 @@ public final class WorkOperations {
     public record PrepareStatements(Timesheets lines, Signed<WorkList> signed) implements Operation.Write<List<Hash>> {}
 
     /**
-     * Relays an approval, a withdrawal, an acceptance or a dispute: of all statements or of none.
+     * Relays an approval, withdrawal, acceptance or dispute, atomically for all its work statements.
      *
-     * @param note the words of a dispute, whose commitment the verdict names
+     * @param note the dispute text, whose commitment is in the verdict
      */
     public record DecideStatements(Signed<WorkVerdict> signed, Optional<WorkNote> note)
             implements Operation.Write<Void> {}
 
-    /** The client asks its supplier for a credit on a billed statement. It binds neither of them. */
+    /** A client's non-binding request to its supplier for a credit on a billed work statement. */
     public record AskForCredit(Hash work, @MaxBytes(4_000) String reason) implements Operation.Write<Void> {}
 
-    /** A file for {@code tallystick check-proof} with all that the ledger has of a statement, such as the time of its notice. */
+    /**
+     * Returns a proof file for {@code tallystick check-proof} with all on-chain data about a work statement, such as its notice
+     * time.
+     */
     public record ProveStatement(Hash work) implements Operation.Read<Blob> {}
 
-    /** Prepares the order that erases this node's lines about the worker of a statement, in all periods of its agreement. */
+    /** Prepares an order to erase this node's lines about a work statement's worker, across all periods of the agreement. */
     public record EraseWorker(Hash work) implements Operation.Write<Draft> {}
 }

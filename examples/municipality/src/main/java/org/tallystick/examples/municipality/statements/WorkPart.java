@@ -81,7 +81,7 @@ public final class WorkPart {
     }
 
     private static void installWrites(Organisation organisation, WorkRows rows, Definition application) {
-        // A person who has left gets as far as the handler, which names that reason.
+        // A person who has left still reaches the handler, which reports that as the reason.
         Access enrolled =
                 Access.of(caller -> organisation.kit().personOf(caller).isPresent());
         Access signers = enrolled.or(organisation.suppliers()).rateLimitPerKey(MAX_CALLS_PER_MINUTE);

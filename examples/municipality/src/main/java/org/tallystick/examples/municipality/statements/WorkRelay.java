@@ -23,7 +23,7 @@ import org.tallystick.examples.municipality.statements.WorkOperations.DecideStat
 import org.tallystick.examples.municipality.statements.WorkOperations.PrepareStatements;
 import org.tallystick.model.Hash;
 
-/** Relays what persons have signed about statements, once this node has checked the lines. */
+/** Relays signed decisions on work statements after this node has validated the lines. */
 record WorkRelay(Organisation organisation, WorkRows rows) {
     List<Hash> prepare(PrepareStatements operation, WriteRequest request) {
         Party party = signerOf(operation.signed(), PrepareWork.class, request);
@@ -99,7 +99,7 @@ record WorkRelay(Organisation organisation, WorkRows rows) {
         return null;
     }
 
-    /** The contract names the reason for a statement that is no longer open. */
+    /** If a work statement is no longer open, the contract reports the reason. */
     private static void requireLines(List<WorkRow> works, LineKinds lines) {
         works.stream()
                 .filter(work -> work.state().isOpen())
@@ -110,7 +110,7 @@ record WorkRelay(Organisation organisation, WorkRows rows) {
                 });
     }
 
-    /** A dispute needs nothing of the supplier's node. */
+    /** A dispute does not depend on the supplier's node. */
     private void dispute(List<WorkRow> works, DecideStatements operation, WriteRequest request) {
         Objection objection =
                 operation.signed().statement().objection().orElseThrow(() -> Operation.rejection("WrongVerdict"));
@@ -137,7 +137,7 @@ record WorkRelay(Organisation organisation, WorkRows rows) {
         request.file(new WorkNotes(organisation, rows).forSupplier(note.commitment(), note, works.get(0)), call);
     }
 
-    /** The party of a caller who has signed a statement and still has a function. */
+    /** Returns the caller's party, provided the caller is the signer and still holds a position. */
     private Party signerOf(Signed<?> signed, Class<? extends Call<?>> call, Request request) {
         Kit kit = organisation.kit();
         Party party = organisation.partyOf(request);

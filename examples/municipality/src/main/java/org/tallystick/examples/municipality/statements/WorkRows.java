@@ -25,7 +25,7 @@ import org.tallystick.model.Hash;
 
 /** Reads work statements and their terms. Thread-safe; methods block. */
 final class WorkRows {
-    /** A client sees a statement once its supplier has signed. The two question marks are the party. */
+    /** A client sees a work statement once the supplier has signed it. Both placeholders take the party. */
     static final String VISIBLE = "(supplier_name = ? or (client_name = ? and trail_approver_key is not null))";
 
     private static final int MAX_ROWS = 2_000;
@@ -33,7 +33,7 @@ final class WorkRows {
     private final Organisation organisation;
     private final Agreements agreements;
 
-    /** A statement or a credit, with its id. */
+    /** A work statement or credit, with its id. */
     record StatedWork(Hash id, WorkRow row) {
         WorkEntry entry() {
             return row.entry();
@@ -60,14 +60,14 @@ final class WorkRows {
         return organisation.kit().query(new WorkOf(id));
     }
 
-    /** The newest statement with the subject or milestone of an entry; for a credit, the newest on the same statement. */
+    /** The latest work statement with the entry's subject or milestone; for a credit, the latest on the same statement. */
     Optional<StatedWork> inPlaceOf(WorkEntry entry) {
         return organisation.kit().query(new WorkInPlaceOf(entry)).map(this::stated);
     }
 
     /**
-     * The first 2,000 that meet a condition in SQL, the newest period first. Those that count come before all others, so a supplier
-     * cannot hide one behind many that it has withdrawn. A row may have changed since it met the condition.
+     * Returns the first 2,000 rows that match an SQL condition, newest period first. Rows that are in effect sort first, so a
+     * supplier cannot hide one behind many withdrawn ones. A row may have changed since it matched.
      */
     List<StatedWork> where(String condition, Object... arguments) {
         String sql = "select id from ledger_agreement_works where " + condition
@@ -78,7 +78,7 @@ final class WorkRows {
                 .toList();
     }
 
-    /** The statements and credits of one period that a party may see. */
+    /** The work statements and credits of one period that are visible to a party. */
     List<StatedWork> ofPeriod(Party party, Hash agreement, YearMonth period) {
         return where(
                 "entry_agreement = ? and entry_period = ? and " + VISIBLE,
@@ -88,7 +88,7 @@ final class WorkRows {
                 party.name());
     }
 
-    /** Those of all periods. */
+    /** The work statements and credits of all periods that are visible to a party. */
     List<StatedWork> ofAgreement(Party party, Hash agreement) {
         String sql = "select distinct entry_period from ledger_agreement_works where entry_agreement = ?";
         return organisation.kit().lists().select(sql, row -> YearMonth.parse(row.getString(1)), agreement).stream()
@@ -123,7 +123,7 @@ final class WorkRows {
                 .terms();
     }
 
-    /** The cents that a client's budget has left; none if it has set no budget. */
+    /** A client's remaining budget in cents; 0 if it has not set a budget. */
     long budgetLeft(Party client, int year) {
         return organisation
                 .kit()

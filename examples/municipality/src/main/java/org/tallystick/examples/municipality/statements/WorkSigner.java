@@ -17,9 +17,9 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * A caller, and what the contract will let this caller sign. It is for screens and lists; the contract decides.
+ * A caller and its signing permissions. Used only for screens and lists; the contract enforces the rules.
  *
- * @param person the pseudonym; that of an outside supplier is its key's hash
+ * @param person the pseudonym; for an external supplier, the hash of its key
  */
 record WorkSigner(Party party, Hash person, boolean isBudgetHolder, boolean isManager) {
     static WorkSigner of(Organisation organisation, Request request) {
@@ -44,7 +44,7 @@ record WorkSigner(Party party, Hash person, boolean isBudgetHolder, boolean isMa
                 isManager ? limits.manager().units() : 0);
     }
 
-    /** The signature that a statement needs from this caller's side now. */
+    /** The signature that a work statement currently needs from the caller's side. */
     Optional<WorkDecision> awaited(WorkRow work) {
         if (party.equals(work.supplier())) {
             return Optional.of(WorkDecision.APPROVE).filter(approve -> work.state() == WorkState.PREPARED);
@@ -52,7 +52,7 @@ record WorkSigner(Party party, Hash person, boolean isBudgetHolder, boolean isMa
         return Optional.of(WorkDecision.ACCEPT).filter(accept -> work.state().awaitsClient());
     }
 
-    /** Why this caller cannot give that signature. */
+    /** The reason why the caller cannot provide that signature, if any. */
     Optional<WorkBar> bar(WorkRow work, AgreementTerms terms) {
         if (awaited(work).isEmpty()) {
             return Optional.empty();
@@ -64,7 +64,7 @@ record WorkSigner(Party party, Hash person, boolean isBudgetHolder, boolean isMa
         return Optional.of(WorkBar.MANDATE).filter(bar -> work.amount().units() > mandate(terms));
     }
 
-    /** All that this caller can sign about a statement. A dispute needs no mandate. */
+    /** All decisions that the caller can sign on a work statement. A dispute needs no mandate. */
     List<WorkDecision> decisions(WorkRow work, AgreementTerms terms) {
         List<WorkDecision> decisions = new ArrayList<>();
         awaited(work).filter(decision -> bar(work, terms).isEmpty()).ifPresent(decisions::add);

@@ -19,90 +19,90 @@ import org.tallystick.model.Hash;
 public final class WorkViews {
     private WorkViews() {}
 
-    /** What a person can do next. */
+    /** A user's next action. */
     public enum WorkDuty {
-        /** Sign for the supplier what a colleague has prepared. */
+        /** Sign a colleague's prepared work statement on behalf of the supplier. */
         APPROVE,
-        /** Accept or dispute for the client. */
+        /** Accept or dispute on behalf of the client. */
         ACCEPT,
-        /** Correct or withdraw what is disputed or outdated. */
+        /** Correct or withdraw a disputed or outdated work statement. */
         CORRECT,
         /** Consider the client's credit request. */
         CREDIT
     }
 
     /**
-     * Statements of one period that wait for a person. Their screen is {@code period?agreement=&period=}.
+     * The work statements of one period that await a user's action, shown at {@code period?agreement=&period=}.
      *
-     * @param silenceAt when silence accepts the first of them
+     * @param silenceAt when the first of them is tacitly accepted
      */
     public record WorkTask(
             WorkDuty duty, Hash agreement, YearMonth period, int count, long cents, Optional<Instant> silenceAt) {}
 
-    /** An agreement as a list names it, with the name of the other party. */
+    /** An agreement's list entry, with the counterparty's name. */
     public record WorkHeading(
             Hash agreement, String title, String other, Cycle cycle, boolean isSupplier, boolean takesStatements) {}
 
-    /** The statements of one period that are in one state. The cents of credits are negative. */
+    /** Totals of the work statements with a given period and state. Credit amounts are negative. */
     public record PeriodSum(Hash agreement, YearMonth period, WorkState state, int count, long cents) {}
 
-    /** The caller's agreements, their periods with the newest first, and what waits. */
+    /** The caller's agreements, their periods (newest first) and pending tasks. */
     public record WorkIndex(List<WorkHeading> agreements, List<PeriodSum> sums, List<WorkTask> tasks) {}
 
     /** An item with its name. A milestone has no unit. */
     public record ShownItem(PricedItem priced, String name, Optional<Wording.Unit> unit) {}
 
     /**
-     * Something that a person should know before signing.
+     * A remark to show the user before signing.
      *
-     * @param row 0 if it is about a worker, or about all
-     * @param detail such as a day, another row or another name; or empty
+     * @param row 0 if the remark concerns a worker or all rows
+     * @param detail for example a day, another row or another name; may be empty
      */
     public record WorkRemark(int row, String worker, WorkFinding finding, WorkFinding.Weight weight, String detail) {}
 
     /**
-     * What a new statement is made from.
+     * The data needed to create a work statement.
      *
-     * @param periods those that have begun, the newest first
-     * @param suggested the last one that is over, or else the present one
-     * @param left of the agreement's maximum
+     * @param periods the periods that have started, newest first
+     * @param suggested the last completed period, or else the current one
+     * @param left the remainder of the agreement's maximum
      */
     public record WorkForm(
             WorkHeading heading, WorkBasis basis, List<YearMonth> periods, Optional<YearMonth> suggested, long left) {}
 
-    /** One dossier and its statements, for one signature. */
+    /** A dossier and its work statements, covered by one signature. */
     public record WorkBatch(Timesheets lines, List<WorkEntry> entries) {}
 
-    /** A statement that would be prepared. */
+    /** A preview of one work statement. */
     public record DraftedWork(Timesheet sheet, List<ShownItem> items, long cents, boolean isCorrection) {}
 
     /**
-     * What would be prepared.
+     * A preview of everything that would be prepared.
      *
-     * @param batches none if a remark blocks
-     * @param stated the ids of the statements that have exactly the given lines already
+     * @param batches empty if there is a blocking remark
+     * @param stated the ids of existing work statements with exactly the given lines
      */
     public record WorkDraft(
             List<DraftedWork> works, List<WorkBatch> batches, List<WorkRemark> remarks, List<Hash> stated) {}
 
-    /** Why the caller cannot sign a statement that waits for the caller's side. */
+    /** Why the caller cannot sign a work statement that is waiting for the caller's side. */
     public enum WorkBar {
-        /** The caller has prepared it. */
+        /** The caller prepared it. */
         PREPARER,
-        /** It is above the caller's mandate. */
+        /** It exceeds the caller's mandate. */
         MANDATE,
-        /** The caller's function has no mandate. */
+        /** The caller's job function has no mandate. */
         FUNCTION
     }
 
     /**
-     * A statement or a credit.
+     * A work statement or credit.
      *
      * @param sheet empty if this node does not have its lines
-     * @param names of this organisation's persons in its trail, by pseudonym
-     * @param note the words of its dispute, if they can be read
-     * @param wish the client's reason to ask for a credit
-     * @param decisions those that the caller can sign
+     * @param names the names of this organisation's staff in its audit trail, keyed by pseudonym
+     * @param note the dispute text, if readable
+     * @param wish the client's reason for requesting a credit
+     * @param decisions the decisions that the caller can sign
      */
     public record ShownWork(
             Hash id,

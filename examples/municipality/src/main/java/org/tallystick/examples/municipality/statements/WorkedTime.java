@@ -8,12 +8,12 @@ import org.tallystick.examples.municipality.agreements.Wording;
 import org.tallystick.examples.municipality.statements.Timesheet.TimeLine;
 
 /**
- * How much of the calendar a worker's lines take, in seconds. An hour takes an hour and a day takes a day; pieces and kilometres take
- * nothing.
+ * The calendar time that a worker's lines account for, in seconds. Hours and days count at their full length; pieces and
+ * kilometres count as zero.
  *
- * @param byDay of the lines that name a day
- * @param total of all lines
- * @param hours of all lines at a rate by the hour
+ * @param byDay the time per day, for lines that specify a day
+ * @param total the time of all lines
+ * @param hours the time of all lines with an hourly rate
  */
 record WorkedTime(NavigableMap<LocalDate, Long> byDay, long total, long hours) {
     static final long HOURS_PER_DAY = 24;
@@ -42,7 +42,7 @@ record WorkedTime(NavigableMap<LocalDate, Long> byDay, long total, long hours) {
         return new WorkedTime(both, total + other.total, hours + other.hours);
     }
 
-    /** The days that have more than a day's time. */
+    /** The days with more than 24 hours recorded. */
     List<LocalDate> impossibleDays() {
         return byDay.keySet().stream().filter(day -> byDay.get(day) > DAY).toList();
     }

@@ -47,7 +47,7 @@ record WorkerErasures(Organisation organisation, WorkRows rows) {
 
     Draft prepare(EraseWorker operation, WriteRequest request) {
         Kit kit = organisation.kit();
-        // Otherwise this order would file again what the other erases.
+        // Otherwise this order would re-file data that the other order erases.
         Operation.require(
                 kit.lists()
                         .select(
@@ -80,7 +80,7 @@ record WorkerErasures(Organisation organisation, WorkRows rows) {
         return request.prepare(orderKind(), organisation.dossiers().erasure(ids));
     }
 
-    /** The statements with the same worker, and their credits. */
+    /** The work statements for the same worker, and their credits. */
     private List<StatedWork> ofSameWorker(WorkRow chosen, List<StatedWork> all) {
         LineKinds lines = new LineKinds(organisation, rows);
         String worker = lines.sheetOf(chosen).map(Timesheet::worker).orElse("");
@@ -97,7 +97,7 @@ record WorkerErasures(Organisation organisation, WorkRows rows) {
                 .toList();
     }
 
-    /** A supplier's node can sign a statement with the commitment of lines that this node has from another supplier. */
+    /** A supplier's node can sign a work statement that commits to lines which this node received from another supplier. */
     private boolean hasBorrowedLines(WorkRow work) {
         WorkEntry entry = work.entry();
         return new LineKinds(organisation, rows)
@@ -111,7 +111,7 @@ record WorkerErasures(Organisation organisation, WorkRows rows) {
                 .isPresent();
     }
 
-    /** The client must also have had its turn to copy the other lines in the same dossiers. */
+    /** The client must also have had the opportunity to copy the other lines in the same dossiers. */
     private static void requireSettled(List<StatedWork> theirs, List<StatedWork> all) {
         Set<Hash> dossiers = theirs.stream().map(work -> work.entry().dossier()).collect(Collectors.toSet());
         boolean isOpen = theirs.stream()
@@ -128,7 +128,7 @@ record WorkerErasures(Organisation organisation, WorkRows rows) {
         return Stream.concat(Stream.of(work.id()), work.row().objection().flatMap(Objection::note).stream());
     }
 
-    /** The other sheets of some dossiers, unless an earlier order has filed them again. */
+    /** The remaining timesheets in the given dossiers, unless an earlier order has re-filed them. */
     private List<Timesheet> others(Map<Hash, Version<Timesheets>> dossiers, Set<Hash> erased) {
         return dossiers.values().stream()
                 .flatMap(dossier -> dossier.value().sheets().stream())
@@ -152,7 +152,7 @@ record WorkerErasures(Organisation organisation, WorkRows rows) {
                 .toList();
     }
 
-    /** The approver reads whose lines would be gone, as it follows from the calls. */
+    /** Shows the approver whose lines would be erased, as derived from the calls. */
     private List<Note> notes(Content order) {
         List<Hash> erased = order.erasures();
         NavigableMap<String, Long> counts = erased.stream()

@@ -16,25 +16,31 @@ final class WorkerNames {
 
     private static final Pattern WORD_SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}]+");
 
-    /** Time registrations leave these out, shorten them, or put them elsewhere. */
+    /** Time-tracking systems omit, abbreviate or reorder these prefixes. */
     private static final Set<String> PREFIXES =
             Set.of("de", "den", "der", "van", "vd", "het", "te", "ten", "ter", "dhr", "mw", "mevr", "mr", "ms");
 
     private WorkerNames() {}
 
-    /** What is equal in "José de Vries" and "VRIES, Jose de". It goes into a statement's subject, so it must never change. */
+    /**
+     * Normalises a name so that "José de Vries" equals "VRIES, Jose de". Part of a work statement's subject, so it must never
+     * change.
+     */
     static String key(String name) {
         return String.join(" ", words(name));
     }
 
-    /** A name in the forms in which it is compared. They are made once, since each name of a period meets all others. */
+    /** The normalised forms of a name. Precomputed, because all names in a period are compared pairwise. */
     record ComparedName(String key, List<String> tellingWords, PlainName asTyped, PlainName ofKey) {
         static ComparedName of(String name) {
             String key = WorkerNames.key(name);
             return new ComparedName(key, WorkerNames.tellingWords(name), PlainName.of(name), PlainName.of(key));
         }
 
-        /** Whether two names with different keys may be one person's: by initials, a missing prefix, a slip or a look-alike letter. */
+        /**
+         * Whether names with different keys may be the same person, allowing for initials, a missing prefix, a typo or a
+         * homoglyph.
+         */
         boolean mayBeOneWith(ComparedName other) {
             if (key.equals(other.key)) {
                 return false;
@@ -46,7 +52,7 @@ final class WorkerNames {
         }
     }
 
-    /** Whether each word of one name is a word of the other or its initial, and one of them is whole. */
+    /** Whether each word of one name matches a word of the other or its initial, with at least one full-word match. */
     private static boolean abbreviates(List<String> shorter, List<String> longer) {
         List<String> unused = new ArrayList<>(longer);
         boolean hasWholeWord = false;
@@ -63,7 +69,7 @@ final class WorkerNames {
         return hasWholeWord;
     }
 
-    /** The longest first, so that an initial does not take the place of a whole word. */
+    /** Longest first, so that an initial does not consume the match of a full word. */
     private static List<String> tellingWords(String name) {
         return words(name.replaceAll("(?i)\\bv[./] ?d\\b", "vd")).stream()
                 .filter(word -> !PREFIXES.contains(word))

@@ -14,14 +14,14 @@ import org.tallystick.examples.municipality.statements.WorkerNames.ComparedName;
 
 /** Warnings about possible but unusual working time. The preparer and both sides' approvers get the same warnings. */
 final class WorkerWarnings {
-    // The bounds of the Dutch Working Hours Act for one shift and one week.
+    // The per-shift and per-week limits of the Dutch Working Hours Act.
     private static final long LONG_DAY = 12 * Timesheet.PARTS;
     private static final long LONG_WEEK = 60 * Timesheet.PARTS;
     private static final long DAYS_PER_WEEK = 7;
 
     private WorkerWarnings() {}
 
-    /** A worker's lines, with the terms and the period of their statement. */
+    /** A worker's lines, with the terms and period of their work statement. */
     record PlacedSheet(Timesheet sheet, WorkBasis basis, YearMonth period, ComparedName name) {
         PlacedSheet(Timesheet sheet, WorkBasis basis, YearMonth period) {
             this(sheet, basis, period, ComparedName.of(sheet.worker()));
@@ -36,7 +36,10 @@ final class WorkerWarnings {
         }
     }
 
-    /** The others are the supplier's statements that count in the same months, under any agreement. They may include this one. */
+    /**
+     * {@code others} are the supplier's work statements in effect for the same months under any agreement, possibly including
+     * this one.
+     */
     static List<WorkRemark> of(PlacedSheet placed, List<PlacedSheet> others) {
         String worker = placed.sheet().worker();
         List<WorkRemark> warnings = new ArrayList<>();
@@ -64,7 +67,7 @@ final class WorkerWarnings {
         return hours.keySet().stream().filter(day -> hours.get(day) > LONG_DAY).findFirst();
     }
 
-    /** A total counts only beside those of the same period, and then the bound is that of long weeks. */
+    /** A total is combined only with totals for the same period, and the long-week limit then applies. */
     private static boolean isBusyElsewhere(PlacedSheet placed, List<PlacedSheet> others) {
         String key = placed.name().key();
         LocalDate end = placed.basis().terms().cycle().endOf(placed.period());

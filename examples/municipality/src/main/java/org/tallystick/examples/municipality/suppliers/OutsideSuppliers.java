@@ -26,7 +26,7 @@ public final class OutsideSuppliers {
         this.organisation = organisation;
     }
 
-    /** The particulars to which a version of a supplier's profile commits. Empty if they are erased, or kept by another host. */
+    /** The details that a supplier profile version commits to. Empty if they were erased or are stored by another host. */
     public Optional<Particulars> particulars(Party party, int version) {
         return organisation
                 .kit()
@@ -38,7 +38,7 @@ public final class OutsideSuppliers {
                         .findFirst());
     }
 
-    /** All that were admitted, also those that are suspended. */
+    /** All admitted suppliers, including suspended ones. */
     public List<Party> admitted() {
         return allCurrent().stream().map(version -> version.value().party()).toList();
     }
@@ -73,12 +73,12 @@ public final class OutsideSuppliers {
         return organisation.dossiers().history(SupplierDossier.idOf(party), SupplierDossier.class);
     }
 
-    /** An admitted supplier, or a registration that waits. */
+    /** Looks up an admitted supplier or a pending registration. */
     Optional<SupplierView> view(Party party) {
         return view(party, draft(party));
     }
 
-    /** The draft is read first, so an order that adopts it meanwhile cannot hide both it and the admission. */
+    /** The draft is read first, so an order that adopts it concurrently cannot hide both the draft and the admission. */
     private Optional<SupplierView> view(Party party, Optional<Version<SupplierDossier>> seen) {
         Optional<PartyRow> admitted = row(party);
         Optional<Version<SupplierDossier>> current = admitted.flatMap(row -> current(party));
@@ -104,9 +104,9 @@ public final class OutsideSuppliers {
                 .toList();
     }
 
-    /** What a key sees of itself. A key that has been replaced learns nothing new, since a thief may have it. */
+    /** The supplier view for a key. A replaced key sees no new data, because it may have been stolen. */
     Optional<SupplierView> viewOf(AccountId key) {
-        // In the order of a key's life, so that an order which runs meanwhile is not taken for the next stage.
+        // Read in key lifecycle order, so that a concurrent order is not mistaken for the next stage.
         Party party = SupplierDossier.partyOf(organisation.id(), key);
         Optional<Version<SupplierDossier>> registration =
                 draft(party).filter(draft -> draft.value().key().equals(key));
@@ -126,7 +126,7 @@ public final class OutsideSuppliers {
                         new SupplierView(party, standing, first.value().particulars(), first.at(), Optional.empty()));
     }
 
-    /** The present key is told that another is about to replace it, and no more. */
+    /** The current key learns only that another key is about to replace it. */
     private static SupplierView withoutDetailsOfOtherKey(SupplierView view) {
         Optional<AwaitedDetails> awaited = view.awaited()
                 .map(next -> next.hasOtherKey() ? new AwaitedDetails(next.draft(), view.particulars(), true) : next);

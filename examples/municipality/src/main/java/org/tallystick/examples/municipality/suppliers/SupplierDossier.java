@@ -11,20 +11,21 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The dossier of an outside supplier, who may be a person. Only the supplier drafts its particulars, and only an order adopts them.
+ * The dossier of an external supplier, who may be an individual. Only the supplier can draft its details, and only an order can
+ * adopt them.
  *
- * @param key with which the supplier signs
- * @param salt of the commitment that the ledger has
+ * @param key the supplier's signing key
+ * @param salt the salt of the on-chain commitment
  */
 record SupplierDossier(Party party, AccountId key, Particulars particulars, Hash salt) {
     static final Kind<SupplierDossier> KIND = Kind.of(SupplierDossier.class)
             .selfRegistered()
             .searchedBy(dossier -> List.of(dossier.particulars().name()));
 
-    /** A party's number has at most 15 digits, which a page can hold exactly. */
+    /** A party number has at most 15 digits, so that JavaScript can represent it exactly. */
     private static final long NUMBERS = 1_000_000_000_000_000L;
 
-    /** The party that a key registers as. It stays the same when the supplier gets another key. */
+    /** Derives the party that a key registers as. It does not change when the supplier's key is replaced. */
     static Party partyOf(String host, AccountId firstKey) {
         return Party.outside(host, Math.floorMod(firstKey.hash().word(0), NUMBERS));
     }
@@ -37,7 +38,7 @@ record SupplierDossier(Party party, AccountId key, Particulars particulars, Hash
         return particulars.commitment(salt);
     }
 
-    /** The call that makes this a version of the supplier's profile on the ledger. */
+    /** Builds the call that records this dossier as a version of the supplier's on-chain profile. */
     AdmitSupplier admission(int version) {
         return new AdmitSupplier(
                 party, version, key, commitment(), !particulars.vatNumber().isEmpty());

@@ -47,7 +47,7 @@ record SupplierNotes(OutsideSuppliers suppliers, PartyDirectory directory) {
         return notes;
     }
 
-    /** A supplier with what the preparer should know of it. */
+    /** Returns a supplier with the notes that an order's preparer should see. */
     SupplierFile file(Party party) {
         SupplierView view = suppliers.view(party).orElseThrow(() -> Operation.rejection("NotFound"));
         Optional<SupplierDossier> present = suppliers.current(party).map(Version::value);

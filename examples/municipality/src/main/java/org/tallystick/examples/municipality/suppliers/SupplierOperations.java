@@ -16,7 +16,7 @@ public final class SupplierOperations {
     /** Maximum number of pending registrations. */
     public static final int MAX_WAITING = 50;
 
-    /** The first character of a supplier's printed code. Its key has no purpose. */
+    /** The first character of a supplier's printed code. Its key is derived without a purpose label. */
     public static final char CODE_KIND = 'V';
 
     private SupplierOperations() {}
@@ -25,28 +25,28 @@ public final class SupplierOperations {
     public enum SupplierStanding {
         /** It has registered. */
         WAITING,
-        /** Its registration has ended without an admission. */
+        /** The registration was closed without admission. */
         TURNED_DOWN,
         /** It can sign. */
         ADMITTED,
-        /** It can only read. */
+        /** The supplier has read-only access. */
         SUSPENDED,
         /** The caller's key has been replaced. */
         REPLACED
     }
 
     /**
-     * Particulars that wait for a decision.
+     * Supplier details awaiting a decision.
      *
-     * @param draft the number of that version of the dossier
-     * @param hasOtherKey whether they come with another key than the supplier has
+     * @param draft the dossier version number
+     * @param hasOtherKey whether they come with a key that differs from the supplier's current one
      */
     public record AwaitedDetails(int draft, Particulars particulars, boolean hasOtherKey) {}
 
     /**
      * A supplier.
      *
-     * @param particulars those that count, or else those of its registration; for a replaced key, those that it had
+     * @param particulars the details in effect, or else those from the registration; for a replaced key, its former details
      * @param since when they were filed
      */
     public record SupplierView(
@@ -57,46 +57,46 @@ public final class SupplierOperations {
             Optional<AwaitedDetails> awaited) {}
 
     /**
-     * A supplier for the staff.
+     * The staff's view of a supplier.
      *
-     * @param warnings about the particulars that wait
-     * @param sameNumber admitted suppliers with the number of a registration, one of which may have lost its code
+     * @param warnings warnings about the pending details
+     * @param sameNumber admitted suppliers with the same number as the registration, one of which may have lost its code
      */
     public record SupplierFile(SupplierView supplier, List<Note> warnings, List<SupplierView> sameNumber) {}
 
-    /** The supplier or registration of the caller's key. For any key. */
+    /** Returns the supplier or registration for the caller's key. Available to any key. */
     public record MySupplier() implements Read<Optional<SupplierView>> {}
 
-    /** Registers the caller's key. For any key that is not of the staff. */
+    /** Registers the caller's key. Available to any non-staff key. */
     public record RegisterSupplier(Particulars particulars) implements Write<Party> {}
 
-    /** An admitted supplier asks for other particulars. */
+    /** An admitted supplier requests a change to its details. */
     public record ChangeSupplier(Particulars particulars) implements Write<Void> {}
 
-    /** A supplier suspends itself, since another person may have its code. */
+    /** A supplier suspends itself because its code may be compromised. */
     public record StopMyCode() implements Write<Void> {}
 
-    /** The registrations that wait, and all admitted suppliers. For the staff. */
+    /** Lists pending registrations and all admitted suppliers. Staff only. */
     public record ListSuppliers() implements Read<List<SupplierView>> {}
 
-    /** One of them. For the staff. */
+    /** Returns one supplier or registration. Staff only. */
     public record ShowSupplier(Party party) implements Read<SupplierFile> {}
 
     /**
-     * A budget holder prepares the order that admits a registration or a change.
+     * A budget holder prepares the order that accepts a registration or a change.
      *
-     * @param draft the one that the budget holder has seen
-     * @param replaces the supplier that has lost its code, and gets the key and the particulars of this registration
+     * @param draft the draft version that the budget holder reviewed
+     * @param replaces the supplier that lost its code, and that takes over this registration's key and details
      */
     public record AdmitOutsider(Party party, int draft, Optional<Party> replaces) implements Write<Draft> {}
 
-    /** A budget holder ends the registrations or changes that wait for some parties. */
+    /** A budget holder rejects the pending registrations or changes of the given parties. */
     public record TurnDownSuppliers(
             @MaxItems(2 * MAX_WAITING) List<Party> parties) implements Write<Void> {}
 
     /** Immediately suspends a supplier. For a budget holder or manager. */
     public record SuspendOutsider(Party party) implements Write<Void> {}
 
-    /** A budget holder prepares the order that ends a suspension. */
+    /** A budget holder prepares the order that lifts a suspension. */
     public record ReinstateOutsider(Party party) implements Write<Draft> {}
 }

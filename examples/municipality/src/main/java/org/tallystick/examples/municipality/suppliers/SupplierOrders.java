@@ -21,7 +21,7 @@ import org.tallystick.examples.municipality.parties.PartyDirectory;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.AdmitOutsider;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.ReinstateOutsider;
 
-/** Prepares the orders that admit a supplier, change it, give it a new key, and end its suspension. */
+/** Prepares the orders that admit a supplier, update it, replace its key or lift its suspension. */
 final class SupplierOrders {
     private final Organisation organisation;
     private final OutsideSuppliers suppliers;
@@ -60,13 +60,13 @@ final class SupplierOrders {
         return request.prepare(replacingKey, admission(request.draft(present.revise(next))));
     }
 
-    /** One step, so that the dossier and the ledger's commitment change together. */
+    /** A single step, so that the dossier and the on-chain commitment change atomically. */
     private Step admission(Version<SupplierDossier> draft) {
         int last = suppliers.row(draft.value().party()).map(PartyRow::version).orElse(0);
         return organisation.dossiers().adoption(draft).and(draft.value().admission(last + 1));
     }
 
-    /** The registration that has brought a new key has served its purpose. */
+    /** The registration that supplied a new key is no longer needed. */
     private void tidy(Content order, Clerk clerk) {
         Versions.discardUnadopted(order, clerk);
         for (AdmitSupplier call : order.executedCalls(AdmitSupplier.class)) {

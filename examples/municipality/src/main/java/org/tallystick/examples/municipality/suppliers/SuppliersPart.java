@@ -21,8 +21,8 @@ import org.tallystick.examples.municipality.suppliers.SupplierOperations.Suspend
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.TurnDownSuppliers;
 
 /**
- * Outside suppliers, which have no node of their own. One person can suspend a supplier or turn it down; all else is an order. The
- * other packages serve an admitted supplier as {@link Organisation#partyOf the caller's party}.
+ * External suppliers, which do not run a node. One person can suspend or reject a supplier; everything else requires an order.
+ * The other packages treat an admitted supplier as {@link Organisation#partyOf the caller's party}.
  */
 public final class SuppliersPart {
     /** No global rate limit, because one unauthenticated client could exhaust it. The handlers are cheap for an unknown key. */
@@ -61,7 +61,7 @@ public final class SuppliersPart {
         application.write(ReinstateOutsider.class, Organisation.BUDGET_HOLDERS, orders::reinstate);
     }
 
-    /** A repetition would cost the service a transaction. */
+    /** Rejects a repeated suspension, which would cost the service a transaction. */
     private static void suspend(OutsideSuppliers suppliers, Party party, WriteRequest request) {
         Operation.require(suppliers.row(party).flatMap(PartyRow::suspended).isEmpty(), "NothingToDo");
         request.call(new SuspendSupplier(party));

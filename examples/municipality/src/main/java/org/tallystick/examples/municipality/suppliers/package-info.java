@@ -1,2 +1,2 @@
-/** Outside suppliers, which have no node of their own. */
+/** External suppliers, which do not run a node. */
 package org.tallystick.examples.municipality.suppliers;

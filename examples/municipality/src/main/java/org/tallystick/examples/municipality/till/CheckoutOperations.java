@@ -36,9 +36,9 @@ public final class CheckoutOperations {
         AGREED,
         /** The beneficiary has signed, but the point of sale gave up. The shop still has the pass, so the phone must void it. */
         ABANDONED,
-        /** The ledger has the payment. */
+        /** The payment is recorded on the ledger. */
         BOOKED,
-        /** It is over, and the shop has nothing. */
+        /** The checkout ended without a payment to the shop. */
         ENDED
     }
 
@@ -55,7 +55,7 @@ public final class CheckoutOperations {
             Scheme scheme,
             Quantity amount,
             long number) {
-        /** The id that the payment gets. */
+        /** The id that the payment will have. */
         public PaymentId payment() {
             return new PaymentId(card, number);
         }
@@ -79,7 +79,7 @@ public final class CheckoutOperations {
     /** The requesting point of sale's view. It does not reveal why a checkout ended. */
     public record TillView(Stage stage, Optional<Signed<Pass>> pass) {}
 
-    /** A card that can pay at the caller's shop, with the cents of one unit. Only a coupon has a value: that which is printed on it. */
+    /** A card accepted at the caller's shop, with the unit price in cents. Only a coupon has a value: its face value. */
     public record UsableCard(
             AccountId card, Scheme scheme, String title, Measure measure, long price, Optional<Quantity> value) {}
 
@@ -100,7 +100,7 @@ public final class CheckoutOperations {
     /** Lists the schemes in which a phone can pay, by QR code or digits. If there are none, it is rejected with the reason. */
     public record ScanPhone(@MaxBytes(MAX_CODE_BYTES) String code) implements Operation.Read<List<UsableCard>> {}
 
-    /** The same for the accounts of a coupon, a PIN card or an offline code. */
+    /** Looks up the usable cards for the accounts of a coupon, PIN card or offline code. */
     public record ScanCards(@MaxItems(MAX_CARDS) List<AccountId> cards) implements Operation.Read<List<UsableCard>> {}
 
     /** For a paper list: the scheme of a coupon, also if that is used or the scheme has ended. The response lists no cards. */
@@ -120,9 +120,9 @@ public final class CheckoutOperations {
     public record WorkingCards() implements Operation.Read<List<CardList>> {}
 
     /**
-     * The phones and coupons that work in a scheme, whether or not anything is left on them.
+     * The phones and coupons that are valid in a scheme, regardless of their balance.
      *
-     * @param price the cents of one unit
+     * @param price the unit price in cents
      * @param cards the first 20 hexadecimal digits of each account
      */
     public record CardList(Scheme scheme, String title, Measure measure, long price, List<String> cards) {}

@@ -44,10 +44,10 @@ import org.tallystick.model.AccountId;
  * Thread-safe.
  */
 final class CheckoutRelay {
-    /** The service pays for each with its quota. */
+    /** Each void counts against the service's quota. */
     private static final int MAX_VOIDS_PER_DAY = 20;
 
-    /** The numbers of passes are exact in JavaScript. */
+    /** Keeps pass numbers within JavaScript's safe integer range. */
     private static final long NUMBER_MASK = (1L << 52) - 1;
 
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(30);
@@ -92,7 +92,7 @@ final class CheckoutRelay {
         });
     }
 
-    /** A phone that names the key of another learns nothing by it, and cannot sign for it. */
+    /** A phone that supplies another phone's key learns nothing from doing so, and cannot sign with it. */
     private PhoneView open(OpenCheckout open, Request request) {
         Operation.require(!open.cards().isEmpty(), "NothingToDo");
         checkouts.lastOf(request.caller()).ifPresent(this::syncWithLedger);

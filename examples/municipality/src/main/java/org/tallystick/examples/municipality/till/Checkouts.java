@@ -45,7 +45,7 @@ final class Checkouts {
         return checkout;
     }
 
-    /** Capitals and digits only, which a hand scanner types alike on most keyboards. */
+    /** Uppercase letters and digits only, which a handheld scanner types identically on most keyboard layouts. */
     private String newCode() {
         byte[] secret = new byte[CODE_BYTES];
         random.nextBytes(secret);

@@ -27,7 +27,7 @@ final class LongPolls implements AutoCloseable {
         return thread;
     }
 
-    /** A future that completes when the poll is over, unless its owner completes it earlier. */
+    /** Returns a future that completes when the poll times out, unless the caller completes it first. */
     CompletableFuture<Void> start() {
         CompletableFuture<Void> poll = new CompletableFuture<>();
         Future<?> end = timer.schedule(() -> poll.complete(null), length.toNanos(), TimeUnit.NANOSECONDS);
@@ -35,7 +35,7 @@ final class LongPolls implements AutoCloseable {
         return poll;
     }
 
-    /** Polls that are open stay so: their connections close with the gateway. */
+    /** Pending polls are left open: their connections close with the gateway. */
     @Override
     public void close() {
         timer.shutdownNow();

@@ -16,7 +16,7 @@ import org.tallystick.examples.municipality.till.SalesOperations.HeldPayment;
 import org.tallystick.examples.municipality.till.SalesOperations.ReviewPayment;
 import org.tallystick.examples.municipality.till.SalesOperations.SaleAtShop;
 
-/** The officers' review of payments that followed another of the same right within seconds. Blocks. */
+/** The officers' review of payments made within seconds of another from the same entitlement. Methods are blocking. */
 record PaymentReview(Town town) {
     List<HeldPayment> held() {
         String sql =
@@ -48,7 +48,7 @@ record PaymentReview(Town town) {
         return new SaleAtShop(new ShopSales(town).lineOf(id, payment), name);
     }
 
-    /** A clerk may also cancel a claim, which is not decided here. */
+    /** A clerk can also cancel a claim, but claims are not decided here. */
     Booking review(ReviewPayment review, WriteRequest request) {
         PaymentId id = review.payment();
         Operation.require(paymentOf(id).booking() == Booking.HELD, "NoLongerHeld");

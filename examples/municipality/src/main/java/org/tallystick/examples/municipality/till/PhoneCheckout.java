@@ -29,7 +29,7 @@ final class PhoneCheckout {
     /** How long a code stays valid after the phone's last request. */
     static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
-    /** The contract takes no exact pass that is valid for longer. */
+    /** The contract rejects an exact-amount pass with a longer lifetime. */
     static final Duration MAX_PASS_LIFETIME = Duration.ofMinutes(15);
 
     private static final String CONTRACT = "entitlement";
@@ -44,7 +44,7 @@ final class PhoneCheckout {
     private Optional<Signed<Pass>> pass = Optional.empty();
     private Optional<Booking> booking = Optional.empty();
 
-    // Each side has one poll at a time, and its next one ends that.
+    // Each side has one long poll at a time; a new poll completes the previous one.
     private CompletableFuture<Void> phoneWaits = new CompletableFuture<>();
     private CompletableFuture<Void> tillWaits = new CompletableFuture<>();
 
@@ -99,7 +99,7 @@ final class PhoneCheckout {
         moveTo(Stage.AGREED);
     }
 
-    /** No field is left to the phone's choice: a pass that the till cannot even send must not reach it. */
+    /** The phone may not choose any field: the point of sale must never receive a pass that it cannot submit. */
     private static boolean matches(Signed<Pass> signed, TillQuestion paymentRequest) {
         Pass terms = signed.statement();
         return signed.signer().equals(paymentRequest.card())
@@ -121,7 +121,7 @@ final class PhoneCheckout {
         }
     }
 
-    /** The till gives up. */
+    /** Called when the point of sale abandons the checkout. */
     synchronized void abandon() {
         end();
         if (stage == Stage.AGREED) {
@@ -129,7 +129,7 @@ final class PhoneCheckout {
         }
     }
 
-    /** The ledger has used up the number of the pass: with a payment, or without. */
+    /** Called when the ledger has consumed the pass number, with or without a payment. */
     synchronized void settle(Optional<Booking> outcome) {
         if (openPayment().isPresent()) {
             booking = outcome;
@@ -157,7 +157,7 @@ final class PhoneCheckout {
         return new TillView(stage, stage == Stage.ENDED ? Optional.empty() : pass);
     }
 
-    /** The phone's view, once the stage is another or the poll is over. Keeps the code alive. */
+    /** Completes with the phone's view when the stage changes or the poll times out. Keeps the code alive. */
     synchronized CompletableFuture<PhoneView> watch(Stage seen, Instant now, LongPolls polls) {
         if (pass.isEmpty()) {
             until = now.plus(IDLE_TIMEOUT);

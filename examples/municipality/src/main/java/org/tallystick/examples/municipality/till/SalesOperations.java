@@ -15,11 +15,11 @@ public final class SalesOperations {
     private SalesOperations() {}
 
     /**
-     * A sale, without the customer's right.
+     * A sale, without the customer's entitlement.
      *
-     * @param serial from 1, without gaps
-     * @param price the cents of one unit of the amount
-     * @param uncovered the part of the refunds for which the customer waits, until the shop has earned or repaid it
+     * @param serial a gapless sequence number starting at 1
+     * @param price the unit price in cents
+     * @param uncovered the refund amount that remains pending for the customer until the shop has earned or repaid it
      */
     public record SaleLine(
             PaymentId payment,
@@ -36,52 +36,52 @@ public final class SalesOperations {
     /** One of the caller's sales; {@code NotFound} for all other payments. */
     public record ShowSale(PaymentId payment) implements Operation.Read<SaleLine> {}
 
-    /** 50 sales with a lower number than {@code before}, the latest first; of one day, or of all. */
+    /** Lists up to 50 sales numbered below {@code before}, newest first, optionally filtered by day. */
     public record ListSales(Optional<LocalDate> day, Optional<Long> before) implements Operation.Read<SalesPage> {}
 
-    /** With the {@code before} of the next page, if there is one. */
+    /** A page of sales, with the {@code before} value for the next page, if any. */
     public record SalesPage(List<SaleLine> sales, Optional<Long> next) {}
 
-    /** The totals of the days with sales, the latest first. Both ends count, and lie at most 366 days apart. */
+    /** Totals for each day with sales, newest first. Both dates are inclusive and at most 366 days apart. */
     public record DayTotals(LocalDate first, LocalDate last) implements Operation.Read<List<DayTotal>> {}
 
-    /** The sales of one day that are paid, what has been refunded of these since, and the sum of those that still wait. */
+    /** One day's paid sales, the amount since refunded from them, and the total of pending sales. */
     public record DayTotal(LocalDate day, long sales, long paid, long refunded, long waiting) {}
 
-    /** 2,000 of the changes in what the town owes the caller, by the day of their booking. The days are as for {@link DayTotals}. */
+    /** Lists up to 2,000 changes to the amount that the town owes the caller, by booking date. Dates are as for {@link DayTotals}. */
     public record ListMovements(LocalDate first, LocalDate last, int skip) implements Operation.Read<MovementsPage> {}
 
     /**
-     * The oldest first.
+     * A page of movements, oldest first.
      *
-     * @param opening what the town owed when the first day began; below zero if the shop owed
-     * @param next the {@code skip} of the next page
+     * @param opening the amount that the town owed at the start of the first day; negative if the shop was in debt
+     * @param next the {@code skip} value for the next page
      */
     public record MovementsPage(long opening, List<Movement> movements, Optional<Integer> next) {}
 
-    /** Why the town owes a shop more or less. */
+    /** The reason for a change in the amount that the town owes a shop. */
     public enum MovementKind {
         /** A sale has become final. */
         SALE,
         /** The shop or the town has refunded a sale. */
         REFUND,
-        /** The town has ordered a transfer, or the bank has made one that it had rejected. */
+        /** The town ordered a transfer, or the bank executed one that it had previously rejected. */
         PAYOUT,
-        /** The bank has rejected or returned that. */
+        /** The bank rejected or returned a transfer. */
         PAYOUT_FAILED,
         /** The shop has transferred money back. */
         REPAYMENT,
-        /** The town has borne a refund. */
+        /** The town has absorbed the cost of a refund. */
         WRITE_OFF
     }
 
-    /** With the number of the sale, or for a payout that of its period; 0 for a repayment. */
+    /** A balance change. {@code number} is the sale number, the period number for a payout, or 0 for a repayment. */
     public record Movement(Instant at, MovementKind kind, String title, long number, long cents) {}
 
-    /** An officer asks for the 100 oldest payments that are held, since they followed another within seconds. */
+    /** Lists, for an officer, the 100 oldest payments on hold because they followed another within seconds. */
     public record HeldPayments() implements Operation.Read<List<HeldPayment>> {}
 
-    /** With the payment of the same right that came just before it. */
+    /** A held payment, with the immediately preceding payment from the same entitlement. */
     public record HeldPayment(SaleAtShop held, Optional<SaleAtShop> previous) {}
 
     /** A sale with the name of its shop. */

@@ -18,11 +18,11 @@ import org.tallystick.examples.municipality.till.SalesOperations.MovementKind;
 import org.tallystick.examples.municipality.till.SalesOperations.MovementsPage;
 import org.tallystick.model.AccountId;
 
-/** All that changes what the town owes a shop. The sum of all time is the contract's {@code owed - debt}. Blocks. */
+/** All changes to the amount that the town owes a shop. They sum to the contract's {@code owed - debt}. Methods are blocking. */
 record ShopMovements(Town town) {
     private static final int PAGE = 2_000;
 
-    /** A kind of event {@code e}: its table with joins, and SQL for the columns of a {@code Movement}. */
+    /** An event type, aliased {@code e}: its table and joins, and the SQL expressions for the {@code Movement} columns. */
     private record Source(String kind, String from, String payee, String scheme, String number, String cents) {
         String select() {
             return "select e.block_time as booked_at, " + kind + " as kind, " + scheme + " as scheme, " + number
@@ -34,7 +34,7 @@ record ShopMovements(Town town) {
     private static final String WITH_PAYMENT =
             " e join ledger_entitlement_payments p on p.source = e.payment_source and p.number = e.payment_number";
 
-    /** The bank has paid what was booked as rejected, which takes the amount from the balance a second time. */
+    /** The bank executed a payout that was recorded as rejected, so the amount is debited from the balance again. */
     private static final String DEBITED_AFTER_ALL = """
             (e.payout_settlement = 'DEBITED' and exists (select 1 from ledger_entitlement_paid_out_events r
               where r.id_payee_account = e.id_payee_account and r.id_payee_scheme_name = e.id_payee_scheme_name

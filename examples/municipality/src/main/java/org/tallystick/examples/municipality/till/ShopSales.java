@@ -27,7 +27,7 @@ import org.tallystick.examples.municipality.till.SalesOperations.SalesPage;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** A shop's sales and their totals. Blocks. */
+/** Queries a shop's sales and their totals. Methods are blocking. */
 record ShopSales(Town town) {
     static final int PAGE = 50;
 

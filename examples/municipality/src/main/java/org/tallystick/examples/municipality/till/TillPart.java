@@ -22,14 +22,14 @@ public final class TillPart {
 
     private TillPart() {}
 
-    /** Registers the operations, which only the town's own node has. */
+    /** Registers the operations, which are available only on the town's own node. */
     public static void install(Town town, Application.Definition application) {
         if (!town.isOperator()) {
             return;
         }
         new CheckoutRelay(town).install(application);
 
-        // A sale covers four waiting refunds at most. Any account may do the rest, so another may have been first.
+        // A sale covers at most four pending refunds. Any account can process the rest, so another may get there first.
         application.every(
                 KEEPER_INTERVAL,
                 clerk ->

@@ -1,2 +1,2 @@
-/** Paying, refunds, and a shop's sales. */
+/** Payments, refunds and a shop's sales. */
 package org.tallystick.examples.municipality.till;

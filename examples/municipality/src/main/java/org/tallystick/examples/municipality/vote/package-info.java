@@ -1,2 +1,2 @@
-/** The page on which a resident votes. */
+/** The residents' voting page. */
 package org.tallystick.examples.municipality.vote;

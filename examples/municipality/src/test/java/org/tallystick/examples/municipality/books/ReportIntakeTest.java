@@ -82,7 +82,7 @@ class ReportIntakeTest extends HarnessBooks {
         assertThat(take(new Paid("b", referenceOf(town), -10 * HOUR, DAY, ""))).containsExactly("NOTED");
     }
 
-    /** A second region with the same genesis stands for the blocks that a recovery has dropped. */
+    /** A second region with the same genesis simulates the blocks dropped by a recovery. */
     @Test
     void thePaymentOfALostSettlementDoesNotPayTheOneThatTakesItsNumber() {
         HarnessBooks lost = new HarnessBooks() {};

@@ -130,7 +130,7 @@ class StatementIntakeTest extends HarnessBooks {
         assertThat(uploadStatement()).containsExactly(NETTED);
     }
 
-    /** A second region with the same genesis stands for the blocks that a recovery has dropped. */
+    /** A second region with the same genesis simulates the blocks dropped by a recovery. */
     @Test
     void thePaymentOfALostInvoiceDoesNotPayTheOneThatTakesItsNumber() {
         HarnessBooks lost = new HarnessBooks() {};

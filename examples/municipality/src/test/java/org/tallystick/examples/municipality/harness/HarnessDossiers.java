@@ -51,8 +51,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * One organisation's dossiers, as the service of an organisation reads them. The contracts say which version counts and whether it is
- * kept; the values stay in a list.
+ * One organisation's dossiers, as read by a given organisation's service. The contracts determine which version is current and
+ * whether it is retained; the values are held in a list.
  */
 record HarnessDossiers(TownHarnessLedger ledger, String owner, String reader) implements Dossiers {
     private static final Duration TERM = Duration.ofDays(9 * 366);

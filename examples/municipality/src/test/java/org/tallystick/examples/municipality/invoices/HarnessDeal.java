@@ -84,13 +84,13 @@ public record HarnessDeal(
                         person, (number, end, submitter) -> new WorkList(List.of(entries), number, end, submitter))));
     }
 
-    /** The team lead prepares them, and a budget holder approves. */
+    /** The team lead prepares the entries, and a budget holder approves them. */
     public void approved(WorkEntry... entries) {
         prepare(supplier.teamLead(), entries);
         decide(supplier, WorkDecision.APPROVE, entries);
     }
 
-    /** The same, and a budget holder of the client accepts. */
+    /** Prepares and approves the entries, then accepts them as one of the client's budget holders. */
     public void accepted(WorkEntry... entries) {
         approved(entries);
         decide(client, WorkDecision.ACCEPT, entries);
@@ -103,7 +103,7 @@ public record HarnessDeal(
         return work(entries[0]).invoice().orElseThrow();
     }
 
-    /** The first budget holder of a side signs a verdict. */
+    /** Signs a decision as the given side's first budget holder. */
     public void decide(HarnessOrganisation side, WorkDecision decision, WorkEntry... entries) {
         List<Hash> ids = Stream.of(entries).map(WorkEntry::id).toList();
         Amount total = Stream.of(entries).map(entry -> work(entry).amount()).reduce(Amount.ZERO, Amount::plus);

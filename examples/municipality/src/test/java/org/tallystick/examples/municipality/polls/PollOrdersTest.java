@@ -101,7 +101,7 @@ class PollOrdersTest {
         String poll = desk.draftFor(20);
         Draft order = desk.officer(new ProposePoll(poll));
 
-        // The end of an upload that began before the first was filed, and so found nothing to discard.
+        // Finish an upload that started before the first was filed, and therefore found nothing to discard.
         List<ListedVoter> decoy = List.of(new ListedVoter(1, "A. Real", "Kade 1"));
         desk.service
                 .clerk()

@@ -49,7 +49,7 @@ import org.tallystick.model.Hash;
  * costs €80 an hour, a clerk €50, a van €0.23 a kilometre, and the report €2,000.
  */
 public final class HarnessWork {
-    /** The last period that is over when the region begins. */
+    /** The last completed period when the region starts. */
     public static final YearMonth FEBRUARY = YearMonth.of(2027, 2);
 
     final HarnessRegion region;

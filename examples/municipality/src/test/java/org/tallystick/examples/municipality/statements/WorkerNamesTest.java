@@ -34,7 +34,7 @@ class WorkerNamesTest {
         assertThat(ComparedName.of(second).mayBeOneWith(ComparedName.of(first))).isEqualTo(mayBeOne);
     }
 
-    /** Comparing two names takes time in the square of their letters, and this character stands for 18. */
+    /** Name comparison is quadratic in the number of letters, and this character expands to 18. */
     @Test
     void noCharacterMakesANameLongerToCompare() {
         ComparedName name = ComparedName.of("\ufdfa".repeat(WorkerNames.MAX_LENGTH));

@@ -26,7 +26,7 @@ public record HarnessSupplier(HarnessOrganisation host, AccountId key, Party par
         return new HarnessSupplier(host, key, host.call(key, new RegisterSupplier(particulars)));
     }
 
-    /** Two budget holders admit what waits. */
+    /** Two budget holders approve the pending registration or change. */
     public HarnessSupplier admitted() {
         host.carryOut(admission(Optional.empty()));
         return this;

@@ -10,12 +10,12 @@ import org.tallystick.model.Hash;
 public interface AnchorLedger {
     Hash chainId();
 
-    /** The account that makes the calls. */
+    /** The account that submits the calls. */
     AccountId account();
 
     Instant now();
 
-    /** Whether the node has the present state, and a call can become final. */
+    /** Whether the node is in sync and calls can be finalised. */
     boolean isRunning();
 
     /** Whether a version of the contract is active. */
@@ -24,11 +24,11 @@ public interface AnchorLedger {
     /** The height of the last final block. */
     long height();
 
-    /** Whether a final block has a transaction that is not about anchors. A pruned block may have one, so it counts. */
+    /** Whether a final block contains a transaction unrelated to anchoring. Conservatively true for a pruned block. */
     boolean hasOtherTransactions(long height) throws InterruptedException;
 
     <R> R query(Query<R> query) throws InterruptedException;
 
-    /** Returns when the call is final and has succeeded. After an exception it may still succeed. */
+    /** Blocks until the call is final and successful. The call may still succeed after an exception. */
     void call(Call<?> call) throws InterruptedException;
 }

@@ -38,7 +38,7 @@ final class AttemptFile {
         return cached;
     }
 
-    /** Replaces the attempt; it is on the disk when this returns. */
+    /** Replaces the stored attempt. The write is durable on return. */
     void write(StampAttempt attempt) throws IOException {
         try {
             OwnerOnlyFile.directory(file.getParent());

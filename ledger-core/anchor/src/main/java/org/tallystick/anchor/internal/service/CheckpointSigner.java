@@ -13,10 +13,11 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.model.Hash;
 
 /**
- * Signs checkpoints with Ed25519, and with ML-DSA-44 if it has a seed for that. Both keys have the ledger's origin as their name.
+ * Signs checkpoints with Ed25519, and also with ML-DSA-44 if a seed is configured. Both keys are named after the ledger's
+ * origin.
  *
- * <p>The Ed25519 key also signs transactions. That is safe: every message of a {@link org.tallystick.crypto.SigningDomain} has a
- * character after {@code tallystick/} that is no hexadecimal digit, where a checkpoint has the chain id.
+ * <p>The Ed25519 key also signs transactions. This is safe: every {@link org.tallystick.crypto.SigningDomain} message has a
+ * non-hexadecimal character after {@code tallystick/}, where a checkpoint has the chain id.
  */
 public final class CheckpointSigner {
     private final Signer key;
@@ -27,7 +28,7 @@ public final class CheckpointSigner {
         this.mlDsaSeed = mlDsaSeed;
     }
 
-    /** The keys that check its notes on a ledger. */
+    /** Returns the keys that verify this signer's notes on the given ledger. */
     public List<VerifierKey> verifierKeys(Hash chainId) {
         String origin = new HistoryHead(chainId, 1, Hash.ZERO).origin();
         List<VerifierKey> keys = new ArrayList<>(List.of(VerifierKey.of(origin, key.publicKey())));

@@ -14,7 +14,7 @@ import org.tallystick.model.Hash;
  * account's own renewals count as done, because others may be forged. Not thread-safe, except for {@link #deadline()}.
  */
 final class RenewalTracker {
-    /** Bounds what false dates of another anchorer can cost. */
+    /** Limits the cost of false dates submitted by another anchorer. */
     static final Duration MIN_BACKOFF = Duration.ofHours(1);
 
     private static final int TRIES_IN_MARGIN = 30;
@@ -41,9 +41,9 @@ final class RenewalTracker {
     }
 
     /**
-     * Reads further entries, and says whether it has read all.
+     * Reads more entries and returns whether it has caught up.
      *
-     * @param renewedNow how many the witness has renewed
+     * @param renewedNow the number of entries that the witness has renewed
      */
     boolean catchUp(long renewedNow) throws InterruptedException {
         long count = ledger.query(new Anchors.EntryCount());
@@ -83,7 +83,7 @@ final class RenewalTracker {
         return ownDeadline.filter(renewal::isAfter);
     }
 
-    /** A renewal of the entries that have been read, if it is time for one. */
+    /** Returns a renewal of the entries read so far, if one is due. */
     Optional<StampAttempt> due() throws InterruptedException {
         Instant now = ledger.now();
         if (!isNear(now) || !backoff.hasElapsed(now)) {

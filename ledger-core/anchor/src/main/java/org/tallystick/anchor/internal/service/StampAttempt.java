@@ -53,7 +53,7 @@ record StampAttempt(
         return new StampAttempt(kind, isRenewal, covers, subject, since, Bytes.EMPTY, Optional.of(result));
     }
 
-    /** The fields, and their SHA-256. */
+    /** Encodes the fields, followed by their SHA-256. */
     Bytes toBytes() {
         CanonicalWriter out = new CanonicalWriter(1024).raw(MAGIC).bytes16(Bytes.utf8(kind));
         out.u8(isRenewal ? 1 : 0)

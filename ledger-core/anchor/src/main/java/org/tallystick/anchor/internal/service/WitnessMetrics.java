@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.tallystick.api.Metrics;
 
-/** The metrics of one witness; {@link #series} gives their meaning. */
+/** Per-witness metrics, described in {@link #series}. */
 public record WitnessMetrics(
         String name,
         long anchored,

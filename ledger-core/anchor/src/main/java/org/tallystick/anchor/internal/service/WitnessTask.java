@@ -21,10 +21,10 @@ import org.tallystick.model.Bytes;
  * persisted before the request and after the response, and is discarded only once the ledger has stored it or cannot accept it.
  */
 public final class WitnessTask extends ServiceTask {
-    /** How far the time of a stamp may lie before its subject, or in the future. */
+    /** How far a time stamp may predate its subject or be in the future. */
     static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(10);
 
-    /** When a witness counts as slow. Ethereum needs about 15 minutes for finality. */
+    /** Delay after which a witness is considered slow. Ethereum needs about 15 minutes for finality. */
     static final Duration SLOW_THRESHOLD = Duration.ofMinutes(30);
 
     private final AnchorLedger ledger;
@@ -54,7 +54,7 @@ public final class WitnessTask extends ServiceTask {
     @Override
     protected boolean step() throws IOException, InterruptedException {
         if (!ledger.hasContract()) {
-            return false; // no fault of the witness; the schedule warns
+            return false; // not a witness failure; the scheduler warns
         }
         Anchors.Standing standing =
                 ledger.query(new Anchors.StandingOf(new Anchors.Engagement(ledger.account(), name)));
@@ -159,7 +159,7 @@ public final class WitnessTask extends ServiceTask {
         renewals.backOff();
     }
 
-    /** Differs from the attempt's after a recovery that has lost blocks, or when the history has been rewritten. */
+    /** Differs from the attempt's subject if a recovery lost blocks or the history was rewritten. */
     private Optional<Bytes> subjectOnLedger(StampAttempt attempt) throws InterruptedException {
         if (!attempt.isRenewal()) {
             return anchorOf(attempt).map(Anchors.Anchor::note);

@@ -94,16 +94,16 @@ public final class AuthorityCertificates {
         return certificates;
     }
 
-    /** Knows the curves and paddings of Europe's authorities, which the JDK partly lacks. It is never registered. */
+    /** Supports the curves and paddings used by European authorities, some of which the JDK lacks. Never registered. */
     Provider provider() {
         return Lazy.PROVIDER;
     }
 
     /**
-     * The chain from a certificate up to a trust anchor, both included, that was valid at a time by RFC 5280. Revocation is
-     * not looked up.
+     * Builds a chain from a certificate to a trust anchor (both inclusive) that was valid at the given time under RFC 5280.
+     * Revocation is not checked.
      *
-     * @param offered untrusted certificates that may be part of it
+     * @param offered untrusted certificates that may be used in the chain
      */
     Optional<List<X509CertificateHolder>> chain(
             X509CertificateHolder signer, Collection<X509CertificateHolder> offered, Instant time)
@@ -117,7 +117,7 @@ public final class AuthorityCertificates {
         Set<TrustAnchor> issuers = new HashSet<>();
         for (X509CertificateHolder anchor : anchors) {
             X509Certificate converted = convert(anchor);
-            boolean isIssuer = converted.getBasicConstraints() >= 0; // a pinned authority vouches for no other
+            boolean isIssuer = converted.getBasicConstraints() >= 0; // a pinned authority cannot certify others
             if (isIssuer && mayVouch(anchor)) {
                 issuers.add(new TrustAnchor(converted, null));
             }
@@ -154,7 +154,7 @@ public final class AuthorityCertificates {
             for (Certificate link : path.getCertPath().getCertificates()) {
                 chain.add(new JcaX509CertificateHolder((X509Certificate) link));
             }
-            int intermediates = chain.size() - 1; // the builder ignores the anchor's own limit on them
+            int intermediates = chain.size() - 1; // the builder ignores the anchor's path length limit
             chain.add(new JcaX509CertificateHolder(anchor));
             return intermediates <= anchor.getBasicConstraints() ? Optional.of(chain) : Optional.empty();
         } catch (CertPathBuilderException e) {
@@ -173,7 +173,7 @@ public final class AuthorityCertificates {
         return mayVouch(certificate) && (digest == null || !BROKEN_DIGESTS.contains(digest.getAlgorithm()));
     }
 
-    /** A certificate that is meant for other purposes only, or has a weak key, carries no trust. */
+    /** A certificate is not trusted if it is restricted to other purposes or has a weak key. */
     private boolean mayVouch(X509CertificateHolder certificate) throws GeneralSecurityException {
         ExtendedKeyUsage purposes = ExtendedKeyUsage.fromExtensions(certificate.getExtensions());
         boolean forStamps = purposes == null

@@ -12,11 +12,11 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The transactions that were signed for one digest: the state that is on disk before any of them is sent.
+ * The transactions signed for one digest. Persisted before any of them is sent.
  *
- * @param newest the one to send
- * @param earlier the hashes of those that it replaces, newest first; a miner may still take one of them
- * @param seenInBlock whether one was in a block at the last look, so that its absence means a reorganisation
+ * @param newest the transaction to send
+ * @param earlier the hashes of the transactions it replaces, newest first; one of them may still be mined
+ * @param seenInBlock whether one was in a block at the last poll, in which case its absence indicates a reorganisation
  */
 record EthereumAttempts(Attempt newest, List<Hash> earlier, boolean seenInBlock) {
     /** Older hashes are discarded. If one of those is mined, the digest is anchored a second time. */

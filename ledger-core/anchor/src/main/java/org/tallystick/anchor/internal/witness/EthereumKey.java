@@ -23,7 +23,7 @@ import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The secp256k1 key of an Ethereum account. All that it signs are transactions of no value to that account itself. */
+/** The secp256k1 key of an Ethereum account. Signs only zero-value transactions to its own address. */
 public final class EthereumKey {
     static final int ADDRESS_BYTES = 20;
 
@@ -34,7 +34,7 @@ public final class EthereumKey {
     private final ECPrivateKeyParameters secret;
     private final ECPoint point;
 
-    /** What a transaction offers to pay: at most {@code gas} units, at a price in wei that includes the tip. */
+    /** A transaction's fee bid: at most {@code gas} units, at a price in wei that includes the tip. */
     record Fees(long gas, BigInteger tip, BigInteger maxPrice) {
         BigInteger maxCost() {
             return maxPrice.multiply(BigInteger.valueOf(gas));
@@ -47,7 +47,7 @@ public final class EthereumKey {
                 new FixedPointCombMultiplier().multiply(CURVE.getG(), secret).normalize();
     }
 
-    /** Reads a file of 64 hexadecimal digits that is not open to every user. No message repeats its content. */
+    /** Reads a file of 64 hex digits, which must not be accessible to all users. Error messages never include its content. */
     public static EthereumKey read(Path file) throws IOException {
         byte[] content;
         try {
@@ -80,7 +80,7 @@ public final class EthereumKey {
         return hash.toBytes().slice(Hash.SIZE - ADDRESS_BYTES, ADDRESS_BYTES);
     }
 
-    /** A signed EIP-1559 transaction, as {@code eth_sendRawTransaction} takes it. Its hash is the Keccak-256 of it. */
+    /** Builds a signed EIP-1559 transaction for {@code eth_sendRawTransaction}. Its hash is the Keccak-256 of the result. */
     Bytes transaction(long chainId, long nonce, Fees fees, Bytes data) {
         byte[] noValue = Rlp.number(0);
         byte[] noAccessList = Rlp.list(List.of());
@@ -99,7 +99,7 @@ public final class EthereumKey {
         return Bytes.wrap(Arrays.prepend(Rlp.list(fields), EIP_1559));
     }
 
-    /** The fields parity, r and s. Of the two values of s that verify, nodes accept only the lower (EIP-2). */
+    /** Returns the parity, r and s fields. Nodes accept only the lower of the two valid s values (EIP-2). */
     private List<byte[]> signature(byte[] digest) {
         ECDSASigner signer = new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest()));
         signer.init(true, secret);

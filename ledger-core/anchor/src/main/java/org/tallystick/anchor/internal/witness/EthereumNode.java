@@ -26,7 +26,7 @@ public final class EthereumNode {
 
     private final Endpoint endpoint;
 
-    /** The names that JSON-RPC has for blocks. */
+    /** JSON-RPC block tags. */
     enum Tag {
         FINALIZED("finalized"),
         LATEST("latest"),
@@ -39,7 +39,7 @@ public final class EthereumNode {
         }
     }
 
-    /** A block of the node's present chain. */
+    /** A block on the node's canonical chain. */
     record ChainBlock(long number, Hash hash, Instant time, BigInteger baseFee, List<Hash> transactions) {}
 
     /** The node returned an error object. */
@@ -80,7 +80,7 @@ public final class EthereumNode {
                 hex(index));
     }
 
-    /** The number of the block that has a transaction, by a receipt that may stem from an abandoned branch. */
+    /** Returns the block number in a transaction's receipt, which may come from an abandoned fork. */
     Optional<Long> blockNumberOf(Hash transaction) throws IOException {
         return call(
                 result -> member(result, "blockNumber").isNull() ? null : number(member(result, "blockNumber")),
@@ -88,7 +88,7 @@ public final class EthereumNode {
                 hex(transaction.toBytes()));
     }
 
-    /** Whether a transaction is in the node's pool or chain. */
+    /** Whether a transaction is in the node's mempool or chain. */
     boolean knows(Hash transaction) throws IOException {
         return call(result -> result, "eth_getTransactionByHash", hex(transaction.toBytes()))
                 .isPresent();
@@ -106,7 +106,7 @@ public final class EthereumNode {
         return required(EthereumNode::quantity, "eth_maxPriorityFeePerGas");
     }
 
-    /** The gas for a transaction of an account to itself. */
+    /** Estimates the gas for a transaction from an account to itself. */
     long estimateGas(Bytes address, Bytes data) throws IOException {
         Object transaction = JsonText.object("from", hex(address), "to", hex(address), "data", hex(data));
         return required(EthereumNode::number, "eth_estimateGas", transaction);

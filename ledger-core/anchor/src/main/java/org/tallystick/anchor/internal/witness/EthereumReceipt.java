@@ -18,7 +18,7 @@ import org.tallystick.model.Hash;
 
 /** The location of a digest on an Ethereum chain. It proves nothing until a node of that chain confirms it. */
 public record EthereumReceipt(long chainId, long blockNumber, Hash blockHash, Hash transaction) {
-    /** A block bears the time at which its slot begins, but can take a transaction that was made during it. */
+    /** A block's timestamp is the start of its slot, but the block can include transactions created during the slot. */
     static final Duration SLOT = Duration.ofSeconds(12);
 
     private static final Bytes MAGIC = Bytes.utf8("tallyst1");

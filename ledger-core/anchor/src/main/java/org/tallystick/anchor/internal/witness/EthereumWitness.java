@@ -24,7 +24,7 @@ import org.tallystick.model.Hash;
  * depends on error text, which differs between nodes; "nonce too low" can mean success.
  */
 public final class EthereumWitness implements Witness {
-    /** How long a transaction may wait before another is signed. A node that hides receipts cannot shorten it. */
+    /** How long a transaction may be pending before it is replaced. A node cannot shorten this by withholding receipts. */
     static final Duration REPLACEMENT_TIMEOUT = Duration.ofMinutes(5);
 
     private final String name;
@@ -111,7 +111,7 @@ public final class EthereumWitness implements Witness {
         }
     }
 
-    /** The attempt that is in a block of the node's present chain. */
+    /** Finds the attempt that was included in the node's canonical chain. */
     private Optional<EthereumReceipt> find(EthereumAttempts attempts) throws IOException {
         for (Hash hash : attempts.hashes()) {
             Optional<Long> number = node.blockNumberOf(hash);
@@ -143,7 +143,7 @@ public final class EthereumWitness implements Witness {
         return new Progress.Stamped(confirmed.time(), Optional.empty(), receipt.toBytes());
     }
 
-    /** Sends the newest attempt, which no block has, and replaces it when it has waited too long. */
+    /** Sends the newest attempt, which is not mined yet, and replaces it if it has been pending too long. */
     private Progress send(Hash digest, EthereumAttempts attempts) throws IOException {
         Attempt newest = attempts.newest();
         Optional<String> rejection = Optional.empty();
@@ -153,7 +153,7 @@ public final class EthereumWitness implements Witness {
             rejection = node.knows(newest.hash()) ? Optional.empty() : Optional.of(e.getMessage());
         }
         if (isSpent(newest, Tag.LATEST)) {
-            return waitFor(attempts); // just mined, or outrun by another transaction; finality will tell
+            return waitFor(attempts); // just mined, or superseded by another transaction; wait for finality
         }
         if (node.balance(newest.sender()).compareTo(newest.fees().maxCost()) < 0) {
             return new Progress.Failed("the account " + EthereumNode.hex(newest.sender()) + " on chain " + chainId
@@ -177,7 +177,7 @@ public final class EthereumWitness implements Witness {
     private Progress signWithHigherFees(Hash digest, EthereumAttempts attempts) throws IOException {
         Attempt stuck = attempts.newest();
         if (node.nextNonce(key.address(), Tag.PENDING) < stuck.nonce()) {
-            // A transaction with a lower nonce has vanished, so no fee helps: this one must fill the gap.
+            // A transaction with a lower nonce was dropped, so a higher fee will not help: fill the nonce gap.
             return signWithNewNonce(digest, Optional.of(attempts));
         }
         Optional<Fees> fees = policy.raised(stuck.fees(), node.block(Tag.LATEST).baseFee(), node.suggestedTip());
@@ -196,7 +196,7 @@ public final class EthereumWitness implements Witness {
         return new Progress.Pending(attempts.toBytes(), Duration.ZERO);
     }
 
-    /** A clock that was set back must not make an attempt wait until the time at which it was signed comes again. */
+    /** If the clock is set back, an attempt must not have to wait for the clock to reach its signing time again. */
     private boolean isOverdue(Attempt attempt) {
         return Duration.between(attempt.signedAt(), clock.instant()).abs().compareTo(REPLACEMENT_TIMEOUT) >= 0;
     }

@@ -12,13 +12,13 @@ import org.tallystick.anchor.internal.witness.EthereumKey.Fees;
 record FeePolicy(BigInteger maxCost) {
     private static final long MIN_GAS = 21_000;
 
-    /** An offer that survives a doubled base fee, if the limit allows; none if the present price is above the limit. */
+    /** Returns a bid that covers a doubled base fee if the limit allows, or empty if the current price exceeds the limit. */
     Optional<Fees> first(long estimatedGas, BigInteger baseFee, BigInteger tip) {
         long gas = Math.max(estimatedGas, MIN_GAS);
         return offer(gas + gas / 4, baseFee, tip, BigInteger.ZERO);
     }
 
-    /** An offer that replaces another. Nodes want both of its prices at least a tenth higher; this adds a quarter. */
+    /** Returns a replacement bid. Nodes require both prices to rise by at least 10%; this adds 25%. */
     Optional<Fees> raised(Fees old, BigInteger baseFee, BigInteger tip) {
         return offer(old.gas(), baseFee, tip.max(raise(old.tip())), raise(old.maxPrice()));
     }

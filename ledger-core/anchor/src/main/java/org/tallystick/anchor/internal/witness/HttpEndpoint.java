@@ -6,7 +6,7 @@ import java.net.URI;
 import java.time.Duration;
 import org.tallystick.internal.http.BoundedHttp;
 
-/** Posts to a witness that may be hostile, within the limits of {@link BoundedHttp}. */
+/** Sends POST requests to a potentially malicious witness, within the limits of {@link BoundedHttp}. */
 public final class HttpEndpoint implements Endpoint {
     private final URI address;
     private final String contentType;

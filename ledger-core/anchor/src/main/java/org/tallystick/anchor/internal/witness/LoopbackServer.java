@@ -18,7 +18,7 @@ public final class LoopbackServer implements AutoCloseable {
         this.server = server;
     }
 
-    /** Starts to serve. A failure of the endpoint becomes the status 503. */
+    /** Starts the server. Endpoint failures are returned as HTTP 503. */
     public static LoopbackServer start(String contentType, Endpoint endpoint) throws IOException {
         HttpServer server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0), 0);

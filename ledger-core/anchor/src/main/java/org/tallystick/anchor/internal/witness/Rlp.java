@@ -18,7 +18,7 @@ final class Rlp {
         return isSingleByte ? bytes.clone() : prefixed(STRING, bytes);
     }
 
-    /** A number has no leading zeros, so zero is the empty string. */
+    /** Numbers are encoded without leading zeros, so zero is the empty string. */
     static byte[] number(BigInteger number) {
         if (number.signum() < 0) {
             throw new IllegalArgumentException("RLP has no negative numbers");
@@ -30,7 +30,7 @@ final class Rlp {
         return number(BigInteger.valueOf(number));
     }
 
-    /** A list of items that are encoded already. */
+    /** Encodes a list of already encoded items. */
     static byte[] list(List<byte[]> items) {
         return prefixed(LIST, Arrays.concatenate(items.toArray(byte[][]::new)));
     }

@@ -78,7 +78,7 @@ public final class StampIssuer {
         }
     }
 
-    /** The token for a digest at a time. */
+    /** Issues a token for the given digest and time. */
     public Bytes token(Hash digest, Instant time) {
         try {
             return Bytes.wrap(grant(StampWitness.requestFor(digest), time)
@@ -129,7 +129,7 @@ public final class StampIssuer {
         }
     }
 
-    /** Different stamps get different numbers, without a counter. */
+    /** Derives a unique serial number for each time stamp without a counter. */
     private static BigInteger serialOf(TimeStampRequest request, Instant time) throws IOException {
         BigInteger ofRequest =
                 new BigInteger(1, Sha256.hash(request.getEncoded()).toArray(), 0, 12);

@@ -79,7 +79,7 @@ public final class StampVerifier {
         }
     }
 
-    /** A confirmed token with every certificate below the root in it, so that a verifier needs only the root. */
+    /** Embeds all non-root certificates in a confirmed token, so that a verifier needs only the root. */
     Bytes withChain(Bytes confirmed) throws IOException {
         try {
             TimeStampToken token = read(confirmed);
@@ -106,7 +106,8 @@ public final class StampVerifier {
             return new Unchecked("the time stamp lacks its authority's certificate, which is not a trusted one either");
         }
         X509CertificateHolder signer = found.get();
-        // The signature, and that this certificate is the one named, is for time stamps only, and was valid then.
+        // Checks the signature, and that the certificate is the referenced one, is for time stamping only and was valid
+        // at the time.
         token.validate(new JcaSimpleSignerInfoVerifierBuilder()
                 .setProvider(trusted.provider())
                 .build(signer));
@@ -158,7 +159,7 @@ public final class StampVerifier {
         return token;
     }
 
-    /** The certificates of a token have no order: the signer is the one that the signature names. */
+    /** A token's certificates are unordered, so look up the one that the signature references. */
     private Optional<X509CertificateHolder> signerOf(TimeStampToken token) {
         List<X509CertificateHolder> candidates = new ArrayList<>(certificatesIn(token));
         candidates.addAll(trusted.all());

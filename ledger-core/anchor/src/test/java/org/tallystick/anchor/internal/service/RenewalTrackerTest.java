@@ -18,7 +18,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Renewal, as the task of a witness carries it out. */
+/** Tests renewal as performed by a witness task. */
 @Tag("slow")
 class RenewalTrackerTest {
     private static final Duration DAY = Duration.ofDays(1);

@@ -31,7 +31,7 @@ import org.tallystick.internal.runtime.ServiceTask;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** A witness's task with its file and its retries; a restart is a new task on the same directory. */
+/** Tests a witness task's persistence and retries. A restart is simulated by a new task on the same directory. */
 class WitnessTaskTest {
     private static final Bytes SIGNED = Bytes.utf8("signed transaction");
 

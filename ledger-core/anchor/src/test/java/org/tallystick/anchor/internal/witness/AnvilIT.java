@@ -28,7 +28,7 @@ import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The Ethereum witness against a real node. Every step is taken by a new witness, as after a restart. */
+/** Tests the Ethereum witness against a real node. Each step uses a new witness to simulate a restart. */
 class AnvilIT {
     private static final Hash DIGEST = Sha256.hash(Bytes.utf8("a checkpoint"));
     private static final EthereumKey KEY = new EthereumKey(BigInteger.ONE);

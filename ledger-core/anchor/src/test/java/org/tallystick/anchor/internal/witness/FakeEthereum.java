@@ -29,7 +29,7 @@ final class FakeEthereum implements Endpoint {
 
     /** The transactions that wait, by nonce. */
     final Map<Long, Sent> pool = new TreeMap<>();
-    /** Every transaction that was ever sent, also a refused one. */
+    /** Every transaction sent, including rejected ones. */
     final Set<Sent> received = new LinkedHashSet<>();
     /** Results that replace the true ones, by method. */
     final Map<String, Object> lies = new HashMap<>();

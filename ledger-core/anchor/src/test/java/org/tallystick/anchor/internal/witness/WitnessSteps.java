@@ -8,7 +8,7 @@ import org.tallystick.anchor.Witness.Progress;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Drives a witness as the service does. Every step has a new witness, so nothing but the state survives, as in a restart. */
+/** Drives a witness like the service does. Each step uses a new witness, so only the persisted state survives, as after a restart. */
 final class WitnessSteps {
     private final Maker maker;
     private final Hash digest;
@@ -34,7 +34,7 @@ final class WitnessSteps {
         }
     }
 
-    /** Steps until the witness wants a pause, and expects that it is still waiting. */
+    /** Steps until the witness requests a delay, and asserts that it is still pending. */
     void waits() throws IOException {
         assertThat(run()).isInstanceOf(Progress.Pending.class);
     }

@@ -7,14 +7,14 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** A file of a record, after the archive's header: an event, or data that an event names. */
+/** A file that follows the header in a record's archive: an event, or data referenced by an event. */
 public record ArchiveEntry(boolean isEvent, Bytes content) {
-    /** A file of data. */
+    /** Creates a data entry. */
     public static ArchiveEntry data(String json) {
         return new ArchiveEntry(false, Bytes.utf8(json));
     }
 
-    /** The data of a step, and then its event. */
+    /** Returns a step's data entries, followed by its event. */
     public static List<ArchiveEntry> of(EventChain.Step step) {
         List<ArchiveEntry> entries = new ArrayList<>();
         step.data().forEach(json -> entries.add(data(json)));

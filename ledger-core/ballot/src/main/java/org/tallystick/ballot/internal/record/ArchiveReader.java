@@ -54,7 +54,7 @@ public final class ArchiveReader implements AutoCloseable {
         return Optional.of(entry);
     }
 
-    /** Reads a file of data that {@link #next} has given before, so that no caller must keep ballots in memory. */
+    /** Re-reads a data file previously returned by {@link #next}, so that callers need not hold ballots in memory. */
     public Bytes readAgain(Hash hash) throws IOException, RecordRejected {
         if (!Files.isRegularFile(file)) {
             throw new IOException("a record with second votes is read twice, so it must be a regular file");

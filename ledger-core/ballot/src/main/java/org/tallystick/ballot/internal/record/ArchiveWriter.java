@@ -7,14 +7,14 @@ import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Streams a Belenios archive. It has no end blocks, so there is nothing to finish. The caller closes the stream. */
+/** Streams a Belenios archive. The format has no trailer blocks, so no finishing step is needed. The caller closes the stream. */
 public final class ArchiveWriter {
     static final String HEADER_NAME = "BELENIOS";
 
     private final OutputStream out;
     private final long seconds;
 
-    /** Writes the archive's header, with the time at which the poll began. */
+    /** Writes the archive header with the poll's start time. */
     public ArchiveWriter(OutputStream out, Instant startedAt) throws IOException {
         this.out = out;
         this.seconds = startedAt.getEpochSecond();
@@ -26,7 +26,7 @@ public final class ArchiveWriter {
         write(entry.name(), entry.content());
     }
 
-    /** Begins a file of data whose content the caller writes to the stream itself, before {@link #endData}. */
+    /** Starts a data file. The caller writes the content directly to the stream, then calls {@link #endData}. */
     void beginData(Hash hash, long size) throws IOException {
         out.write(new TarHeader(ArchiveEntry.nameOf(hash, false), size, seconds).toBlock());
     }

@@ -42,13 +42,13 @@ final class BallotAudit {
         this.tally = new ArrayList<>(Collections.nCopies(2 * Election.choices(election.questions()), group.identity()));
     }
 
-    /** Notes the next ballot's tracker. */
+    /** Records the next ballot's tracker. */
     void admit(Hash tracker) throws RecordRejected {
         require(trackers.add(tracker), PollFault.REPLAY, "the ballot appears in the record a second time");
         require(trackers.size() <= MAX_BALLOTS, PollFault.TOO_LARGE, "there are more than " + MAX_BALLOTS + " ballots");
     }
 
-    /** Checks a ballot, on any thread; the conclusion counts it. */
+    /** Verifies a ballot. May run on any thread; the returned completion tallies the ballot. */
     CheckQueue.Completion check(Bytes json) throws RecordRejected {
         Bytes ballot = RecordMessages.ballot(election, json);
         Bytes credential = Election.credential(ballot);

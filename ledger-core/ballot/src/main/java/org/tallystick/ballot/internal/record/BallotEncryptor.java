@@ -32,7 +32,7 @@ public final class BallotEncryptor {
 
     /** A proof that is not public yet. */
     private record Draft(SecretScalar challenge, SecretScalar response) {
-        /** Another challenge for the same commitments, which needs the secret that they are about. */
+        /** Adjusts the challenge while keeping the commitments. Requires the underlying secret. */
         Draft plus(SecretScalar lacking, SecretScalar secret) {
             return new Draft(challenge.plus(lacking), response.minus(secret.times(lacking)));
         }
@@ -57,7 +57,7 @@ public final class BallotEncryptor {
         this.key = new SecretPoint.Multiples(SecretPoint.decode(election.key().toArray()));
     }
 
-    /** The big-endian number of 64 bytes that, modulo the order, is the private key of a code with its dashes. */
+    /** Derives a 64-byte big-endian integer from a code (including dashes). Reduced modulo the order, it is the private key. */
     public static Bytes secretOf(String uuid, String code) {
         String prefix = "derive_credential|" + uuid + "|";
         return Words.join(List.of(
@@ -65,7 +65,7 @@ public final class BallotEncryptor {
                 RecordJson.hash(prefix + "1|" + code).toBytes()));
     }
 
-    /** The public credential of a code. */
+    /** Derives the public credential from a code. */
     public static Bytes credentialOf(String uuid, String code) {
         return publicOf(keyOf(uuid, code));
     }
@@ -156,7 +156,7 @@ public final class BallotEncryptor {
         return words;
     }
 
-    /** Simulates every branch. Then it adds to a true one the challenge that the hash still lacks, and zero to the others. */
+    /** Simulates every branch, then adds the remainder of the hash challenge to a true branch and zero to the others. */
     private List<Bytes> prove(Disjunction statement, List<Opening> openings) {
         List<Draft> drafts = new ArrayList<>();
         List<Bytes> commitments = new ArrayList<>();

@@ -20,13 +20,13 @@ final class CredentialWeights {
 
     private static final int CREDENTIALS_PER_CHECK = 100;
 
-    /** An item and what follows it: a comma and another item, or the end of the list. */
+    /** Matches an item followed by either a comma and another item, or the end of the list. */
     private static final Pattern ITEM =
             Pattern.compile("\"([0-9a-f]{64})(?:,(0|[1-9][0-9]{0,17}))?\"(?:,(?=\")|\\]\\z)");
 
     private CredentialWeights() {}
 
-    /** Reads the list, and checks that all its credentials are different public keys. */
+    /** Parses the list and checks that all credentials are distinct public keys. */
     static Map<Bytes, Long> check(Bytes json, CheckQueue checks) throws RecordRejected, IOException {
         Map<Bytes, Long> weights = read(json.toUtf8());
         List<Bytes> credentials = List.copyOf(weights.keySet());

@@ -39,7 +39,7 @@ public final class LedgerRecord {
     private final Election election;
     private EventChain chain = EventChain.EMPTY;
 
-    /** @param poll whose election is fixed */
+    /** @param poll a poll whose election is fixed */
     public LedgerRecord(PollQueries ledger, Overview poll) {
         this.ledger = ledger;
         this.terms = poll.terms();
@@ -47,7 +47,7 @@ public final class LedgerRecord {
         this.election = electionOf(poll);
     }
 
-    /** What the ballots of a poll are bound to, once its election is fixed. */
+    /** Returns the election that a poll's ballots are bound to. The election must be fixed. */
     public static Election electionOf(Overview poll) {
         FixedElection fixed = poll.election().orElseThrow();
         return new Election(
@@ -57,12 +57,12 @@ public final class LedgerRecord {
                 poll.terms().protocolQuestions());
     }
 
-    /** The first two files. The list of credentials follows them, and then the first event. */
+    /** Returns the first two files, which precede the credential list and the first event. */
     public List<ArchiveEntry> electionAndTrustees(Head head) {
         return List.of(new ArchiveEntry(false, electionJson), trustees(head));
     }
 
-    /** The credentials of the batch with a number, from 1. */
+    /** Returns the credentials in the given batch (1-based). */
     List<Bytes> batch(int number) {
         return present(ledger.query(new BatchOf(terms.poll(), number)), "batch " + number)
                 .credentials();
@@ -74,10 +74,10 @@ public final class LedgerRecord {
     }
 
     /**
-     * The files of the next event; none after the last event of the head. After an exception the same event is next again.
+     * Returns the files of the next event, or none after the head's last event. An exception does not advance the position.
      *
-     * @param head the same as before, or a later one
-     * @throws LedgerException if a row is absent, or the rows do not lead to the head's last event
+     * @param head the head passed previously, or a later one
+     * @throws LedgerException if a row is missing, or the rows do not lead to the head's last event
      */
     public List<ArchiveEntry> next(Head head) {
         LastEvent last = head.lastEvent().orElseThrow();

@@ -32,7 +32,7 @@ import org.tallystick.model.SafeText;
  * <p>For each event it computes the step that a valid record has at that position, and requires exactly those bytes.
  */
 public final class RecordAudit {
-    /** The setup has four files of data, and every other event fewer. */
+    /** The setup event has four data files; all other events have fewer. */
     private static final int MAX_UNUSED_FILES = 4;
 
     private static final int MAX_UNUSED_BYTES = 48 << 20;
@@ -47,7 +47,7 @@ public final class RecordAudit {
     private Optional<Setup> setup = Optional.empty();
     private Optional<List<Long>> counts = Optional.empty();
 
-    /** Gives the JSON of a ballot that a second vote replaces, or rejects that vote. */
+    /** Supplies the JSON of a ballot replaced by a revote, or rejects the revote. */
     public interface ReplacedBallots {
         /** The file with this hash. */
         Bytes read(Hash tracker) throws IOException, RecordRejected;
@@ -72,7 +72,10 @@ public final class RecordAudit {
         this.replaced = replaced;
     }
 
-    /** An audit by the ledger's rule that the first ballot is final. It has checked each entry when {@link #accept} returns. */
+    /**
+     * Creates an audit that applies the ledger's rule that the first ballot is final. {@link #accept} verifies entries
+     * synchronously.
+     */
     public static RecordAudit ofFirstBallots() {
         return new RecordAudit(Runnable::run, 0, tracker -> {
             throw new RecordRejected(PollFault.REPLAY, "a credential votes a second time");
@@ -80,7 +83,7 @@ public final class RecordAudit {
     }
 
     /**
-     * Takes the next file.
+     * Processes the next file.
      *
      * @throws RecordRejected with the first fault of the record so far
      * @throws IOException if a replaced ballot cannot be read, or the thread is interrupted
@@ -106,7 +109,7 @@ public final class RecordAudit {
         checks.drain();
     }
 
-    /** Waits for all checks, and demands that the record ends with an event. It need not have a result. */
+    /** Waits for all checks and requires the record to end with an event. A result is optional. */
     public void finish() throws RecordRejected, IOException {
         requireNotFailed();
         awaitChecks();
@@ -279,7 +282,7 @@ public final class RecordAudit {
         return chain;
     }
 
-    /** The election. Like all that follows, it is known once the setup is accepted. */
+    /** Returns the election. This and the following accessors are available once the setup is accepted. */
     public Election election() {
         return setup().election();
     }
@@ -294,7 +297,7 @@ public final class RecordAudit {
         return setup().trustees().size();
     }
 
-    /** The number of groups of trustees, all of which must decrypt. */
+    /** The number of trustee committees, all of which must decrypt. */
     public int committees() {
         return setup().trustees().committees();
     }
@@ -314,27 +317,27 @@ public final class RecordAudit {
         return setup().ballots().credentials();
     }
 
-    /** Whether any listed credential has another weight than 1. */
+    /** Whether any listed credential has a weight other than 1. */
     public boolean isWeighted() {
         return setup().ballots().isWeighted();
     }
 
-    /** The number of ballots that count. */
+    /** The number of tallied ballots. */
     public int ballots() {
         return setup().ballots().counted();
     }
 
-    /** The number of ballots that a second vote has replaced. */
+    /** The number of ballots replaced by a revote. */
     public int replacedBallots() {
         return setup().ballots().cast() - ballots();
     }
 
-    /** The audit's own sum of the ballots that count: alpha and beta of each choice. */
+    /** The encrypted tally as recomputed by the audit: alpha and beta for each choice. */
     public Bytes tally() {
         return setup().ballots().tally();
     }
 
-    /** The words of a {@link FactorClaim} for each trustee that has decrypted. */
+    /** The encoded {@link FactorClaim} for each trustee that has decrypted. */
     public Map<Integer, Bytes> claims() {
         Map<Integer, Bytes> claims = new HashMap<>();
         partials.forEach((trustee, partial) -> claims.put(

@@ -63,7 +63,7 @@ public final class RecordMessages {
                 "the " + of + " has version " + version + "; only version 1 is supported");
     }
 
-    /** Reads an election of this or another program. Its key is not decoded. */
+    /** Parses an election produced by any implementation. Its key is not decoded. */
     public static Election election(Bytes json) throws RecordRejected {
         return read("the election", json, root -> {
             requireVersion("election", member(root, "version").natural());
@@ -81,7 +81,7 @@ public final class RecordMessages {
                     Election.choices(questions) <= MAX_CHOICES,
                     PollFault.TOO_LARGE,
                     "the election has more than " + MAX_CHOICES + " choices");
-            member(root, "description").text(); // no check uses it, but the specification demands it
+            member(root, "description").text(); // unused, but required by the specification
             String uuid = member(root, "uuid").text();
             require(
                     UUID.matcher(uuid).matches(),
@@ -116,7 +116,7 @@ public final class RecordMessages {
         return new Question(member(node, "question").text(), options, min, max, blank);
     }
 
-    /** The words of a ballot. */
+    /** Parses a ballot into its binary encoding. */
     public static Bytes ballot(Election election, Bytes json) throws RecordRejected {
         return read("the ballot", json, root -> {
             require(
@@ -177,7 +177,7 @@ public final class RecordMessages {
         return member;
     }
 
-    /** The items of a list, which the size of the message bounds. */
+    /** Returns a list's items. Their number is bounded by the message size. */
     static List<JsonNode> items(JsonNode list) throws MalformedException {
         return list.list(Integer.MAX_VALUE);
     }

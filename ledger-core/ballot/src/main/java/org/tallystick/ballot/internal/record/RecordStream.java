@@ -21,10 +21,10 @@ import org.tallystick.model.LedgerException;
  * a large poll uses little memory. Not thread-safe.
  */
 public final class RecordStream extends InputStream {
-    /** A credential in the list's JSON: its digits, two quotes, and the comma or bracket before it. */
+    /** JSON size of a listed credential: its digits, two quotes, and the preceding comma or bracket. */
     private static final int BYTES_PER_CREDENTIAL = 64 + 3;
 
-    /** How much larger a ballot is as JSON, about. */
+    /** Approximate expansion factor of a ballot encoded as JSON. */
     private static final int JSON_BYTES_PER_BYTE = 2;
 
     private final LedgerRecord record;
@@ -37,8 +37,8 @@ public final class RecordStream extends InputStream {
     private int writtenCredentials;
 
     /**
-     * @param poll whose election is fixed; the archive ends with the last event of its head
-     * @param maxEvents ends it earlier; at least 1
+     * @param poll a poll whose election is fixed; the archive ends with its head's last event
+     * @param maxEvents truncates the archive to this number of events; at least 1
      */
     public RecordStream(PollQueries ledger, Overview poll, long maxEvents) {
         this.record = new LedgerRecord(ledger, poll);
@@ -89,7 +89,7 @@ public final class RecordStream extends InputStream {
         return unread;
     }
 
-    /** The terms have the hash and the size of the list, so its file can begin before it is read. */
+    /** The terms contain the list's hash and size, so its file can be started before the list is read. */
     private void writeBatch() throws IOException {
         List<Bytes> batch = record.batch(writtenCredentials / Poll.BATCH_SIZE + 1);
         long fileSize = (long) BYTES_PER_CREDENTIAL * list.size() + 1;

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The header of a file in an old-style tar archive, in the one form that Belenios writes. */
+/** A file header in an old-style tar archive, in exactly the format that Belenios writes. */
 record TarHeader(String name, long size, long seconds) {
     static final int BLOCK = 512;
 
@@ -18,7 +18,7 @@ record TarHeader(String name, long size, long seconds) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9.]{1,99}");
     private static final Pattern NUMBER = Pattern.compile("[0-7]{11}");
 
-    /** Reads a block; empty unless writing gives the same bytes, so that no other program can see other files in it. */
+    /** Parses a block. Returns empty unless it round-trips exactly, so that other tools cannot see different files in the archive. */
     static Optional<TarHeader> read(byte[] block) {
         String text = new String(block, StandardCharsets.ISO_8859_1);
         String name = text.substring(0, Math.max(0, text.indexOf('\0')));
@@ -39,7 +39,7 @@ record TarHeader(String name, long size, long seconds) {
         put(block, MODE, String.join("\0", "0000644", "0000000", "0000000"));
         put(block, SIZE, octal(size, NUMBER_DIGITS));
         put(block, TIME, octal(seconds, NUMBER_DIGITS));
-        put(block, CHECKSUM, "        0"); // spaces while the sum is taken; then the type of a plain file
+        put(block, CHECKSUM, "        0"); // spaces while computing the checksum, then the regular-file type flag
         int sum = 0;
         for (byte value : block) {
             sum += value;
@@ -48,7 +48,7 @@ record TarHeader(String name, long size, long seconds) {
         return block;
     }
 
-    /** The zeros that fill the file's last block. */
+    /** The number of zero bytes that pad the file's last block. */
     int padding() {
         return Math.floorMod(-size, BLOCK);
     }

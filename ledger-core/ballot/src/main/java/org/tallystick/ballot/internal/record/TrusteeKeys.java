@@ -22,7 +22,7 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 
-/** The checked trustees of a record, counted from 1 through all committees. A {@code Single} one is a committee of one. */
+/** A record's verified trustees, numbered from 1 across all committees. A {@code Single} trustee is a committee of one. */
 final class TrusteeKeys {
     static final int MAX_TRUSTEES = 32;
 
@@ -31,12 +31,12 @@ final class TrusteeKeys {
     private final List<Committee> committees = new ArrayList<>();
     private Element publicKey = group.identity();
 
-    /** Trustees of whom a threshold must decrypt; {@code before} is the number of those in earlier committees. */
+    /** A threshold group of trustees. {@code before} is the number of trustees in earlier committees. */
     private record Committee(int before, int size, int threshold) {}
 
     private TrusteeKeys() {}
 
-    /** Reads the file of trustees, and checks every signature, proof and equation in it. */
+    /** Parses the trustees file and verifies every signature, proof and equation in it. */
     static TrusteeKeys check(Bytes json) throws RecordRejected {
         return RecordMessages.read("the file of trustees", json, root -> {
             TrusteeKeys trustees = new TrusteeKeys();
@@ -167,7 +167,7 @@ final class TrusteeKeys {
         return verificationKeys.get(trustee - 1);
     }
 
-    /** Weights all partial decryptions, also those beyond a threshold, so that each of them bears on the result. */
+    /** Weights all partial decryptions, including those beyond the threshold, so that each one affects the result. */
     List<Decryptions.Weighted> weigh(Decryptions decryptions, Map<Integer, Bytes> byTrustee) throws RecordRejected {
         List<Decryptions.Weighted> weighted = new ArrayList<>();
         for (Committee committee : committees) {

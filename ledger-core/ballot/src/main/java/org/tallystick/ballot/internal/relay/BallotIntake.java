@@ -84,7 +84,7 @@ public final class BallotIntake {
 
     /** A poll's immutable parameters, once its election is finalized. */
     private record Rules(BallotBox box, int ballotSize, Instant opens, String organiser) {
-        /** A role covers any number of narrower scopes, so only the first name counts. */
+        /** A role covers any number of sub-scopes, so only the first path segment is used. */
         String organisation() {
             return organiser.split("/", 2)[0];
         }
@@ -252,7 +252,7 @@ public final class BallotIntake {
                         revert.map(reason -> verdictAfter(cast.poll(), reason)).orElse(Verdict.RECORDED));
     }
 
-    /** An organiser can cast ballots with codes of its own. So the polls of other organisations get only the first half of a quota. */
+    /** An organiser can cast ballots with self-issued codes, so other organisations' polls may use only the first half of a quota. */
     private boolean isQuotaDeniedTo(String organiser, QuotaUse use) {
         boolean isHalfUsed =
                 use.refilledAt(clock.instant()).bytesUsed() >= use.quota().bytesPerDay() / 2
@@ -260,7 +260,7 @@ public final class BallotIntake {
         return isHalfUsed && !use.organisation().equals(organiser);
     }
 
-    /** The ledger can have moved on since the checks. */
+    /** The ledger state may have changed since the checks. */
     private Verdict verdictAfter(String poll, Reason revert) {
         if (revert instanceof AlreadyUsed) {
             return Verdict.ALREADY_USED;
@@ -278,7 +278,7 @@ public final class BallotIntake {
         return backOff(poll, Verdict.BUSY, String.valueOf(cause.getMessage()));
     }
 
-    /** For a failure that is not the voter's, and so would hit the poll's next ballot too. */
+    /** Handles a failure that the voter did not cause and that would also affect the poll's next ballot. */
     private Verdict backOff(String poll, Verdict verdict, String cause) {
         SubmitFailure latest = new SubmitFailure(clock.instant(), verdict, SafeText.line(cause));
         synchronized (this) {
@@ -305,7 +305,7 @@ public final class BallotIntake {
         }
     }
 
-    /** For the operator, if a valid ballot has not reached the ledger in the last minute. */
+    /** Returns an operator warning if a valid ballot failed to reach the ledger in the last minute. */
     public Optional<String> warning() {
         Optional<SubmitFailure> last;
         synchronized (this) {

@@ -10,10 +10,10 @@ import org.tallystick.model.Bytes;
 
 /** A relay whose proofs are verified. Its rows are authentic but may be stale. Methods block, and fail without a proof. */
 public interface ProvingRelay {
-    /** A value that held after the block of a height. */
+    /** A proven value as of the given block height. */
     record Proven<T>(T value, long height) {}
 
-    /** The row of a credential, if it has one, and the poll's head after the same block. */
+    /** A credential's row, if any, and the poll's head as of the same block. */
     record Listing(Head head, Optional<Voter> voter) {}
 
     Proven<Overview> overview(String poll) throws IOException;

@@ -47,7 +47,7 @@ public final class RelayLink {
         this.gateway = gateway;
     }
 
-    /** The genesis, if it has this chain id. */
+    /** Fetches the genesis and checks it against the chain id. */
     public Genesis genesis(Hash chainId) throws IOException {
         try {
             Genesis genesis = GenesisCodec.decode(Bytes.fromHex(member(get("/v1/genesis"), "encoded")));
@@ -60,7 +60,7 @@ public final class RelayLink {
         }
     }
 
-    /** This relay, with a client that checks its proofs. */
+    /** Returns a view of this relay that verifies proofs with the given light client. */
     public ProvingRelay checkedBy(LightClient ledger) {
         return new ProvingRelay() {
             @Override
@@ -74,7 +74,7 @@ public final class RelayLink {
             @Override
             public Proven<Listing> listing(String poll, Bytes credential) throws IOException {
                 Verified proof = prove(pathOf(poll) + "/voters/" + credential.toHex(), ledger);
-                Optional<Voter> voter = provenResult(proof, new VoterOf(poll, credential)); // which demands the head
+                Optional<Voter> voter = provenResult(proof, new VoterOf(poll, credential)); // also requires the head
                 Head head = provenResult(proof, new HeadOf(poll)).orElseThrow();
                 return new Proven<>(
                         new Listing(head, voter), proof.proof().subject().height());
@@ -127,7 +127,7 @@ public final class RelayLink {
                 .orElse(Verdict.BUSY);
     }
 
-    /** Empty unless the bytes are a JSON object with such a text. */
+    /** Returns the named string member of a JSON object, or an empty string if there is none. */
     private static String member(Bytes json, String name) {
         try {
             JsonNode member = JsonText.parse(json.toArray()).members().get(name);

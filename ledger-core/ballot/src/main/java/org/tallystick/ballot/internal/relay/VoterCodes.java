@@ -5,7 +5,7 @@ import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** A voter's code: 22 characters of Base58, in groups of 5, 6, 5 and 6 with dashes. No message here repeats one. */
+/** Voter codes: 22 Base58 characters in dash-separated groups of 5, 6, 5 and 6. Error messages never include a code. */
 public final class VoterCodes {
     private static final String BASE58 = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
     private static final int LENGTH = 22;
@@ -14,7 +14,7 @@ public final class VoterCodes {
 
     private VoterCodes() {}
 
-    /** The last 22 digits of a number in Base58. Of 256 random bits they keep 128, without a bias that could be measured. */
+    /** Returns a number's last 22 Base58 digits. They retain 128 of 256 random bits, with negligible bias. */
     public static String digitsOf(Hash number) {
         byte[] rest = number.toBytes().toArray();
         StringBuilder digits = new StringBuilder();
@@ -31,9 +31,9 @@ public final class VoterCodes {
     }
 
     /**
-     * A code with its dashes in place, from one with any spaces and dashes.
+     * Normalises a code typed with arbitrary spaces and dashes.
      *
-     * @throws IllegalArgumentException if it cannot be a code
+     * @throws IllegalArgumentException if the code is malformed
      */
     public static String parse(String typed) {
         String plain = SEPARATORS.matcher(typed).replaceAll("");
@@ -45,7 +45,7 @@ public final class VoterCodes {
                 "-", plain.substring(0, 5), plain.substring(5, 11), plain.substring(11, 16), plain.substring(16));
     }
 
-    /** The public credential of a code in a poll. The time on the curve does not depend on the code. */
+    /** Derives a code's public credential for a poll. The curve operations are constant-time with respect to the code. */
     public static Bytes credentialOf(String poll, String code) {
         return BallotEncryptor.credentialOf(poll, parse(code));
     }

@@ -22,13 +22,13 @@ final class ProvingKey {
         return publicKey;
     }
 
-    /** Proves that it knows the key, with the challenge SHA-256(statement A). */
+    /** Proves knowledge of the key, with the challenge SHA-256(statement A). */
     Bytes prove(String statement) {
         SecretScalar nonce = seed.deriveScalar("proof|" + publicKey.toHex() + "|" + statement);
         return respond(nonce, statement + SecretPoint.generatorTimes(nonce).toHex());
     }
 
-    /** The multiple of an element by the key, followed by the proof of that, with the challenge SHA-256(statement A,B). */
+    /** Returns the element multiplied by the key, followed by a proof with the challenge SHA-256(statement A,B). */
     Bytes multiplyAndProve(Bytes element, String statement) {
         SecretScalar nonce = seed.deriveScalar("factor|" + publicKey.toHex() + "|" + element.toHex() + "|" + statement);
         SecretPoint base = SecretPoint.decode(element.toArray());

@@ -36,12 +36,12 @@ public final class SecretPoint {
         this.t = t;
     }
 
-    /** The generator, added to itself a secret number of times. */
+    /** Multiplies the generator by a secret scalar. */
     public static SecretPoint generatorTimes(SecretScalar scalar) {
         return GENERATOR.times(scalar);
     }
 
-    /** From the big-endian encoding of a public element of the group. Its time depends on that element. */
+    /** Decodes a public group element from its big-endian encoding. Not constant-time. */
     public static SecretPoint decode(byte[] encoding) {
         int[] y = X25519Field.create();
         X25519Field.decode255(Arrays.reverse(encoding), y);
@@ -95,7 +95,7 @@ public final class SecretPoint {
         return new SecretPoint(product(e, f), product(g, h), product(f, g), product(e, h));
     }
 
-    /** 32 bytes, big-endian, as Belenios has them. */
+    /** Encodes the point as 32 big-endian bytes, as Belenios does. */
     public byte[] encode() {
         int[] inverse = X25519Field.create();
         X25519Field.inv(z, inverse);

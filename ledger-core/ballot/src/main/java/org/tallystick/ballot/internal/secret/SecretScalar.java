@@ -13,10 +13,10 @@ import org.bouncycastle.util.Pack;
  * one operation, the modular sum, on Bouncy Castle's words.
  */
 public final class SecretScalar {
-    /** The order is below 2 to this power. */
+    /** Bit length of the group order. */
     static final int BITS = 253;
 
-    /** The order is below 10 to this power. */
+    /** Number of decimal digits in the group order. */
     static final int DIGITS = 76;
 
     private static final int WORDS = 8;
@@ -25,14 +25,14 @@ public final class SecretScalar {
 
     public static final SecretScalar ZERO = of(0);
 
-    /** The lowest first; below the order. */
+    /** Least significant word first. The value is less than the group order. */
     private final int[] words;
 
     private SecretScalar(int[] words) {
         this.words = words;
     }
 
-    /** The remainder of a number, which may be negative. */
+    /** Reduces a possibly negative integer modulo the group order. */
     public static SecretScalar of(int small) {
         int[] words = Nat256.create();
         Arrays.fill(words, small >> 31);
@@ -41,7 +41,7 @@ public final class SecretScalar {
         return new SecretScalar(words);
     }
 
-    /** The remainder of a big-endian number of any length. */
+    /** Reduces a big-endian integer of any length modulo the group order. */
     public static SecretScalar reduce(byte[] number) {
         int[] sum = Nat256.create();
         int[] bit = Nat256.create();
@@ -55,7 +55,7 @@ public final class SecretScalar {
         return new SecretScalar(sum);
     }
 
-    /** The remainder of a decimal number. Other characters than digits give some other number, so check the result. */
+    /** Parses and reduces a decimal integer. Non-digits yield an arbitrary value, so callers must check the result. */
     static SecretScalar parse(String digits) {
         SecretScalar sum = ZERO;
         for (int i = 0; i < digits.length(); i++) {
@@ -89,14 +89,14 @@ public final class SecretScalar {
         return new SecretScalar(product);
     }
 
-    /** This number if two others are equal, and else zero. */
+    /** Returns this scalar if the arguments are equal, otherwise zero. */
     public SecretScalar ifEqual(int left, int right) {
         int[] kept = Nat256.create();
         Nat.caddTo(WORDS, equality(left, right), words, kept);
         return new SecretScalar(kept);
     }
 
-    /** 1 if the numbers are equal, and else 0. */
+    /** Returns 1 if the arguments are equal, otherwise 0. */
     public static int equality(int left, int right) {
         int difference = left ^ right;
         return ((difference | -difference) >>> 31) ^ 1;
@@ -139,7 +139,7 @@ public final class SecretScalar {
         reduceOnce(sum);
     }
 
-    /** For a number below twice the order. */
+    /** The input must be less than twice the group order. */
     private static void reduceOnce(int[] number) {
         int borrow = Nat256.subFrom(ORDER, number);
         Nat.caddTo(WORDS, borrow & 1, ORDER, number);

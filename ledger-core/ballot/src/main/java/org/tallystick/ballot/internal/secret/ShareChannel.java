@@ -23,8 +23,9 @@ import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 
 /**
- * Carries a share from one trustee to another over the public ledger: signed, then encrypted, as the specification has it under
- * "Channels". A sealed share is alpha, beta and the ciphertext. All have one length, as numbers get leading zeros. Immutable.
+ * Secure channel that sends a share between trustees over the public ledger, using sign-then-encrypt as specified under
+ * "Channels". A sealed share consists of alpha, beta and the ciphertext. Numbers are zero-padded, so all sealed shares have the
+ * same length. Immutable.
  */
 final class ShareChannel {
     private static final int TAG_BITS = 128;
@@ -42,7 +43,7 @@ final class ShareChannel {
                 Bytes.wrap(SecretPoint.generatorTimes(seed.decryptionKey()).encode());
     }
 
-    /** Where others send their shares. */
+    /** The public key to which other trustees encrypt their shares. */
     Bytes encryptionKey() {
         return encryptionKey;
     }
@@ -71,7 +72,7 @@ final class ShareChannel {
         }
     }
 
-    /** The share, if these bytes are one that the owner of a verification key has sealed for this trustee. */
+    /** Decrypts a share. Returns empty unless the owner of the given verification key sealed it for this trustee. */
     Optional<SecretScalar> open(Bytes sealed, Group.Element sender) {
         // A point of small order would let its sender learn bits of the decryption key from a complaint.
         if (sealed.size() < HEADER + TAG_BITS / Byte.SIZE

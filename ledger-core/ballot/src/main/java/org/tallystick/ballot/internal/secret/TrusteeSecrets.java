@@ -27,10 +27,10 @@ public final class TrusteeSecrets {
     /** The result of verifying the shares dealt to a trustee. */
     public sealed interface Received {}
 
-    /** The share of this dealer, counted from 1, cannot be opened, or is not on the polynomial that it has committed to. */
+    /** The share from this dealer (1-based) cannot be decrypted or does not match the dealer's committed polynomial. */
     public record InvalidShare(int dealer) implements Received {}
 
-    /** For a trustee, counted from 1. */
+    /** Creates the secrets of the given trustee (1-based). */
     public TrusteeSecrets(TrusteeSeed seed, int size, int threshold, int trustee) {
         this.seed = seed;
         this.trustee = trustee;
@@ -39,7 +39,7 @@ public final class TrusteeSecrets {
         channel = new ShareChannel(seed, signingKey);
     }
 
-    /** Its two public keys, signed. */
+    /** Returns the trustee's two public keys, signed. */
     public Bytes certificate() {
         Bytes verification = signingKey.publicKey();
         Bytes encryption = channel.encryptionKey();
@@ -68,9 +68,9 @@ public final class TrusteeSecrets {
     }
 
     /**
-     * Opens and checks its shares, and adds them up.
+     * Decrypts, verifies and sums this trustee's shares.
      *
-     * @param shares what each dealer has sealed for this trustee; any bytes
+     * @param shares each dealer's sealed share for this trustee; untrusted input
      */
     public Received receive(List<Bytes> certificates, List<Bytes> commitments, List<Bytes> shares) {
         SecretScalar sum = SecretScalar.ZERO;
@@ -98,7 +98,7 @@ public final class TrusteeSecrets {
             this.key = key;
         }
 
-        /** The public key of the share, proved and signed. */
+        /** Returns the share's public key with its proof and signature. */
         public Bytes verificationKey() {
             Bytes point = key.publicKey();
             return Words.join(List.of(point, key.prove(KeyCeremony.knowledgePrefix(point)), sign(point.toHex())));
@@ -119,7 +119,10 @@ public final class TrusteeSecrets {
         }
     }
 
-    /** Other certificates give another polynomial, so that showing a trustee two sets of them yields no further shares of one. */
+    /**
+     * The polynomial depends on the certificates, so presenting two sets to a trustee reveals no extra shares of either
+     * polynomial.
+     */
     private List<SecretScalar> polynomial(List<Bytes> certificates) {
         String seen = RecordJson.hash(ceremony.certificatesText(certificates, List.of()))
                 .toHex();

@@ -10,7 +10,7 @@ import org.tallystick.internal.crypto.JdkProvider;
 
 /** A trustee's only secret for one key generation attempt: 22 Base58 characters. Immutable. */
 public final class TrusteeSeed {
-    /** The characters of a seed. */
+    /** Seed length in characters. */
     public static final int LENGTH = 22;
 
     private static final String ALPHABET = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
@@ -31,7 +31,7 @@ public final class TrusteeSeed {
         return new TrusteeSeed(new String(text));
     }
 
-    /** Empty unless the text has the length of a seed, and characters in the range of Base58. It does not branch on one. */
+    /** Returns empty unless the length is correct and all characters are in the Base58 range. Does not branch on any character. */
     public static Optional<TrusteeSeed> parse(String text) {
         int margins = 0; // negative once a character is out of range
         for (int i = 0; i < text.length(); i++) {

@@ -15,7 +15,7 @@ import org.tallystick.model.Bytes;
 
 /** Determines a trustee's next call in a key generation attempt. Crash-safe: it depends only on the seed and the ledger. */
 record CeremonyParticipant(PollView view, TrusteeSecrets secrets) {
-    /** Empty while it waits for others. */
+    /** Returns the next call, or empty while waiting for other trustees. */
     Optional<Call<?>> next() throws InterruptedException {
         String poll = view.poll();
         int attempt = view.head().attempt();
@@ -40,7 +40,7 @@ record CeremonyParticipant(PollView view, TrusteeSecrets secrets) {
         return Optional.empty();
     }
 
-    /** Restores the share of the key, once the attempt has succeeded. */
+    /** Restores the key share once the attempt has succeeded. */
     TrusteeSecrets.KeyShare keyShare() throws InterruptedException {
         TrusteeSecrets.Received received = receive();
         AuditFailure.require(

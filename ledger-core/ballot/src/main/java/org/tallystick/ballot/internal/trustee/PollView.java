@@ -12,10 +12,10 @@ import org.tallystick.contracts.poll.internal.KeyCeremony;
 import org.tallystick.model.Bytes;
 
 /**
- * A poll as one trustee reads it in one step.
+ * A trustee's view of a poll during one step.
  *
- * @param terms those whose hash the head has
- * @param trustee its number, from 1
+ * @param terms the terms that match the hash in the head
+ * @param trustee the trustee's number (1-based)
  */
 record PollView(TrusteeLedger ledger, Head head, Terms terms, int trustee) {
     String poll() {
@@ -38,17 +38,17 @@ record PollView(TrusteeLedger ledger, Head head, Terms terms, int trustee) {
         return messages(step).size() == terms.trustees().size();
     }
 
-    /** The certificate of each trustee, checked. */
+    /** Returns each trustee's verified certificate. */
     List<Bytes> certificates() throws InterruptedException {
         return checked(Step.CERTIFICATE, ceremony()::isCertificate);
     }
 
-    /** The commitments of each trustee, checked. */
+    /** Returns each trustee's verified commitments. */
     List<Bytes> commitments(List<Bytes> certificates) throws InterruptedException {
         return checked(Step.POLYNOMIAL, (sender, body) -> ceremony().areCommitments(sender, certificates, body));
     }
 
-    /** The verification key of each trustee, checked. */
+    /** Returns each trustee's validated verification key. */
     List<Bytes> verificationKeys(List<Bytes> certificates, List<Bytes> commitments) throws InterruptedException {
         return checked(
                 Step.VERIFICATION_KEY,
@@ -56,7 +56,7 @@ record PollView(TrusteeLedger ledger, Head head, Terms terms, int trustee) {
                         ceremony().isVerificationKey(sender, certificates.get(sender - 1), commitments, body));
     }
 
-    /** What each dealer has sealed for this trustee. */
+    /** Returns each dealer's sealed share for this trustee. */
     List<Bytes> shares() throws InterruptedException {
         return messages(Step.POLYNOMIAL).stream()
                 .map(message -> message.shares().get(trustee - 1))

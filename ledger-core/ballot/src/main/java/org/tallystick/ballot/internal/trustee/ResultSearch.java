@@ -7,9 +7,12 @@ import org.tallystick.contracts.poll.TrusteeRecords.Announce;
 import org.tallystick.contracts.poll.TrusteeRecords.Message;
 import org.tallystick.contracts.poll.internal.Decryptions;
 
-/** Finds trustees whose decryptions give counts. It checks no proof and trusts no contract to have, so it tries every subset. */
+/**
+ * Finds a set of trustees whose decryptions yield a result. Tries every subset, since it neither verifies proofs nor trusts the
+ * contract to have done so.
+ */
 record ResultSearch(Decryptions tally, int threshold, int turnout) {
-    /** Empty if no threshold of these decryptions, which are in the order of their trustees, gives counts. */
+    /** Returns empty if no threshold-sized subset of the decryptions (in trustee order) yields a result. */
     Optional<Announce> among(List<Message> decryptions) {
         for (int subset = 0; subset < 1 << decryptions.size(); subset++) {
             Optional<Announce> result =

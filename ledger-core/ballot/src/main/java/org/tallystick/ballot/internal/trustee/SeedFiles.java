@@ -33,7 +33,7 @@ final class SeedFiles {
     private final Path notes;
     private final Path tempFile;
 
-    /** A seed, and what it may be used for. */
+    /** A seed and its permitted uses. */
     record StoredSeed(TrusteeSeed seed, SeedNotes notes) {}
 
     SeedFiles(Path directory, String poll) {
@@ -45,7 +45,7 @@ final class SeedFiles {
         tempFile = directory.resolve(poll + ".draft");
     }
 
-    /** The polls of which a directory has any file. */
+    /** Lists the polls that have files in the directory. */
     static List<String> pollsIn(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return List.of();
@@ -95,11 +95,11 @@ final class SeedFiles {
     }
 
     void write(SeedNotes use) throws IOException {
-        Files.deleteIfExists(tempFile); // after a crash it may be a second name of the seed
+        Files.deleteIfExists(tempFile); // after a crash it may be a hard link to the seed
         DurableFile.replace(notes, tempFile, out -> out.write(use.toBytes().toArray()));
     }
 
-    /** Overwrites the seed, and removes all files. The seed goes first, so it never meets the notes of a later one. */
+    /** Overwrites the seed and deletes all files. The seed is deleted first, so it is never paired with a later seed's notes. */
     void erase() throws IOException {
         if (!exist()) {
             return;

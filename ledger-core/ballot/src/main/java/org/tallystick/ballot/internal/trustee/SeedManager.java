@@ -34,17 +34,17 @@ final class SeedManager {
         this.files = files;
     }
 
-    /** Whether the ledger has a certificate of this trustee whose seed is not here. */
+    /** Whether the seed for this trustee's on-chain certificate is missing locally. */
     boolean isLost() {
         return isLost;
     }
 
-    /** The ballots that it has checked and added up. */
+    /** The number of ballots verified and tallied so far. */
     int audited() {
         return audited;
     }
 
-    /** Audits a page of ballots, if there are new ones, and finds the call that is due. The ceremony must have begun. */
+    /** Audits a page of new ballots, if any, and returns the next call to submit. The ceremony must have started. */
     Optional<Call<?>> next(PollView view) throws IOException, InterruptedException {
         Phase phase = view.head().phase();
         Optional<SeedFiles.StoredSeed> stored = seedFor(view);
@@ -126,7 +126,7 @@ final class SeedManager {
                 : Optional.empty();
     }
 
-    /** By the contract, and by the approved terms and this node's clock. */
+    /** Whether the poll has ended according to the contract, and also according to the approved terms and the local clock. */
     private static boolean hasEnded(PollView view) {
         Terms terms = view.terms();
         return view.head().phase() == Phase.CLOSED && !view.ledger().now().isBefore(terms.closes());

@@ -25,7 +25,7 @@ record SeedNotes(Hash terms, int attempt, Optional<AuditedBallots> audited) {
         return new SeedNotes(terms, attempt, Optional.of(further));
     }
 
-    /** Ends with a checksum. */
+    /** Encodes the notes with a trailing checksum. */
     Bytes toBytes() {
         CanonicalWriter out =
                 new CanonicalWriter(MAX_BYTES).u8(VERSION).hash(terms).i32(attempt);

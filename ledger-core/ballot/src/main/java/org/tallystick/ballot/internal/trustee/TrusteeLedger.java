@@ -9,10 +9,10 @@ import org.tallystick.model.Parameters;
 
 /** The node operations that a trustee needs. Queries and calls block, and throw {@link org.tallystick.model.LedgerException}. */
 public interface TrusteeLedger {
-    /** The account that makes the calls. */
+    /** The account that submits the calls. */
     AccountId account();
 
-    /** The account's organisation, and its name as a governor, as far as it has them. */
+    /** Returns the account's organisation and governor name, where present. */
     Set<String> organisations() throws InterruptedException;
 
     Instant now();
@@ -25,6 +25,6 @@ public interface TrusteeLedger {
 
     <R> R query(Query<R> query) throws InterruptedException;
 
-    /** Returns when the call is final and has succeeded. After an exception it may still succeed. */
+    /** Blocks until the call is final and successful. The call may still succeed after an exception. */
     void call(Call<?> call) throws InterruptedException;
 }

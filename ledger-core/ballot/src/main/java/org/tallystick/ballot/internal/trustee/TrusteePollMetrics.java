@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.tallystick.api.Metrics;
 
-/** The metrics of one poll; {@link #series} gives their meaning. */
+/** Per-poll metrics, described in {@link #series}. */
 record TrusteePollMetrics(boolean awaitsConsent, boolean hasLostSeed, boolean isFailing, int unaudited) {
-    /** Sums over the polls. */
+    /** Aggregates the metrics of all polls. */
     static List<Metrics.Series> series(List<TrusteePollMetrics> polls) {
         long unaudited = polls.stream()
                 .filter(poll -> !poll.hasLostSeed())

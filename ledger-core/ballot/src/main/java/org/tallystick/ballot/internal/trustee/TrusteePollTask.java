@@ -110,7 +110,7 @@ final class TrusteePollTask extends ServiceTask {
         return phase == Phase.PROPOSED ? Optional.empty() : seedManager.next(view);
     }
 
-    /** No secret is at stake here, so it takes election and tally as the contract has them. */
+    /** No secret is involved, so the contract's election and tally are trusted here. */
     private Optional<Announce> result(PollView view) throws InterruptedException {
         List<Message> decryptions = view.messages(Step.DECRYPTION);
         Terms terms = view.terms();

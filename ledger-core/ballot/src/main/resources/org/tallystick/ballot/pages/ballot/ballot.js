@@ -161,7 +161,7 @@ async function checkProofs(election, credential, question, answer, choices) {
 }
 
 /**
- * Checks all of a ballot, except that its credential is listed and unused.
+ * Fully verifies a ballot, except for whether its credential is listed and unused.
  * @param {Election} election
  * @param {string} json
  * @returns {Promise<{credential: string, tracker: string, choices: Choice[][]}>} the choices of each question

@@ -14,7 +14,7 @@ import { Element, hashToScalar } from './group.js';
  */
 
 /**
- * The claim that at least one of some cases is true.
+ * A disjunctive claim: at least one of its cases is true.
  * @typedef {object} Claim
  * @property {string} context what is hashed before the commitments
  * @property {Case[]} cases
@@ -63,7 +63,7 @@ export function claimsOf({ fingerprint }, credential, { min, max, blank }, parts
 }
 
 /**
- * What the challenges of a proof must add up to.
+ * Computes the value that a proof's challenges must sum to.
  * @param {string} context
  * @param {Element[]} commitments
  */

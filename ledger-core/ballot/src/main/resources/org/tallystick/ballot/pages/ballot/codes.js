@@ -1,4 +1,4 @@
-// A voter's code, and the credential that it gives in one poll ("Credentials" in the specification of Belenios).
+// Voter codes and the per-poll credentials derived from them ("Credentials" in the Belenios specification).
 import { sha256, utf8 } from '../../js/client/bytes.js';
 import { GENERATOR, mod } from './group.js';
 
@@ -6,11 +6,11 @@ const GROUPS = /^(.{5})(.{6})(.{5})(.{6})$/;
 const BASE58 = /^[1-9A-HJ-NP-Za-km-z]*$/;
 const SEPARATORS = /[\s\p{Pd}]/gu;
 
-/** No code has the letters on the left, and each looks like the character on the right. */
+/** Maps characters that never occur in a code to the valid characters that they resemble. */
 const LOOK_ALIKES = { I: '1', l: '1', O: 'o', 0: 'o' };
 
 /**
- * Reads a code as people type it: with any spaces and dashes, and with look-alikes. Capitals matter.
+ * Parses a typed code, tolerating spaces, dashes and look-alike characters. Case-sensitive.
  * @param {string} typed
  * @returns {string | undefined} in groups of 5, 6, 5 and 6 with dashes; undefined if it cannot be a code
  */

@@ -1,4 +1,4 @@
-// The election of Belenios: the questions and the key of a poll. docs/reference/ballots.md has the formats.
+// A Belenios election: a poll's questions and public key. See docs/reference/ballots.md for the formats.
 import { fromHex, sha256, utf8 } from '../../js/client/bytes.js';
 import { check } from '../../js/client/errors.js';
 import { Element } from './group.js';
@@ -31,7 +31,7 @@ const UUID = /^[1-9A-HJ-NP-Za-km-z]{14,128}$/;
 const MAX_CHOICES = 1_000;
 
 /**
- * A hash as Belenios shows it to people: in Base64 without padding.
+ * Formats a hash as Belenios displays it: unpadded Base64.
  * @param {string} hash in hexadecimal
  */
 export function toCompact(hash) {
@@ -39,7 +39,7 @@ export function toCompact(hash) {
 }
 
 /**
- * The SHA-256 hash of some content, as `toCompact` writes it.
+ * Returns the content's SHA-256 hash in `toCompact` format.
  * @param {Uint8Array | string} content
  */
 export async function compactHash(content) {

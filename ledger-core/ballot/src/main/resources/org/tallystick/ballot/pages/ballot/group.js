@@ -11,12 +11,15 @@ const { FIELD, SIGN_BIT, add, reduce } = curve;
 /** The number of elements of the group. */
 export const ORDER = curve.GROUP_ORDER;
 
-/** A scalar is read as this many hexadecimal digits. */
+/** The number of hexadecimal digits in a scalar. */
 const DIGITS = 64;
 const RADIX = 16;
 const DOUBLINGS_A_DIGIT = 4;
 
-/** With a table it is read as 43 digits of six bits. More bits would cost a ballot more for the table than they save. */
+/**
+ * Table multiplication uses 43 six-bit digits. For one ballot, wider digits would cost more to precompute than they
+ * save.
+ */
 const TABLE_BITS = 6n;
 const TABLE_RADIX = 2 ** Number(TABLE_BITS);
 const TABLE_PLACES = 43;
@@ -24,7 +27,7 @@ const TABLE_PLACES = 43;
 const ENCODED_ELEMENT = /^[0-9a-f]{64}$/;
 const DECIMAL_SCALAR = /^(0|[1-9]\d{0,75})$/;
 
-/** Twice the size of a scalar, so that the remainder has no measurable bias. */
+/** Twice the size of a scalar, so that the modulo bias is negligible. */
 const RANDOM_BYTES = 64;
 
 /** @param {bigint} number below 2^256 */
@@ -67,7 +70,7 @@ export function randomScalar() {
 }
 
 /**
- * The letters are those of RFC 8032, 5.1.4.
+ * Variable names follow RFC 8032, 5.1.4.
  * @param {Point} point
  * @returns {Point}
  */
@@ -123,7 +126,7 @@ function negate({ x, y, z, t }) {
 }
 
 /**
- * Divides by z, with one inversion for all.
+ * Converts points to affine coordinates using batch inversion.
  * @param {Point[]} points
  * @returns {{x: bigint, y: bigint}[]}
  */
@@ -144,8 +147,8 @@ function toAffine(points) {
 /** @typedef {{sum: bigint, difference: bigint, product: bigint}} TableEntry a point as `addEntry` needs it */
 
 /**
- * A table has the digits −63, −61, … 63 for each place. None is 0, whose identity has small coordinates and would be
- * quicker than the others.
+ * Precomputes the digits −63, −61, … 63 for each position. Avoids 0, because the identity's small coordinates would
+ * make it faster than other digits.
  * @param {Point} point
  * @returns {TableEntry[][]} by place, and then by digit
  */
@@ -178,8 +181,8 @@ function tableOf(point) {
 }
 
 /**
- * Odd digits give an odd number, so an even scalar gets the order added. If (k + 64^n − 1) / 2 has the plain digits u,
- * then k has the digits 2u − 63.
+ * Odd digits can represent only odd numbers, so the order is added to an even scalar. If (k + 64^n − 1) / 2 has the
+ * plain digits u, then k has the digits 2u − 63.
  * @param {TableEntry[][]} table of a point of the subgroup
  * @param {bigint} scalar below the order
  * @returns {Point}
@@ -196,7 +199,7 @@ function multiplyByTable(table, scalar) {
 }
 
 /**
- * `add` for a prepared point, in which a ballot spends most of its time. The coordinates may be negative.
+ * `add` for a precomputed point; the hot path for ballots. The coordinates may be negative.
  * @param {Point} point
  * @param {TableEntry} entry
  * @returns {Point}
@@ -232,7 +235,7 @@ export class Element {
   #table;
 
   /**
-   * Only for this module: other code gets elements from `decode`, the constants and the operations.
+   * Module-private. Other code obtains elements from `decode`, the constants and the operations.
    * @param {Point} point
    * @param {boolean} [wantsTable]
    */
@@ -255,7 +258,7 @@ export class Element {
   }
 
   /**
-   * Encodes with one inversion for all.
+   * Encodes elements using batch inversion.
    * @param {Element[]} elements
    * @returns {string[]}
    */
@@ -292,7 +295,10 @@ export class Element {
     return new Element(this.#multiply(mod(scalar)));
   }
 
-  /** The same element, for many multiplications. Each is then one addition for each digit, whatever the scalar. */
+  /**
+   * Returns this element with a table for repeated multiplication, which then takes one addition per digit for any
+   * scalar.
+   */
   withTable() {
     return new Element(this.#point, true);
   }

@@ -1,17 +1,17 @@
-// Reads JSON as strictly as the Java code does, so that no message means one thing here and another there.
+// Parses JSON as strictly as the Java code, so that both interpret every message identically.
 import { fromUtf8 } from '../../js/client/bytes.js';
 import { check } from '../../js/client/errors.js';
 
 const MAX_BYTES = 4 << 20;
 const MAX_DEPTH = 16;
 
-/** In valid JSON: a text, with a colon if it is a name; a number; or a bracket. */
+/** Matches a token in valid JSON: a string (with its colon if it is a key), a number or a bracket. */
 const TOKEN = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|(-?\d[\d.eE+-]*)|[[\]{}]/g;
 const WHOLE_NUMBER = /^(0|-?[1-9]\d{0,18})$/;
 const UNPAIRED_SURROGATE = /\p{Surrogate}/u;
 
 /**
- * Checks what `JSON.parse` overlooks.
+ * Performs the checks that `JSON.parse` omits.
  * @param {string} json valid
  */
 function checkTokens(json) {

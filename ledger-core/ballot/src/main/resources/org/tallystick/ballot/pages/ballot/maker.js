@@ -55,7 +55,7 @@ function encrypt(election, randomness, message) {
 }
 
 /**
- * The same for 0 or 1, with one multiplication less. It computes both.
+ * Encrypts 0 or 1, saving one multiplication. Always computes both results.
  * @param {Election} election
  * @param {Opening} opening
  */
@@ -134,7 +134,8 @@ async function makeAnswer(election, credential, question, vote) {
 }
 
 /**
- * Encrypts, proves and signs. The randomness is not kept, so the result does not show the votes, even to its maker.
+ * Encrypts, proves and signs a ballot. The randomness is discarded, so even its creator cannot recover the votes from
+ * it.
  * @param {Election} election
  * @param {string} code as `parseVoterCode` gives it
  * @param {Vote[]} votes one for each question

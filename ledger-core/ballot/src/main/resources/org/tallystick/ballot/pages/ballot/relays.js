@@ -78,7 +78,7 @@ export class Relays {
   }
 
   /**
-   * One relay and the others that it names.
+   * Connects to a relay and the other relays that it advertises.
    * @param {string | URL} url which ends with `/relay`
    * @param {Trust & {chainId?: string}} [trust] without a `chainId`, that relay's word is taken for it. The others must
    *   then prove from its checkpoint, so that former validators deceive no voter through one of them.
@@ -124,8 +124,8 @@ export class Relays {
   }
 
   /**
-   * The ids that any relay lists. They are hints: prove each. What a further relay adds to the list of the first counts
-   * only up to its first invention, so that it cannot keep a page busy.
+   * Lists the poll ids from all relays. They are unverified hints, so prove each one. Extra ids from relays after the
+   * first are accepted only up to that relay's first fake id, so that it cannot keep the page busy.
    * @returns {Promise<string[]>}
    * @throws {LedgerError} UNREACHABLE
    */
@@ -149,8 +149,8 @@ export class Relays {
   }
 
   /**
-   * Whether a poll is open and has begun. The last block of a quiet ledger can be old, so any relay's clock counts too.
-   * That is a hint, but better than the clock of a phone.
+   * Whether a poll is open and has started. An idle ledger's last block can be old, so any relay's clock is also
+   * accepted. That is only a hint, but more reliable than a phone's clock.
    * @param {ProvenPoll} poll
    * @returns {Promise<boolean>}
    */
@@ -210,19 +210,19 @@ export class Relays {
   }
 
   /**
-   * The poll in which a code is listed. The credential differs for each poll, and the code itself is not sent.
+   * Finds the poll that lists a code. Credentials differ per poll, and the code itself is never sent.
    * @param {string} code as `parseVoterCode` gives it
    * @returns {Promise<string | undefined>} its id
    * @throws {LedgerError} as `proveRow` does
    */
   async findPoll(code) {
-    const first = this.#like([this.url], this.#trust); // if it has the code, a silent relay holds up no voter
+    const first = this.#like([this.url], this.#trust); // if it has the code, unresponsive relays cause no delay
     return (await first.#search(code).catch(() => undefined)) ?? this.#search(code);
   }
 
   /** @param {string} code */
   async #search(code) {
-    let present = Infinity; // so all relays are asked once, and tell how far the ledger is
+    let present = Infinity; // so that all relays are queried once for the ledger height
     for (const poll of await this.listPolls()) {
       const { credential } = await deriveCredential(poll, code);
       const suffices = (/** @type {ProvenRow} */ row) => exists(row) || Number(row.height) >= present;
@@ -236,7 +236,7 @@ export class Relays {
   }
 
   /**
-   * What the ledger has of a credential.
+   * Fetches and verifies a credential's on-chain state.
    * @param {ProvenPoll} poll whose election is fixed
    * @param {string} credential
    * @returns {Promise<{isListed: boolean, vote?: ProvenVote}>} not older than the poll's head
@@ -284,7 +284,7 @@ export class Relays {
   }
 
   /**
-   * The value of a row that never changes, and that the head shows to exist.
+   * Fetches and verifies an immutable row whose existence follows from the head.
    * @param {string} table
    * @param {string} poll
    */

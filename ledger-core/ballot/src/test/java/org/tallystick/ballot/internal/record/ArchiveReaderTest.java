@@ -18,7 +18,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** What only the reader does. {@code PollVerifierTest} has damaged archives. */
+/** Tests reader-specific behaviour. {@code PollVerifierTest} covers corrupt archives. */
 class ArchiveReaderTest {
     private static final ArchiveEntry DATA = ArchiveEntry.data("x".repeat(TarHeader.BLOCK));
     private static final ArchiveEntry EVENT = new ArchiveEntry(true, Bytes.EMPTY);

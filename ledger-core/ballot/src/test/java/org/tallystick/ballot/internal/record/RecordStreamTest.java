@@ -97,7 +97,7 @@ class RecordStreamTest {
     private <T> PollQueries stubbing(Query<T> changed, T queryResult) {
         return new PollQueries() {
             @Override
-            @SuppressWarnings("unchecked") // equal queries have answers of one type
+            @SuppressWarnings("unchecked") // equal queries have the same result type
             public <R> R query(Query<R> query) {
                 return query.equals(changed) ? (R) queryResult : ledger.query(query);
             }

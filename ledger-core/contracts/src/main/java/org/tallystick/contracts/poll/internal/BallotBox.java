@@ -16,7 +16,7 @@ import org.tallystick.model.Hash;
  * Thread-safe if its group is.
  */
 public final class BallotBox {
-    /** With more branches on the sum of the options, it is cheaper to decode that sum, which gives it tables. */
+    /** Above this number of branches, it is cheaper to decode the sum of the options, which precomputes tables for it. */
     private static final int MAX_BRANCHES_WITHOUT_TABLES = 2;
 
     private final Group group;
@@ -50,7 +50,7 @@ public final class BallotBox {
                 .orElseThrow(() -> new IllegalArgumentException("the election's key is no public key"));
     }
 
-    /** Checks size, scalars, credential and signature: a small part of the work, which shows that the code's holder sent it. */
+    /** Checks size, scalars, credential and signature. This cheap check shows that the ballot came from the code's owner. */
     public Checked checkSignature(Bytes ballot) {
         if (ballot.size() != Election.ballotSize(election.questions())) {
             return Checked.rejected(PollFault.MALFORMED);

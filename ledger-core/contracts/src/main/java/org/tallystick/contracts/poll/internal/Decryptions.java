@@ -19,21 +19,21 @@ import org.tallystick.model.Bytes;
  * @param tally alpha and beta of each choice, summed from checked ballots
  */
 public record Decryptions(Group group, Election election, Bytes tally) {
-    /** The words of a partial decryption for each choice. */
+    /** The number of words per choice in a partial decryption. */
     public static final int WORDS = 1 + SigmaProof.WORDS;
 
-    /** A checked partial decryption, and the power to which its factors are raised. */
+    /** A verified partial decryption and the exponent for its factors. */
     public record Weighted(Bytes decryption, Scalar exponent) {}
 
-    /** What the challenge of a decryption's proof hashes before its two commitments. */
+    /** Returns the challenge prefix of a decryption proof, hashed before its two commitments. */
     public static String proofPrefix(String fingerprint, Bytes key) {
         return "decrypt|" + fingerprint + "|" + key.toHex() + "|";
     }
 
     /**
-     * Whether the bytes have a factor with a valid proof for each choice.
+     * Whether the decryption contains a factor with a valid proof for each choice.
      *
-     * @param verificationKey the trustee's checked message, or only its first word
+     * @param verificationKey the trustee's verified message, or just its first word
      */
     public boolean isProved(Bytes verificationKey, Bytes decryption) {
         if (!Words.has(decryption, WORDS * choices())) {
@@ -63,7 +63,7 @@ public record Decryptions(Group group, Election election, Bytes tally) {
                 && claim(verificationKey, message).isProvedBy(proofOfClaim(message));
     }
 
-    /** What a trustee claims with a proved decryption. */
+    /** Returns the claim that corresponds to a trustee's proved decryption. */
     public FactorClaim claim(Bytes verificationKey, Bytes decryption) {
         List<Bytes> words = new ArrayList<>(List.of(Words.at(verificationKey, 0)));
         for (int choice = 0; choice < choices(); choice++) {
@@ -79,7 +79,7 @@ public record Decryptions(Group group, Election election, Bytes tally) {
         return message.slice(message.size() - size, size);
     }
 
-    /** The JSON of a partial decryption of the right size with canonical scalars. */
+    /** Encodes a partial decryption as JSON. It must have the correct size and canonical scalars. */
     public String json(Bytes decryption) {
         List<String> factors = new ArrayList<>();
         List<String> proofs = new ArrayList<>();
@@ -94,10 +94,10 @@ public record Decryptions(Group group, Election election, Bytes tally) {
     }
 
     /**
-     * Gives the decryptions of one ceremony their Lagrange coefficients.
+     * Assigns Lagrange coefficients to the decryptions of one ceremony.
      *
-     * @param trustees different numbers from 1, at least as many as the threshold
-     * @param decryptions one of each of these trustees
+     * @param trustees distinct 1-based trustee numbers, at least as many as the threshold
+     * @param decryptions one decryption per listed trustee
      */
     public List<Weighted> interpolate(List<Integer> trustees, List<Bytes> decryptions) {
         List<Weighted> weighted = new ArrayList<>();
@@ -116,7 +116,7 @@ public record Decryptions(Group group, Election election, Bytes tally) {
         return weighted;
     }
 
-    /** Whether the decryptions give exactly these counts, one for each choice. */
+    /** Whether the decryptions yield exactly these per-choice counts. */
     public boolean yieldCounts(List<Weighted> decryptions, List<Long> counts) {
         if (counts.size() != choices()) {
             return false;
@@ -130,7 +130,10 @@ public record Decryptions(Group group, Election election, Bytes tally) {
         return true;
     }
 
-    /** Searches the counts, by baby steps and giant steps; empty if one is not from 0 to the turnout, as with a wrong factor. */
+    /**
+     * Recovers the counts by baby-step giant-step search. Empty if a count is not between 0 and the turnout, as with a wrong
+     * factor.
+     */
     public Optional<List<Long>> counts(List<Weighted> decryptions, long turnout) {
         TreeMap<Bytes, Long> babySteps = new TreeMap<>();
         Element stride = group.identity();

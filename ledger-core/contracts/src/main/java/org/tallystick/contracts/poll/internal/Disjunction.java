@@ -7,14 +7,14 @@ import org.tallystick.contracts.poll.Question;
 import org.tallystick.model.Bytes;
 
 /**
- * A statement that an answer proves: at least one of the branches is true.
+ * A disjunctive statement proved by an answer: at least one branch is true.
  *
- * @param fault what a false proof is called
- * @param prefix what the challenge hashes before the commitments
+ * @param fault the fault reported for an invalid proof
+ * @param prefix the challenge prefix, hashed before the commitments
  */
 public record Disjunction(PollFault fault, String prefix, List<Branch> branches) {
     /**
-     * The statement that a ciphertext holds a value.
+     * The statement that a ciphertext encrypts a given value.
      *
      * @param ciphertext the index of a choice; or the number of choices, for the sum of the options
      */

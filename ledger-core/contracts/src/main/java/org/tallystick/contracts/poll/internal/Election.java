@@ -19,7 +19,7 @@ import org.tallystick.model.Hash;
  * @param key the encoded public key
  */
 public record Election(String uuid, Hash hash, Bytes key, List<Question> questions) {
-    /** The hash as ballots and proofs name it. */
+    /** Returns the election hash in the format used by ballots and proofs. */
     public String fingerprint() {
         return RecordJson.base64(hash);
     }
@@ -29,7 +29,7 @@ public record Election(String uuid, Hash hash, Bytes key, List<Question> questio
         return questions.stream().mapToInt(Question::choices).sum();
     }
 
-    /** The bytes of every ballot. */
+    /** Returns the fixed size of a ballot in bytes. */
     public static int ballotSize(List<Question> questions) {
         int answers = questions.stream().mapToInt(Election::answerWords).sum();
         return (1 + answers + SigmaProof.WORDS) * Words.SIZE;
@@ -39,18 +39,18 @@ public record Election(String uuid, Hash hash, Bytes key, List<Question> questio
         return 2 * question.choices() + SigmaProof.WORDS * proofs(question);
     }
 
-    /** The branches of all disjunctions of an answer. */
+    /** Counts the branches in all of an answer's disjunctions. */
     static int proofs(Question question) {
         int sums = question.max() - question.min() + 1;
         return 2 * question.choices() + sums + (question.blank() ? 3 : 0);
     }
 
-    /** The credential of a ballot of the right size, not decoded. */
+    /** Extracts the encoded credential from a correctly sized ballot. */
     public static Bytes credential(Bytes ballot) {
         return Words.at(ballot, 0);
     }
 
-    /** Alpha and beta of each choice of a ballot of the right size, not decoded. */
+    /** Extracts each choice's encoded alpha and beta from a correctly sized ballot. */
     public List<Bytes> ciphertexts(Bytes ballot) {
         List<Bytes> points = new ArrayList<>();
         int first = 1;
@@ -65,16 +65,16 @@ public record Election(String uuid, Hash hash, Bytes key, List<Question> questio
      * A ballot as JSON.
      *
      * @param json the whole ballot
-     * @param signedText what the signature's challenge hashes before its commitment
+     * @param signedText the signature's challenge prefix, hashed before its commitment
      */
     public record Written(String json, String signedText, SigmaProof signature) {
-        /** The hash by which a voter finds the ballot. */
+        /** Returns the hash that a voter uses to look up the ballot. */
         public Hash tracker() {
             return RecordJson.hash(json);
         }
     }
 
-    /** Writes a ballot of the right size; empty if a scalar is not canonical. It checks no point and no proof. */
+    /** Encodes a correctly sized ballot as JSON, without verifying points or proofs. Empty if a scalar is not canonical. */
     public Optional<Written> write(Group group, Bytes ballot) {
         List<String> answers = new ArrayList<>();
         int first = 1;

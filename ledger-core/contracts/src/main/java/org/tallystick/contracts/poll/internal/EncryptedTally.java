@@ -11,7 +11,7 @@ import org.tallystick.model.Bytes;
 public final class EncryptedTally {
     private EncryptedTally() {}
 
-    /** The tally of no ballots. */
+    /** Returns an empty tally. */
     public static Bytes empty(Group group, List<Question> questions) {
         Bytes identity = group.encode(group.identity());
         List<Bytes> words = new ArrayList<>();
@@ -22,7 +22,7 @@ public final class EncryptedTally {
         return Words.join(words);
     }
 
-    /** A tally with the ciphertexts of one more ballot, as {@link BallotBox#check} gives them. */
+    /** Adds a ballot's ciphertexts, as returned by {@link BallotBox#check}, to a tally. */
     public static Bytes plus(Group group, Bytes tally, List<Element> ciphertexts) {
         return Words.join(group.accumulate(Words.split(tally), ciphertexts));
     }

@@ -40,14 +40,14 @@ public record EventChain(Hash last, long length) {
         return step("EndBallots", List.of(), Optional.empty());
     }
 
-    /** The encrypted tally of a number of ballots. Without weights, their total weight is that number. */
+    /** Creates the encrypted tally event. For unweighted ballots, the total weight equals the ballot count. */
     public Step tally(String tallyJson, long ballots, long weight) {
         String sized = "{\"num_tallied\":" + ballots + ",\"total_weight\":" + weight + ",\"encrypted_tally\":\""
                 + RecordJson.hash(tallyJson).toHex() + "\"}";
         return step("EncryptedTally", List.of(tallyJson, sized));
     }
 
-    /** The partial decryption of a trustee, counted from 1. */
+    /** Creates the partial decryption event for a trustee (1-based). */
     public Step decryption(int trustee, String decryptionJson) {
         String owned = "{\"owner\":" + trustee + ",\"payload\":\""
                 + RecordJson.hash(decryptionJson).toHex() + "\"}";

@@ -10,7 +10,7 @@ import org.tallystick.model.Bytes;
 
 /**
  * The public messages of Pedersen's key generation, and their checks (specification, "Messages specific to threshold decryption
- * support"). Trustees are counted from 1, and lists have a checked message of each trustee, in order. The words are:
+ * support"). Trustees are numbered from 1, and lists contain one verified message per trustee, in order. The words are:
  *
  * <ul>
  *   <li>a certificate: verification key, encryption key, signature of {@link #certificateText};
@@ -19,23 +19,23 @@ import org.tallystick.model.Bytes;
  * </ul>
  *
  * @param size the number of trustees
- * @param threshold how many of them decrypt, which is the number of coefficients
+ * @param threshold the number of trustees required to decrypt, which equals the number of coefficients
  */
 public record KeyCeremony(Group group, int size, int threshold) {
     private static final int CERTIFICATE_WORDS = 2 + SigmaProof.WORDS;
     private static final int VERIFICATION_KEY_WORDS = 1 + 2 * SigmaProof.WORDS;
 
-    /** What the challenge of a trustee's signature hashes before its commitment. */
+    /** Returns the challenge prefix of a trustee's signature, hashed before its commitment. */
     public static String signaturePrefix(String message) {
         return "sigmsg|" + message + "|";
     }
 
-    /** What the challenge of a proof of knowledge hashes before its commitment. */
+    /** Returns the challenge prefix of a proof of knowledge, hashed before its commitment. */
     public static String knowledgePrefix(Bytes key) {
         return "pok|" + RecordJson.GROUP + "|" + key.toHex() + "|";
     }
 
-    /** The message of a certificate. */
+    /** Returns the text that is signed in a certificate. */
     public String certificateText(int trustee, Bytes verification, Bytes encryption) {
         return "{\"context\":{\"group\":\"" + RecordJson.GROUP + "\",\"size\":" + size + ",\"threshold\":" + threshold
                 + ",\"index\":" + trustee + "},\"verification\":" + RecordJson.point(verification) + ",\"encryption\":"
@@ -75,7 +75,10 @@ public record KeyCeremony(Group group, int size, int threshold) {
                 && isSigned(signer, certificatesText(certificates, points), commitments, threshold + SigmaProof.WORDS);
     }
 
-    /** Whether the bytes have the key that all commitments give a trustee, signed by it, with proof that it knows the share. */
+    /**
+     * Whether the bytes contain the trustee's key as derived from all commitments, with its signature and proof of knowledge of
+     * the share.
+     */
     public boolean isVerificationKey(int trustee, Bytes certificate, List<Bytes> commitments, Bytes verificationKey) {
         if (!Words.has(verificationKey, VERIFICATION_KEY_WORDS)) {
             return false;
@@ -92,7 +95,7 @@ public record KeyCeremony(Group group, int size, int threshold) {
         return isProved(group, key, knowledgePrefix(key), message, 1);
     }
 
-    /** The encoding of g to the power of the sum of these polynomials at a trustee's number; of one polynomial too. */
+    /** Returns the encoding of g raised to the sum of one or more polynomials, evaluated at the trustee's number. */
     public Bytes shareKey(int trustee, List<Bytes> commitments) {
         List<Element> coefficients = new ArrayList<>();
         List<Scalar> powers = new ArrayList<>();
@@ -110,7 +113,7 @@ public record KeyCeremony(Group group, int size, int threshold) {
         return sumOfCoefficients(commitments, 0);
     }
 
-    /** The file of an election's trustees, if this ceremony is its only one. */
+    /** Returns the trustees file for an election that has only this ceremony. */
     public String json(List<Bytes> certificates, List<Bytes> commitments, List<Bytes> verificationKeys) {
         List<String> signedPoints = new ArrayList<>();
         List<String> signatures = new ArrayList<>();

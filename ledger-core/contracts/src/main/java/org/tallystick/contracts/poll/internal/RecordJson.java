@@ -7,7 +7,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Writes the compact JSON of a record. Messages are named by their hashes, so every byte counts. */
+/** Writes a record's compact JSON. Messages are identified by hash, so the output must be byte-exact. */
 public final class RecordJson {
     /** The version of the protocol. */
     public static final int VERSION = 1;
@@ -22,7 +22,7 @@ public final class RecordJson {
     private RecordJson() {}
 
     /**
-     * The election, which is hashed and stored as written here.
+     * Encodes the election exactly as it is hashed and stored.
      *
      * @throws IllegalArgumentException if a text has a control character
      */
@@ -44,12 +44,12 @@ public final class RecordJson {
         return array(points.stream().map(RecordJson::point).toList());
     }
 
-    /** The encrypted tally, from alpha and beta of each choice. */
+    /** Encodes the encrypted tally from each choice's alpha and beta. */
     public static String tally(List<Question> questions, Bytes tally) {
         return byQuestion(questions, ciphertexts(Words.split(tally)));
     }
 
-    /** The result, from the count of each choice. */
+    /** Encodes the result from the per-choice counts. */
     public static String result(List<Question> questions, List<Long> counts) {
         List<String> numbers = new ArrayList<>();
         for (long count : counts) {
@@ -58,12 +58,12 @@ public final class RecordJson {
         return "{\"result\":" + byQuestion(questions, numbers) + "}";
     }
 
-    /** A list with a list for each question, from an item for each choice. */
+    /** Encodes per-choice items as nested arrays, one per question. */
     static String byQuestion(List<Question> questions, List<String> items) {
         return array(split(questions, items).stream().map(RecordJson::array).toList());
     }
 
-    /** Groups an item for each choice by question. */
+    /** Groups per-choice items by question. */
     public static <T> List<List<T>> split(List<Question> questions, List<T> items) {
         List<List<T>> lists = new ArrayList<>();
         int first = 0;
@@ -74,7 +74,7 @@ public final class RecordJson {
         return List.copyOf(lists);
     }
 
-    /** An item for each alpha and the beta that follows it. */
+    /** Encodes each consecutive (alpha, beta) pair as one item. */
     static List<String> ciphertexts(List<Bytes> points) {
         List<String> items = new ArrayList<>();
         for (int i = 0; i < points.size(); i += 2) {
@@ -83,7 +83,7 @@ public final class RecordJson {
         return items;
     }
 
-    /** A list of items that are JSON. */
+    /** Joins JSON-encoded items into an array. */
     public static String array(List<String> items) {
         StringBuilder json = new StringBuilder("[");
         for (String item : items) {
@@ -98,9 +98,9 @@ public final class RecordJson {
     }
 
     /**
-     * A text.
+     * Encodes a JSON string.
      *
-     * @throws IllegalArgumentException if it has a control character, which programs escape in different ways
+     * @throws IllegalArgumentException if it contains a control character, since implementations escape those differently
      */
     public static String string(String text) {
         StringBuilder json = new StringBuilder("\"");
@@ -122,7 +122,7 @@ public final class RecordJson {
         return Sha256.hash(Bytes.utf8(text));
     }
 
-    /** A hash in Base64 without padding, as fingerprints and trackers are written. */
+    /** Encodes a hash as unpadded Base64, the format of fingerprints and trackers. */
     public static String base64(Hash hash) {
         StringBuilder text = new StringBuilder();
         for (int first = 0; first < HASH_BITS; first += BITS_PER_DIGIT) {

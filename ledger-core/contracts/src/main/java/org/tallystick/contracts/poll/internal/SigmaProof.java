@@ -10,10 +10,10 @@ import org.tallystick.model.Bytes;
 
 /** The specification's {@code proof}: two words. Signatures, and each branch of a disjunction, have this form. */
 public record SigmaProof(Scalar challenge, Scalar response) {
-    /** The words of a proof. */
+    /** The number of words in a proof. */
     public static final int WORDS = 2;
 
-    /** Reads the proof that begins at a word; empty if a scalar is not canonical. */
+    /** Reads the proof at the given word index. Empty if a scalar is not canonical. */
     public static Optional<SigmaProof> read(Group group, Bytes message, int first) {
         Optional<Scalar> response = group.scalar(Words.at(message, first + 1));
         return group.scalar(Words.at(message, first))
@@ -38,13 +38,13 @@ public record SigmaProof(Scalar challenge, Scalar response) {
         return group.reduce(RecordJson.hash(prefix + Words.text(commitments)).toBytes());
     }
 
-    /** Whether this proves knowledge of the private key, bound to a text: Schnorr's proof, and so a signature of the text. */
+    /** Verifies a Schnorr proof of knowledge of the private key. It is bound to the text, so it acts as a signature. */
     public boolean signs(Group group, Element key, String prefix) {
         Element commitment = group.combine(group.generator(), response, key, challenge);
         return challenge.equals(challenge(group, prefix, List.of(group.encode(commitment))));
     }
 
-    /** Whether this proves that {@code product} is {@code base} times the private key; soundly only if the text fixes all three. */
+    /** Verifies that {@code product} is {@code base} times the private key. Sound only if the text commits to all three elements. */
     public boolean multiplies(Group group, Element key, Element base, Element product, String prefix) {
         List<Element> commitments = List.of(
                 group.combine(group.generator(), response, key, challenge),

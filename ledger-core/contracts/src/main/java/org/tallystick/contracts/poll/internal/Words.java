@@ -10,7 +10,7 @@ import org.tallystick.model.Bytes;
 
 /** Reads and joins binary messages, which are big-endian points and scalars of {@value #SIZE} bytes each. */
 public final class Words {
-    /** The bytes of a word. */
+    /** The word size in bytes. */
     public static final int SIZE = 32;
 
     private Words() {}
@@ -20,7 +20,7 @@ public final class Words {
         return message.size() == (long) count * SIZE;
     }
 
-    /** The word with an index, counted from 0. */
+    /** Returns the word at a zero-based index. */
     public static Bytes at(Bytes message, int index) {
         return message.slice(index * SIZE, SIZE);
     }
@@ -34,12 +34,12 @@ public final class Words {
         return words;
     }
 
-    /** All words of a message. */
+    /** Splits a message into words. */
     public static List<Bytes> split(Bytes message) {
         return range(message, 0, message.size() / SIZE);
     }
 
-    /** The message of these parts. */
+    /** Concatenates the parts into a message. */
     public static Bytes join(List<Bytes> parts) {
         CanonicalWriter message = new CanonicalWriter(parts.size() * SIZE);
         for (Bytes part : parts) {
@@ -48,7 +48,7 @@ public final class Words {
         return message.toBytes();
     }
 
-    /** Decodes words; empty if one is no element of the group. */
+    /** Decodes words. Empty if any is not a group element. */
     public static Optional<List<Element>> elements(Group group, List<Bytes> words) {
         List<Element> elements = new ArrayList<>();
         for (Bytes word : words) {
@@ -61,12 +61,12 @@ public final class Words {
         return Optional.of(elements);
     }
 
-    /** Decodes a public key; empty for the identity too, whose private key is known to all. */
+    /** Decodes a public key. Also rejects the identity, whose private key is publicly known. */
     public static Optional<Element> publicKey(Group group, Bytes word) {
         return group.element(word).filter(key -> !key.isIdentity());
     }
 
-    /** Points as the hash of a proof takes them: in hexadecimal, with commas between them. */
+    /** Formats points as hash input for a proof: comma-separated hexadecimal. */
     public static String text(List<Bytes> points) {
         StringBuilder text = new StringBuilder();
         for (Bytes point : points) {

@@ -1,5 +1,6 @@
 /**
- * The public side of the Belenios protocol, version 1, as pure functions that pass the check of contract code. Contract, relay,
- * trustee and verifier all use it. Messages are held as words of 32 bytes; their JSON is written here, and never parsed.
+ * The public side of version 1 of the Belenios protocol, as pure functions that pass contract code verification. Shared by the
+ * contract, relay, trustee and verifier. Messages are stored as 32-byte words; this package writes their JSON but never parses
+ * it.
  */
 package org.tallystick.contracts.poll.internal;

@@ -12,7 +12,7 @@ import org.tallystick.contracts.poll.Question;
 import org.tallystick.contracts.poll.internal.Disjunction.Branch;
 import org.tallystick.model.Bytes;
 
-/** The statements of an answer, spelled out as the specification has them. Points are one byte here, and the last two the sum. */
+/** Checks an answer's statements against the specification. Points are one byte here, and the last two are the sum. */
 class DisjunctionTest {
     private static List<Disjunction> statements(Question question) {
         List<Bytes> points = IntStream.rangeClosed(1, 2 * question.choices() + 2)

@@ -55,14 +55,14 @@ public final class FileTrees {
         Files.delete(path);
     }
 
-    /** The names in a directory, sorted; none if it is missing. */
+    /** Returns the sorted entry names of a directory; empty if it does not exist. */
     public static List<String> namesIn(Path directory) throws IOException {
         try (Stream<Path> entries = Files.notExists(directory) ? Stream.empty() : Files.list(directory)) {
             return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
         }
     }
 
-    /** Makes the names in a directory durable. Windows cannot open a directory for that. */
+    /** Fsyncs a directory, except on Windows, which cannot open directories for syncing. */
     static void sync(Path directory) throws IOException {
         if (File.separatorChar == '/') {
             Interrupts.shield(() -> {

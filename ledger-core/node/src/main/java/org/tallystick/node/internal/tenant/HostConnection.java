@@ -41,10 +41,10 @@ public final class HostConnection implements AutoCloseable {
     }
 
     /**
-     * A request.
+     * A request between hosts.
      *
-     * @param tenant whose holder is the sender for a claim, and else the receiver
-     * @param bytes of the tenant's files
+     * @param tenant the tenant record; its owner is the sender for a claim, otherwise the receiver
+     * @param bytes the size of the tenant's files
      */
     public record Request(Kind kind, TenantRecord tenant, long bytes, Set<String> declaredLosses) {}
 
@@ -110,7 +110,7 @@ public final class HostConnection implements AutoCloseable {
         peerId = in.readUTF();
     }
 
-    /** The id of the other host. */
+    /** Returns the remote host's id. */
     public String peerId() {
         return peerId;
     }
@@ -189,7 +189,7 @@ public final class HostConnection implements AutoCloseable {
         }
     }
 
-    /** Closes the socket beneath TLS, which never blocks. Every message carries its own end. */
+    /** Closes the underlying socket rather than the TLS layer, so it never blocks. Messages are self-delimiting. */
     @Override
     public void close() {
         try {

@@ -53,7 +53,7 @@ public final class HostExecutors implements AutoCloseable {
     }
 
     /** Runs a task periodically on a dedicated thread, even after it throws. */
-    @SuppressWarnings("FutureReturnValueIgnored") // it ends only with its pool
+    @SuppressWarnings("FutureReturnValueIgnored") // the task runs until its pool shuts down
     public void repeat(Duration interval, Runnable task) {
         ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, factory("upkeep"));
         pools.add(timer);

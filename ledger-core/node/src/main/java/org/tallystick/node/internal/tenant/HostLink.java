@@ -41,7 +41,7 @@ public final class HostLink implements AutoCloseable {
 
     /** Handles requests from other hosts. */
     public interface Handler {
-        /** Called on a thread of the connection; may block. */
+        /** Called on the connection's thread; may block. */
         Response handle(Request request, HostConnection connection) throws IOException;
     }
 
@@ -52,7 +52,7 @@ public final class HostLink implements AutoCloseable {
     private volatile Optional<ServerSocket> server = Optional.empty();
     private volatile boolean closed;
 
-    /** Neither listens nor connects yet. */
+    /** Creates the link without listening or connecting. */
     public HostLink(HostTls tls, String ownId) {
         this.tls = tls;
         this.ownId = ownId;
@@ -64,7 +64,7 @@ public final class HostLink implements AutoCloseable {
      * @throws TransportException when the address is in use
      */
     public void listen(InetSocketAddress address, HostExecutors owner, Handler handler) throws IOException {
-        Executor threads = owner.pool("link", MAX_INBOUND + 1); // one for the port
+        Executor threads = owner.pool("link", MAX_INBOUND + 1); // plus one to accept connections
         ServerSocket socket = new ServerSocket();
         server = Optional.of(socket);
         try {
@@ -76,12 +76,12 @@ public final class HostLink implements AutoCloseable {
         threads.execute(() -> accept(socket, threads, handler));
     }
 
-    /** HOST:PORT on which it listens, if it does. */
+    /** Returns the listen address as HOST:PORT, if listening. */
     public Optional<String> listenAddress() {
         return server.map(socket -> socket.getInetAddress().getHostAddress() + ":" + socket.getLocalPort());
     }
 
-    @SuppressWarnings("AddressSelection") // the name of one host
+    @SuppressWarnings("AddressSelection") // the name identifies a single host
     private static InetSocketAddress resolved(InetSocketAddress address) {
         return new InetSocketAddress(address.getHostString(), address.getPort());
     }
@@ -141,7 +141,7 @@ public final class HostLink implements AutoCloseable {
             connection.respond(handler.handle(connection.readRequest(), connection));
             connection.awaitEnd();
         } catch (IOException e) {
-            LOG.debug("a connection from another host was closed", e); // that host reports it, and tries again
+            LOG.debug("a connection from another host was closed", e); // that host reports it and retries
         } finally {
             inbound.remove(connection);
         }
@@ -168,7 +168,7 @@ public final class HostLink implements AutoCloseable {
         }
     }
 
-    /** Closes the connections that have been silent for too long, which frees their threads. Call it every few seconds. */
+    /** Closes connections that have been idle too long, freeing their threads. Call every few seconds. */
     public void closeTimedOut(long nowNanos) {
         outbound.removeIf(HostConnection::isClosed);
         for (Queue<HostConnection> connections : List.of(inbound, outbound)) {

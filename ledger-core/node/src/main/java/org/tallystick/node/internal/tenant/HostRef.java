@@ -5,10 +5,10 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * One host of an organisation.
+ * Identifies one of an organisation's hosts.
  *
- * @param id random, and kept with its register; a host that has lost its volume is another one
- * @param address HOST:PORT at which it was last known; may be empty
+ * @param id a random id stored with the host's registry; a host that loses its volume gets a new identity
+ * @param address the last known HOST:PORT; may be empty
  */
 public record HostRef(String id, String address) {
     private static final int CODE_LENGTH = 12;

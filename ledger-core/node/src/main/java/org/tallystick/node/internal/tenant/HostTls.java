@@ -32,7 +32,7 @@ public final class HostTls {
     private final KeyManager[] keys;
     private final TrustManager[] trust;
 
-    /** Derives the key; keeps neither argument. */
+    /** Derives the key without retaining either argument. */
     public HostTls(PrivateKey nodeKey, char[] passphrase) {
         byte[] seed = nodeKey.seed(SecretAccess.granted());
         MessageDigest digest = Sha256.digest();
@@ -44,7 +44,7 @@ public final class HostTls {
         trust = new TrustManager[] {new PinnedKeyTrustManager(key.publicKey())};
     }
 
-    /** Completes the handshake on a connected socket. Each has a context of its own, so no session is ever resumed. */
+    /** Performs the handshake on a connected socket. Each socket has its own context, so sessions are never resumed. */
     SSLSocket secure(Socket plain, boolean asClient) throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLSv1.3", JdkProvider.JSSE.get());

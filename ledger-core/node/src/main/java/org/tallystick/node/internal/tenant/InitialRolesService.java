@@ -47,7 +47,7 @@ public final class InitialRolesService implements LedgerService {
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(200);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(5);
 
-    /** Each call that reverts makes a block, so a host whose account may not vote gives up until the tenant is reopened. */
+    /** Every reverted call produces a block, so a host whose account cannot vote gives up until the tenant is reopened. */
     private static final int MAX_REVERTS = 3;
 
     private record PendingGrants(AccountId proposer, Instant until, List<Grant> grants) {}
@@ -139,10 +139,10 @@ public final class InitialRolesService implements LedgerService {
             return Optional.of("calls cannot become final");
         }
         Proposal own = ledger.governance().proposal(pending.grants().toArray(Call<?>[]::new));
-        // Read before the roles, so that a proposal which is carried out in between is seen in one of the two.
+        // Read before the roles, so that a proposal executed in between shows up in one of the two reads.
         Optional<OpenProposal> open = ledger.governance().status().get().orElseThrow().open().stream()
                 .filter(other -> other.proposer().equals(pending.proposer()))
-                .filter(other -> other.proposal().atHeight() == 0) // else it could bring back roles that were revoked
+                .filter(other -> other.proposal().atHeight() == 0) // otherwise it could restore revoked roles
                 .filter(other -> other.proposal().calls().equals(own.calls()))
                 .findFirst();
         if (own.epoch() > 0 || ledger.now().isAfter(pending.until()) || isAnyActive(ledger, pending.grants())) {

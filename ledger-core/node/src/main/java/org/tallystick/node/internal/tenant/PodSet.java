@@ -30,7 +30,7 @@ public record PodSet(int own, int size, String addressPattern) {
         }
     }
 
-    /** The number of the pod to which a tenant belongs. */
+    /** Returns the ordinal of the pod a tenant is assigned to. */
     public int homeOf(String tenant) {
         return IntStream.range(0, size)
                 .boxed()
@@ -39,7 +39,7 @@ public record PodSet(int own, int size, String addressPattern) {
                 .orElseThrow();
     }
 
-    /** Whether a tenant belongs to this pod. */
+    /** Whether a tenant is assigned to this pod. */
     public boolean isHomeOf(String tenant) {
         return homeOf(tenant) == own;
     }
@@ -49,7 +49,7 @@ public record PodSet(int own, int size, String addressPattern) {
         return addressPattern.replace(NUMBER, Integer.toString(pod));
     }
 
-    /** The pods that get tenants, and this one, in ascending order. */
+    /** Returns the pods eligible for tenants, plus this pod, in ascending order. */
     public List<Integer> withOwn() {
         return IntStream.concat(IntStream.range(0, size), IntStream.of(own))
                 .distinct()

@@ -19,8 +19,8 @@ import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.SafeText;
 
 /**
- * The directory of a closed tenant as a stream. Each entry is its relative path, its size (-1 for a directory), and its bytes; an
- * empty path ends the stream.
+ * Serialises a closed tenant's directory to a stream. Each entry consists of a relative path, a size (-1 for a directory) and
+ * the content. An empty path terminates the stream.
  */
 public final class TenantArchive {
     /** Overhead charged per entry, which also bounds the number of entries. */
@@ -42,7 +42,7 @@ public final class TenantArchive {
         this.directory = directory;
     }
 
-    /** Lists a directory. Sockets are left out; a link is an error, since its target would stay behind. */
+    /** Lists a directory. Sockets are skipped; a link is an error, since its target would not be transferred. */
     public static TenantArchive of(Path directory) throws IOException {
         if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException(directory + " is missing, or is a link");
@@ -59,7 +59,7 @@ public final class TenantArchive {
             try {
                 found = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
             } catch (NoSuchFileException e) {
-                continue; // only while the tenant runs, when its size is estimated
+                continue; // happens only when estimating a running tenant's size
             }
             if (found.isSymbolicLink()) {
                 throw new IOException(path + " is a link; put its target in its place");
@@ -91,7 +91,7 @@ public final class TenantArchive {
         out.flush();
     }
 
-    /** Reads a stream of exactly the announced {@link #bytes()} into an empty directory. All is on the disk when this returns. */
+    /** Extracts a stream of exactly the announced {@link #bytes()} into an empty directory. All data is durable on return. */
     static void read(DataInputStream in, long bytes, Path target) throws IOException {
         List<Path> directories = new ArrayList<>(List.of(target));
         long left = bytes;
@@ -111,7 +111,7 @@ public final class TenantArchive {
                 copy(in, file, entry.size());
                 file.getFD().sync();
             }
-            OwnerOnlyFile.restrict(path); // a key file must not be open to all
+            OwnerOnlyFile.restrict(path); // key files must not be world-readable
         }
         if (left != 0) {
             throw new IOException("the files are smaller than announced");

@@ -30,7 +30,7 @@ public record TenantFiles(Path home) {
     /** Marker file that records that a store has existed. */
     public static final String STORE_MARKER = "store.witness";
 
-    /** The root key of its attachments. */
+    /** The file holding the tenant's attachment root key. */
     public static final String VAULT = "vault";
 
     private static final String ATTACHMENTS = "attachments";
@@ -45,7 +45,7 @@ public record TenantFiles(Path home) {
         return tenants().resolve(TenantNames.require(name));
     }
 
-    /** Whether anything is in the place of a tenant's directory, if only a broken link. */
+    /** Whether anything exists at a tenant's directory path, even a broken link. */
     public boolean isTaken(String name) {
         return Files.exists(of(name), LinkOption.NOFOLLOW_LINKS);
     }
@@ -84,12 +84,12 @@ public record TenantFiles(Path home) {
         }
     }
 
-    /** The directories among the tenants' that have no record. A host neither opens nor removes them. */
+    /** Returns the tenant directories without a registry record. The host neither opens nor removes them. */
     public List<Path> orphanedDirectories(TenantRegistry register) throws IOException {
         return FileTrees.namesIn(tenants()).stream()
                 .filter(name -> register.named(name).isEmpty())
                 .map(tenants()::resolve)
-                .filter(Files::exists) // else it was removed, with its record, since it was listed
+                .filter(Files::exists) // skip those removed, with their record, since the listing
                 .toList();
     }
 
@@ -121,7 +121,7 @@ public record TenantFiles(Path home) {
         FileTrees.delete(restored);
     }
 
-    /** Whether a ledger has a validator now whose node is not one of the genesis. */
+    /** Whether any current validator runs on a node that is not a genesis validator. */
     public static boolean hasOtherValidators(Ledger ledger) {
         ValidatorSet founders = ledger.genesis().validators();
         return ledger.config().validators().validators().stream()
@@ -138,7 +138,7 @@ public record TenantFiles(Path home) {
         return !Files.notExists(directory.resolve(NOT_ALONE));
     }
 
-    /** Whether the ledger in the directory of a tenant has never had another validator than its founder, as far as this was noted. */
+    /** Whether, as far as recorded, the founding validator has always been the only validator of the tenant's ledger. */
     public static boolean wasAlwaysSoleValidator(Path directory, Genesis genesis) {
         return genesis.validators().size() == 1 && !isMarkedNotAlone(directory);
     }
@@ -166,12 +166,12 @@ public record TenantFiles(Path home) {
         }
     }
 
-    /** Whether {@link #complete} would replace a tenant's database; true if that cannot be known. */
+    /** Whether {@link #complete} would replace a tenant's database; true if this cannot be determined. */
     public boolean hasPreparedRestore(String name) {
         return !Files.notExists(of(name).resolve(STORE).resolve(RESTORED));
     }
 
-    /** Removes the vote journal of a closed tenant, which then votes only when its peers have confirmed that it may. */
+    /** Deletes a closed tenant's vote journal. The tenant then votes only after its peers confirm that it may. */
     public void deleteVoteJournal(TenantRecord tenant) throws IOException {
         Path aside = of(tenant.name()).resolve("votes.forgotten"); // a partially deleted journal would look corrupt
         Path votes = of(tenant.name()).resolve(STORE).resolve("votes");
@@ -190,7 +190,7 @@ public record TenantFiles(Path home) {
         }
     }
 
-    /** Fails if a tenant's files are not here. They may be on a volume that is not mounted, and would stay behind there. */
+    /** Fails if a tenant's files are missing. They may be on an unmounted volume and would be left behind. */
     public void requirePresent(TenantRecord tenant) throws IOException {
         Path directory = of(tenant.name());
         if (Files.notExists(stagingDirectoryOf(tenant))
@@ -199,7 +199,7 @@ public record TenantFiles(Path home) {
         }
     }
 
-    /** As {@link #requirePresent}, and also for its store and its attachments, which may have volumes of their own. */
+    /** Like {@link #requirePresent}, but also checks the store and attachments, which may be on separate volumes. */
     public void requireAllVolumes(TenantRecord tenant) throws IOException {
         requirePresent(tenant);
         Path directory = of(tenant.name());
@@ -236,12 +236,12 @@ public record TenantFiles(Path home) {
         }
     }
 
-    /** Removes all files of a closed tenant, in such an order that {@link #requireRemovable} passes after a kill at any step. */
+    /** Deletes all files of a closed tenant, ordered so that {@link #requireRemovable} still passes after a crash at any step. */
     public void remove(TenantRecord tenant) throws IOException {
         remove(tenant, () -> {});
     }
 
-    /** The same for a test that crashes between two steps. */
+    /** Overload that lets tests inject a crash between steps. */
     void remove(TenantRecord tenant, Runnable betweenSteps) throws IOException {
         Path directory = of(tenant.name());
         overwriteRootKey(directory);
@@ -265,7 +265,7 @@ public record TenantFiles(Path home) {
         FileTrees.delete(removalMarkerOf(tenant));
     }
 
-    /** An empty file stays, so that the volume does not look absent. */
+    /** Leaves an empty file, so that the volume does not appear to be missing. */
     private static void deleteAttachments(Path attachments) throws IOException {
         List<String> names = FileTrees.namesIn(attachments);
         if (!names.isEmpty() && !names.contains(REMOVING)) {
@@ -305,7 +305,7 @@ public record TenantFiles(Path home) {
         }
     }
 
-    /** Removing a link would leave the tenant's data behind it, and following it could remove what is not the tenant's. */
+    /** Deleting a link would leave the tenant's data at its target, and following it could delete unrelated data. */
     private static void requireNoLinkedDirectory(Path path) throws IOException {
         if (Files.isSymbolicLink(path) && !Files.exists(path)) {
             throw new IOException(path + " is a dangling link; mount its volume, or remove the link");

@@ -4,8 +4,8 @@ import java.util.regex.Pattern;
 import org.tallystick.model.SafeText;
 
 /**
- * The rule for the names of tenants. A name serves unchanged as a directory, a segment of a URL and a label of the DNS, and with
- * {@code _} for {@code -} in SQL. Upper case is rejected, since most of these would take two such names for one.
+ * Validates tenant names. A name is used verbatim as a directory name, URL segment and DNS label, and in SQL with {@code -}
+ * replaced by {@code _}. Upper case is rejected, since most of these are case-insensitive.
  */
 public final class TenantNames {
     private static final int MAX_LENGTH = 40;
@@ -13,7 +13,7 @@ public final class TenantNames {
 
     private TenantNames() {}
 
-    /** Returns the name, or throws {@link IllegalArgumentException} with the rule. */
+    /** Returns the name if valid; otherwise throws an {@link IllegalArgumentException} that states the naming rule. */
     public static String require(String name) {
         if (!isValid(name)) {
             throw new IllegalArgumentException("a tenant's name has at most " + MAX_LENGTH
@@ -23,7 +23,7 @@ public final class TenantNames {
         return name;
     }
 
-    /** Whether a text follows the rule. */
+    /** Whether the string is a valid tenant name. */
     public static boolean isValid(String name) {
         return name.length() <= MAX_LENGTH && NAME.matcher(name).matches();
     }

@@ -34,7 +34,7 @@ public record TenantRecord(Hash chain, String name, Stage stage, long generation
         }
     }
 
-    /** Checks the name, which becomes a path, and the generation, which must be read again. */
+    /** Validates the name, which is used as a path, and the generation, which must be parseable when read back. */
     public TenantRecord {
         TenantNames.require(name);
         if (generation < 0) {

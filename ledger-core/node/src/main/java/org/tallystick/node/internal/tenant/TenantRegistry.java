@@ -39,7 +39,7 @@ public final class TenantRegistry implements AutoCloseable {
     private final Map<Hash, TenantRecord> byChain = new HashMap<>(); // guarded by this
     private final NavigableMap<String, TenantRecord> withFiles = new ConcurrentSkipListMap<>(); // written under this
 
-    /** Records that could not be read, or whose last write may or may not have happened; with the reason. */
+    /** Records that are unreadable or whose last write has an unknown outcome, mapped to the reason. */
     private final Map<Hash, String> inDoubt = new ConcurrentSkipListMap<>();
 
     private TenantRegistry(Path directory, DirectoryLock lock, HostRef self) {
@@ -122,7 +122,7 @@ public final class TenantRegistry implements AutoCloseable {
         return self;
     }
 
-    /** The record of a ledger; throws {@link LedgerException} if it is not known for certain. */
+    /** Returns a ledger's record; throws {@link LedgerException} if the record is in doubt. */
     public synchronized Optional<TenantRecord> of(Hash chain) {
         if (inDoubt.containsKey(chain)) {
             load(chain);
@@ -133,12 +133,12 @@ public final class TenantRegistry implements AutoCloseable {
         return Optional.ofNullable(byChain.get(chain));
     }
 
-    /** The tenant that has a name on this host. */
+    /** Looks up a tenant on this host by name. */
     public Optional<TenantRecord> named(String name) {
         return Optional.ofNullable(withFiles.get(name));
     }
 
-    /** All tenants that have files on this host, by name. */
+    /** Returns all tenants with files on this host, sorted by name. */
     public Collection<TenantRecord> tenants() {
         return List.copyOf(withFiles.values());
     }

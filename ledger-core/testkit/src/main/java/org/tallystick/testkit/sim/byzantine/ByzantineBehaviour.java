@@ -7,7 +7,7 @@ import org.tallystick.testkit.sim.SimCrypto;
 
 /** A Byzantine strategy. Stateless: runs may share an instance, and each incarnation of a node gets its own protocol. */
 public interface ByzantineBehaviour {
-    /** Its name in lists of faults; never changes. */
+    /** The stable name used in fault lists. */
     String name();
 
     /**

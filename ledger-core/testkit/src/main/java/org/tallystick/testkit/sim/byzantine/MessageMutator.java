@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
 public final class MessageMutator {
     private MessageMutator() {}
 
-    /** A changed copy of a message; {@code other} is one that it may be spliced with. */
+    /** Returns a mutated copy of a message, possibly spliced with {@code other}. */
     public static byte[] mutate(byte[] message, byte[] other, RandomGenerator random) {
         if (message.length < 16) {
             return other.clone();

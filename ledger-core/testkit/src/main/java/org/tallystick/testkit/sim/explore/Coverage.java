@@ -42,7 +42,7 @@ public final class Coverage {
         kinds.forEach(kind -> runs.merge(kind, 1L, Long::sum));
     }
 
-    /** What a run with stake has beyond its outline. */
+    /** Records the staking-specific coverage of a run. */
     void add(StakeScenario scenario, StakeRun.StakeResult ending) {
         TreeSet<String> kinds = new TreeSet<>();
         scenario.moves()

@@ -10,9 +10,9 @@ import org.tallystick.testkit.sim.SimFault;
 import org.tallystick.testkit.sim.SimOutage;
 
 /**
- * Makes a failing scenario smaller, one thing at a time, as long as it fails in the same way (after Zeller and
- * Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002): halves of the faults are left out, then single
- * ones, then Byzantine validators, observers and clients, then what is left is shortened. The same scenario gives the same result.
+ * Shrinks a failing scenario step by step for as long as it fails in the same way (after Zeller and Hildebrandt, "Simplifying
+ * and Isolating Failure-Inducing Input", 2002). Removes halves of the fault list, then single faults, then Byzantine
+ * validators, observers and clients, and finally shortens what remains. Deterministic.
  */
 final class Shrinker {
     private final Function<Scenario, Optional<String>> violation;

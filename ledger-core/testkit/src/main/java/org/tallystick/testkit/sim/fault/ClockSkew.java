@@ -1,9 +1,9 @@
 package org.tallystick.testkit.sim.fault;
 
 /**
- * A clock is wrong, ahead or behind.
+ * A clock is ahead or behind.
  *
- * @param seconds by how much
+ * @param seconds the size of the skew
  */
 record ClockSkew(double seconds) implements Fault {
     @Override

@@ -7,7 +7,7 @@ import org.tallystick.testkit.sim.SimLink;
  * an instance can be reused.
  */
 public interface Fault {
-    /** Its name in the catalogue; never changes. */
+    /** The stable name used in the catalogue. */
     String name();
 
     /** Returns the fault's intensity parameter, or 0 if it has none. */

@@ -75,9 +75,9 @@ public final class FaultCatalogue {
     }
 
     /**
-     * The fault with a name.
+     * Returns the fault type with the given name.
      *
-     * @throws IllegalArgumentException with all names, if there is none
+     * @throws IllegalArgumentException if the name is unknown; the message lists the valid names
      */
     public static FaultType type(String name) {
         return TYPES.stream()

@@ -48,7 +48,7 @@ public final class FaultInjection {
         return machine;
     }
 
-    /** How long it lasts, in nanoseconds. */
+    /** The fault's duration in nanoseconds. */
     public long duration() {
         return duration;
     }

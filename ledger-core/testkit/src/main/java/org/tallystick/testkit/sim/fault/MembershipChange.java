@@ -99,7 +99,7 @@ record MembershipChange(Kind kind) implements Fault {
                 .orElseThrow();
     }
 
-    /** An honest machine whose node is no validator. */
+    /** An honest machine whose node is not a validator. */
     private static OptionalInt nonValidator(SimCluster cluster, LedgerConfig now) {
         return cluster.machines().stream()
                 .mapToInt(SimMachine::number)
@@ -109,7 +109,7 @@ record MembershipChange(Kind kind) implements Fault {
                 .findFirst();
     }
 
-    /** Never slower than at the beginning, as the bound of a run follows from that. */
+    /** Never slower than the initial parameters, from which the run's time limit is derived. */
     private static Parameters others(FaultInjection injection, Parameters now) {
         SplittableRandom random = injection.random();
         return now.toBuilder()

@@ -2,7 +2,7 @@ package org.tallystick.testkit.sim.fault;
 
 import org.tallystick.testkit.sim.SimLink;
 
-/** The machines fall into two groups that do not reach each other. */
+/** Splits the machines into two groups that cannot reach each other. */
 record Partition() implements Fault {
     @Override
     public String name() {

@@ -2,7 +2,7 @@ package org.tallystick.testkit.sim.fault;
 
 import java.util.SplittableRandom;
 
-/** Connections break, and come back. */
+/** Connections are reset and then re-established. */
 record Reset() implements Fault {
     @Override
     public String name() {

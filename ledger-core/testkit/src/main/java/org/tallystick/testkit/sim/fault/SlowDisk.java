@@ -1,9 +1,9 @@
 package org.tallystick.testkit.sim.fault;
 
 /**
- * A disk takes longer for every write.
+ * Slows down every write to a disk.
  *
- * @param factor times longer
+ * @param factor the slowdown factor
  */
 record SlowDisk(double factor) implements Fault {
     @Override

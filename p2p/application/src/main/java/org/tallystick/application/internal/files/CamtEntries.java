@@ -101,7 +101,7 @@ final class CamtEntries {
                 .toList();
     }
 
-    /** The stated total, else the sum of the single charges in the first one's currency. */
+    /** The stated total, or else the sum of the individual charges in the first charge's currency. */
     private static Optional<Sum> charges(XmlElement element) throws UnreadableFileException {
         for (String path : List.of("Chrgs/TtlChrgsAndTaxAmt", "Chrgs/Rcrd/Amt", "Chrgs/Amt")) {
             List<XmlElement> amounts = element.all(path);

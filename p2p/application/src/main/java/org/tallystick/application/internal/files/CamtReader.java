@@ -16,7 +16,7 @@ import org.tallystick.application.bank.BankStatement.Entry;
 
 /** Finds the bank statements in a file or archive, and merges their pages. */
 public final class CamtReader {
-    /** The element of a message, and that of each statement in it. */
+    /** The element names of a message and of the bank statements in it. */
     private record MessageKind(String root, String statement) {}
 
     private record Page(BankStatement content, boolean last) {}
@@ -34,7 +34,7 @@ public final class CamtReader {
         }
     }
 
-    /** The statements with one key. An archive can hold a download twice, and a bank can use an id again. */
+    /** The bank statements that share a key. An archive can contain a download twice, and a bank can reuse an id. */
     private record StatementGroup(List<SortedMap<Integer, Page>> statements, Map<Integer, Integer> countsByPage) {
         StatementGroup() {
             this(new ArrayList<>(), new TreeMap<>());
@@ -106,7 +106,7 @@ public final class CamtReader {
         return documents;
     }
 
-    /** Reads the header once: each search of a message goes through all its statements. */
+    /** Reads the header only once, since each search of a message traverses all its statements. */
     private void addAll(XmlElement message, MessageKind kind) throws UnreadableFileException {
         message.required(kind.statement());
         Optional<XmlElement> inHeader = message.first("GrpHdr/MsgPgntn");

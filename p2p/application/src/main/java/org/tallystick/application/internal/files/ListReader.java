@@ -75,7 +75,7 @@ public final class ListReader {
         }
     }
 
-    /** Throws unless the lines so far and some further characters are within the bounds. */
+    /** Throws if the lines read so far plus the given number of characters exceed the limits. */
     void requireCapacity(int line, long characters) throws UnreadableFileException {
         if (cellCount > scaled(MAX_CELLS) || characterCount + characters > maxBytes || lineCount > scaled(MAX_LINES)) {
             throw new UnreadableFileException(Problem.TOO_LARGE, ":" + line);

@@ -40,7 +40,7 @@ public final class StatusReportReader {
         return List.copyOf(rejections);
     }
 
-    /** A batch counts under its own id too, since a bank's portal may give the message another. */
+    /** A batch is also reported under its own id, since a bank's portal may assign the message a different id. */
     private static List<Rejected> rejections(XmlElement report) throws UnreadableFileException {
         XmlElement group = report.required("OrgnlGrpInfAndSts");
         group.requireShort("OrgnlMsgId", CODE, PROPRIETARY_CODE);

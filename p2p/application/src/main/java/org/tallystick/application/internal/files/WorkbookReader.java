@@ -44,7 +44,7 @@ final class WorkbookReader {
     private static final BigDecimal MAX_TIME_DAYS = BigDecimal.valueOf(1_000_000);
     private static final int MAX_FORMAT_LENGTH = 255;
 
-    /** For each row the library allocates a list as long as the widest row before it. This bounds those of a sheet together. */
+    /** For each row, the library allocates a list as long as the widest preceding row. This limits their total size per sheet. */
     private static final long MAX_ALLOCATED_CELLS = 1L << 30;
 
     /** The byte order mark of UTF-8, read as Latin-1, and the declaration. */
@@ -55,10 +55,10 @@ final class WorkbookReader {
     private static final Pattern ISO_DATE_CELL = Pattern.compile("(<(?:\\w{1,20}:)?c\\s[^<>]{0,200}?\\bt=.)d(?=[\"'])");
     private static final Pattern FORMULA_TAG = Pattern.compile("<((?:\\w{1,20}:)?f)\\s[^<>]{0,200}?(/?)>");
 
-    /** How a workbook writes a control character, such as the return in an address of two lines. */
+    /** A workbook's escape for a control character, such as the line break in a two-line address. */
     private static final Pattern ESCAPE = Pattern.compile("_x(\\p{XDigit}{4})_");
 
-    /** Texts, conditions and escapes in a format. One that is not closed reaches to the end, or each would be a new search. */
+    /** Literals, conditions and escapes in a format. An unclosed one matches to the end, to avoid repeated scans. */
     private static final Pattern NO_SYMBOL = Pattern.compile("\"[^\"]*+\"?|\\[[^]]*+]?|[\\\\_*].");
 
     private WorkbookReader() {}
@@ -109,7 +109,7 @@ final class WorkbookReader {
                 .getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** The library knows neither the namespace of "Strict Open XML" nor cells with ISO dates, which become text. */
+    /** The library supports neither the "Strict Open XML" namespace nor ISO date cells, which are converted to text. */
     private static byte[] withoutStrictForms(byte[] part) {
         String text = new String(part, StandardCharsets.ISO_8859_1).replace(STRICT_RELATIONS, RELATIONS);
         return ISO_DATE_CELL.matcher(text).replaceAll("$1str").getBytes(StandardCharsets.ISO_8859_1);

@@ -25,7 +25,7 @@ final class WorkbookValidator extends DefaultHandler {
 
     private static final Pattern RANGE = Pattern.compile("([A-Z]{1,3}\\d{1,7}):[A-Z]{1,3}(\\d{1,7})");
 
-    /** Excel's own bound for a cell. */
+    /** Excel's limit on the length of a cell. */
     private static final int MAX_VALUE_LENGTH = 32_767;
 
     /** Parsing a number takes quadratic time. Excel writes 17 digits. */
@@ -34,7 +34,7 @@ final class WorkbookValidator extends DefaultHandler {
     /** The library parses the id of a format for each cell that has it. */
     private static final int MAX_FORMAT_ID_LENGTH = 10;
 
-    /** The library reads a whole row at once. This is Excel's own bound. */
+    /** Excel's limit on cells per row. The library reads an entire row at once. */
     private static final int MAX_CELLS_PER_ROW = 16_384;
 
     /** The library keeps the formulas of a whole row. */
@@ -76,7 +76,7 @@ final class WorkbookValidator extends DefaultHandler {
         XmlElement.scan(UploadedBytes.label(name), content, this);
     }
 
-    /** Call it after all parts, with the size that the file may have. */
+    /** Call this after all parts have been read, with the maximum file size. */
     void requireSheetsWithin(long maxBytes) throws UnreadableFileException {
         if (sheets * largestPart > MAX_READ_AMPLIFICATION * maxBytes) {
             throw new UnreadableFileException(Problem.TOO_LARGE, "");
@@ -92,7 +92,7 @@ final class WorkbookValidator extends DefaultHandler {
         return mergedByPart.getOrDefault(partOfSheet.get(sheetId), Map.of());
     }
 
-    /** The addresses of a sheet's formulas that gave an empty text, which the library takes for a missing result. */
+    /** The addresses of a sheet's formulas that evaluated to an empty string, which the library treats as a missing result. */
     Set<String> emptyTexts(String sheetId) {
         return emptyTextsByPart.getOrDefault(partOfSheet.get(sheetId), Set.of());
     }
@@ -130,7 +130,7 @@ final class WorkbookValidator extends DefaultHandler {
         }
     }
 
-    /** With any prefix, as the library finds an attribute. */
+    /** Matches any namespace prefix, like the library's attribute lookup. */
     private static boolean hasAttribute(Attributes attributes, String name, Predicate<String> value) {
         for (int i = 0; i < attributes.getLength(); i++) {
             if (attributes.getLocalName(i).equals(name) && value.test(attributes.getValue(i))) {

@@ -35,7 +35,7 @@ record XmlElement(String name, String file, int line, String currency, String te
     /** Four times what ISO 20022 allows for an id or a code. */
     private static final int MAX_ID_LENGTH = 140;
 
-    /** Gives a nameless element whose only child is the root. */
+    /** Returns an unnamed element whose only child is the root. */
     static XmlElement parse(String file, byte[] bytes) throws UnreadableFileException {
         TreeBuilder builder = new TreeBuilder(file);
         scan(file, bytes, builder);
@@ -86,7 +86,7 @@ record XmlElement(String name, String file, int line, String currency, String te
         return found.toList();
     }
 
-    /** The first element at the first of the paths that has one. */
+    /** Returns the first element at the first matching path. */
     Optional<XmlElement> first(String... paths) {
         return Stream.of(paths).flatMap(path -> all(path).stream()).findFirst();
     }
@@ -115,7 +115,7 @@ record XmlElement(String name, String file, int line, String currency, String te
         }
     }
 
-    /** The elements of a name at any depth, which looks through envelopes. */
+    /** Finds the elements with the given name at any depth, including inside envelopes. */
     List<XmlElement> descendants(String wanted) {
         return name.equals(wanted)
                 ? List.of(this)

@@ -12,10 +12,10 @@ import org.xml.sax.helpers.XMLFilterImpl;
  * times its length, and searches the declared namespaces for each element.
  */
 final class XmlNameLimit extends XMLFilterImpl {
-    /** Bank files and the parts of workbooks have a few hundred. */
+    /** Real bank files and workbook parts have a few hundred names. */
     static final int MAX_NAMES = 5_000;
 
-    /** They have a few dozen. A prefix counts as often as the open elements declare it. */
+    /** Real files have a few dozen. A prefix counts once per open element that declares it. */
     private static final int MAX_OPEN_NAMESPACES = 256;
 
     private final Set<String> names = new HashSet<>();

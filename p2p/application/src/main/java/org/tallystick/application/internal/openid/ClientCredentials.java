@@ -87,7 +87,7 @@ public abstract sealed class ClientCredentials {
         return id;
     }
 
-    /** The JSON Web Key Set to register at the provider; without keys for a shared secret. */
+    /** The JSON Web Key Set to register with the provider; it has no keys if a shared secret is used. */
     public final String publicKeys() {
         return publicKey().map(JWKSet::new).orElse(new JWKSet(List.of())).toString();
     }
@@ -100,7 +100,7 @@ public abstract sealed class ClientCredentials {
     private static final class Reloading extends ClientCredentials {
         private final Path file;
         private final Function<String, ClientCredentials> parser;
-        private ClientCredentials last; // guarded by this, as the next
+        private ClientCredentials last; // guarded by this, like the next field
         private boolean hasWarned;
 
         Reloading(Path file, Function<String, ClientCredentials> parser, ClientCredentials first) {

@@ -61,7 +61,7 @@ final class IdTokenVerifier {
         return !(key instanceof RSAKey) || key.size() >= ClientCredentials.MIN_RSA_BITS;
     }
 
-    /** A token for several audiences must say that it was issued to this one. */
+    /** A token with several audiences must state that it was issued to this client. */
     private void requireOnlyThisClient(IDTokenClaimsSet claims) throws BadJOSEException {
         String client = settings.client().id().getValue();
         Object party = claims.getClaim("azp");

@@ -32,7 +32,7 @@ public final class ProviderHttp {
         this.timeout = timeout;
     }
 
-    /** Whether an address has TLS, or stays on this machine. */
+    /** Whether a URI uses TLS or is local to this machine. */
     public static boolean isSecure(URI address) {
         if (address == null || address.getHost() == null) {
             return false;
@@ -41,7 +41,7 @@ public final class ProviderHttp {
         return "https".equals(address.getScheme()) || ("http".equals(address.getScheme()) && isLoopback);
     }
 
-    /** The body of a document that must exist. */
+    /** Fetches the body of a required document. */
     String get(URI address) throws IOException {
         HTTPResponse response = send(new HTTPRequest(HTTPRequest.Method.GET, address));
         if (response.getStatusCode() != HTTPResponse.SC_OK) {

@@ -93,7 +93,7 @@ public final class RelyingParty implements IdentityProvider {
         }
     }
 
-    /** The code of another provider must not be sent to this one (mix-up, RFC 9207). */
+    /** Another provider's authorization code must not be sent to this one (mix-up attack, RFC 9207). */
     private void requireFromThisProvider(ProviderAnswer callback, OIDCProviderMetadata provider) {
         boolean isFromIt = callback.issuer()
                 .map(settings.issuer().toString()::equals)
@@ -113,7 +113,7 @@ public final class RelyingParty implements IdentityProvider {
             errorLog.add("A token of " + settings.issuer() + " was rejected", e.getMessage());
             throw SignInFailure.BAD_TOKEN.exception();
         } catch (ParseException | java.text.ParseException | IllegalArgumentException e) {
-            // The message of a parser can quote the token.
+            // A parser's error message may contain the token.
             errorLog.add(
                     "A response from " + settings.issuer() + " does not conform to OpenID Connect",
                     e.getClass().getSimpleName());

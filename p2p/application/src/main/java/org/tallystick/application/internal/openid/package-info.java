@@ -1,2 +1,2 @@
-/** The relying party of OpenID Connect. Not part of the API. */
+/** The OpenID Connect relying party. Not part of the API. */
 package org.tallystick.application.internal.openid;

@@ -16,7 +16,7 @@ import java.util.zip.GZIPInputStream;
 
 /** Renders QR codes for the web UI, and decodes them for browsers that cannot. Nothing is stored or logged. */
 public final class QrCodes {
-    /** A camera's frame is a square with this many pixels on each side. */
+    /** The width and height of a camera frame, in pixels. */
     static final int FRAME_SIDE = 640;
 
     private static final Pattern DRAWABLE = Pattern.compile("[ -~]{1,1000}");
@@ -37,7 +37,7 @@ public final class QrCodes {
 
     private QrCodes() {}
 
-    /** Throws {@link IllegalArgumentException} unless the text has 1 to 1,000 printable characters of ASCII. */
+    /** Throws {@link IllegalArgumentException} unless the text has 1 to 1,000 printable ASCII characters. */
     public static QrPattern draw(String text) {
         if (!DRAWABLE.matcher(text).matches()) {
             throw new IllegalArgumentException("a QR code must contain 1 to 1000 printable ASCII characters");
@@ -70,10 +70,10 @@ public final class QrCodes {
     }
 
     /**
-     * The text of a code in a camera's frame; empty if it shows none, or too many patterns to try.
+     * Decodes a QR code in a camera frame; empty if there is none, or too many candidate patterns.
      *
-     * @param frame 640 by 640 grey values, with gzip; what follows them is not unpacked
-     * @throws IllegalArgumentException for anything else
+     * @param frame 640 by 640 greyscale values, gzip-compressed; trailing data is not decompressed
+     * @throws IllegalArgumentException if the frame has any other format
      */
     public static Optional<String> read(byte[] frame) {
         PlanarYUVLuminanceSource grey = new PlanarYUVLuminanceSource(

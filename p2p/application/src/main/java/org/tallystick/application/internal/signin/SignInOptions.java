@@ -80,7 +80,7 @@ public final class SignInOptions {
         return new Option("sign-in." + name, defaultValue, meaning);
     }
 
-    /** The sign-in that the settings describe. */
+    /** Builds the sign-in configuration from the settings. */
     public StaffSignIn signIn() {
         boolean isDemo = required(PROVIDER).equals(DEMO_PROVIDER);
         Option source = isDemo ? PERSONS : ROLES;

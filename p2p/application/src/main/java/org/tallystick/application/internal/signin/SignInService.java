@@ -58,7 +58,7 @@ public final class SignInService {
     private final StaffQueries lists;
     private final SignInRateLimiter rateLimiter = new SignInRateLimiter();
 
-    /** @param lifetime of the roles of one sign-in */
+    /** @param lifetime how long the roles granted by a sign-in remain valid */
     public SignInService(Kit kit, IdentityProvider provider, Signer signer, StaffRoles roles, Duration lifetime) {
         this.kit = kit;
         this.provider = provider;

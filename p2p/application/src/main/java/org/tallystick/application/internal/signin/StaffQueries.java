@@ -36,7 +36,7 @@ final class StaffQueries {
         this.kit = kit;
     }
 
-    /** The persons, the most recently enrolled first. */
+    /** Lists the staff members, most recently enrolled first. */
     List<StaffMember> members(String organisation) {
         Map<Hash, List<String>> roles = currentRoles(organisation);
         Map<Hash, Instant> shutOut = lockouts(organisation);
@@ -89,7 +89,7 @@ final class StaffQueries {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** The last grants of a role to a person's keys, the newest first. */
+    /** The most recent role grants to a person's keys, newest first. */
     List<PastSignIn> signIns(String organisation, Hash person) {
         String revocation = "(select min(r.block_time) from ledger_access_revoked_events r"
                 + " where r.holder_account = g.holder_account and r.holder_role = g.holder_role"
@@ -126,7 +126,7 @@ final class StaffQueries {
                 .isEmpty();
     }
 
-    /** The keys of a person of this organisation that have a role, or have had one that is not yet revoked. */
+    /** The keys of a person in this organisation that have an unrevoked role, whether current or expired. */
     List<AccountId> keysWithRoles(Hash person) {
         String sql = "select distinct e.account" + WITH_HOLDERS + "where e.scope = ? and e.person = ?";
         return kit.lists().select(sql, StaffQueries::account, kit.organisation(), person);
@@ -139,7 +139,7 @@ final class StaffQueries {
         return kit.lists().select(sql, StaffQueries::account, kit.organisation(), role, time.toEpochMilli());
     }
 
-    /** The devices of each person: the confirmed ones first, and then the newest. */
+    /** Each person's devices: confirmed devices first, then newest first. */
     private Map<Hash, List<StaffDevice>> devices(String organisation) {
         String sql = "select e.person, d.account, d.state, d.since" + ENROLMENTS
                 + "join ledger_approvals_devices d on d.scope = e.scope and d.account = e.account where e.scope = ?"

@@ -36,7 +36,7 @@ public record StaffRoles(String organisation, Map<String, Set<String>> groupsByR
                 .toList();
     }
 
-    /** Enrols a key, and leaves it with exactly these roles. */
+    /** Enrols a key and sets its roles to exactly these. */
     List<Call<?>> signIn(AccountId key, Hash person, List<String> roles, Instant until) {
         List<Call<?>> calls = new ArrayList<>();
         calls.add(new ApprovalsContract.Enrol(organisation, key, person));

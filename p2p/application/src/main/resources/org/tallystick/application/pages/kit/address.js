@@ -26,7 +26,7 @@ export function pathTo(screen, parameters = {}) {
 }
 
 /**
- * The path of another screen of the present role.
+ * The path of another screen of the current role.
  * @param {string} screen such as `family`
  * @param {Record<string, string | number | undefined>} [parameters]
  * @returns {string}

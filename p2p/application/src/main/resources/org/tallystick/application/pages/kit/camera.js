@@ -22,7 +22,7 @@ const GREEN_BYTE = 1;
 const SHADE_MASK = 0xf0;
 
 /**
- * Shows the camera's picture until it has a QR code.
+ * Shows the camera preview until a QR code is detected.
  * @param {HTMLElement} place for the picture
  * @param {Decoder} [ownDecoder] takes the server's place, for codes that it must not see
  * @returns {Promise<string>} the text of the code
@@ -59,7 +59,7 @@ async function watch(video, decode) {
 }
 
 /**
- * The browser's own reader of QR codes.
+ * The browser's built-in QR decoder.
  * @returns {Promise<((picture: ImageBitmapSource) => Promise<string | undefined>) | undefined>} undefined without one
  */
 export async function browserQrDecoder() {
@@ -86,7 +86,7 @@ function serverDecoder() {
 }
 
 /**
- * The square in the centre of the picture, with one byte for each pixel. Green stands in for brightness.
+ * The central square of the frame, at one byte per pixel. The green channel approximates brightness.
  * @param {HTMLVideoElement} video
  * @param {OffscreenCanvasRenderingContext2D} context
  */

@@ -41,7 +41,7 @@ export function differences(before, after, path = []) {
 }
 
 /**
- * Says how the values of fields are shown, such as `{ 'Family.income': formatMoney }`. Others are shown as they are.
+ * Registers field formatters, such as `{ 'Family.income': formatMoney }`. Other fields are shown unformatted.
  * @param {Record<string, (value: any) => Child>} formats by the name of a field, with or without its kind of dossier
  */
 export function defineFieldFormats(formats) {
@@ -70,7 +70,7 @@ export function pathLabel(path, kind) {
 }
 
 /**
- * Invisible characters are spelled out, so that two values that differ never look the same because of them.
+ * Escapes invisible characters, so that they cannot make different values look identical.
  * @param {string | number | boolean} value
  */
 function plainValue(value) {
@@ -81,7 +81,7 @@ function plainValue(value) {
 }
 
 /**
- * A table of what differs between two versions.
+ * A table of the differences between two versions.
  * @param {unknown} before undefined or null for a record that is new
  * @param {unknown} after
  * @param {string} [kind] of dossier, for the words and formats of its fields

@@ -1,5 +1,5 @@
-// Printed codes: 20 characters of Crockford's base 32. One is the kind, 18 are random, and the last checks the others.
-// PrintedCode.java reads the same codes, and derives the same keys from them.
+// Printed codes: 20 characters of Crockford's base 32. One is the kind, 18 are random, and the last is a check
+// character. PrintedCode.java parses the same codes, and derives the same keys from them.
 import { Key } from '../../tallystick.js';
 import { ensure } from './errors.js';
 
@@ -7,7 +7,7 @@ const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const LENGTH = 20;
 const RANDOM_CHARACTERS = 18;
 
-/** x^5 + x^2 + 1, which makes the characters a field in which the powers of x differ for 31 places. */
+/** x^5 + x^2 + 1, which makes the characters a finite field in which the powers of x are distinct for 31 positions. */
 const FIELD_POLYNOMIAL = 0b100101;
 
 /**

@@ -1,4 +1,4 @@
-// The English texts of the kit's frame and parts.
+// English strings for the kit's layout and components.
 
 export default {
   'locale.decimalSeparator': '.',

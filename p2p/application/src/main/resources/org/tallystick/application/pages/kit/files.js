@@ -13,10 +13,13 @@ const BYTE_ORDER_MARK = '\uFEFF';
 
 const PLAIN_NUMBER = /^-?\d+([.,]\d+)?$/;
 
-/** Whatever does not begin with a letter or a digit may be run as a formula, also behind spaces or in full width. */
+/**
+ * A cell that does not start with a letter or digit may run as a formula, even with leading spaces or full-width
+ * characters.
+ */
 const POSSIBLE_FORMULA = /^[^\p{L}\p{N}]/u;
 
-/** A spreadsheet that expects the other separator splits a cell there, whatever its quotation marks. */
+/** A spreadsheet that expects the other separator splits a cell there, regardless of quoting. */
 const FORMULA_AFTER_SEPARATOR = /([,;\t\r\n])(?=[\s"]*[=+\-@＝＋－＠])/g;
 
 /**
@@ -63,7 +66,7 @@ export function toCsv(rows) {
 }
 
 /**
- * Lets the browser save rows as `toCsv` writes them.
+ * Downloads rows in the format that `toCsv` produces.
  * @param {string} name without `.csv`
  * @param {Cell[][]} rows
  */

@@ -10,13 +10,13 @@ import { DAY } from './time.js';
 
 const LOCALES = { en: 'en-GB', nl: 'nl-NL' };
 
-/** Sweden writes dates as ISO 8601 does. */
+/** The Swedish locale formats dates as ISO 8601. */
 const ISO_LOCALE = 'sv-SE';
 
 /** A date without a time, which is the same day in every zone. */
 const CALENDAR_DATE = /^\d{4}-\d\d(-\d\d)?$/;
 
-/** How the ledger writes a time outside the years 1 to 9999: as Unix milliseconds. A call can hold any such time. */
+/** The ledger formats times outside the years 1 to 9999 as Unix milliseconds. A call can contain any such time. */
 const TIME_WITHOUT_DATE = /^-?\d+$/;
 
 /** The money input format. Thousands separators are not allowed, because 1.250 is ambiguous. */
@@ -44,7 +44,7 @@ function dateFormatter(locale, style) {
 }
 
 /**
- * The formats of one language, for a letter. The exports below are those of the reader's language.
+ * Returns the formatters for a given language, for letters. The exports below use the user's language.
  * @param {Language} chosen
  */
 export function formatsIn(chosen) {
@@ -89,10 +89,10 @@ export const {
   formatList,
 } = formatsIn(language);
 
-/** Such as "2027-03-05", which a date field needs. */
+/** Such as "2027-03-05", for a date input. */
 export const formatIsoDay = dateFormatter(ISO_LOCALE, {});
 
-/** Such as "2027-03-05 14:30:00", which a spreadsheet reads. */
+/** Such as "2027-03-05 14:30:00", for a spreadsheet. */
 export const formatIsoMoment = dateFormatter(ISO_LOCALE, { dateStyle: 'short', timeStyle: 'medium' });
 
 /**
@@ -137,7 +137,7 @@ export function parseCents(typed) {
 }
 
 /**
- * Adds numbers; the sum of none is 0.
+ * Sums numbers; returns 0 for an empty list.
  * @param {number[]} numbers
  * @returns {number}
  */

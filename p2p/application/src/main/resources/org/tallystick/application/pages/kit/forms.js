@@ -8,12 +8,12 @@ import { row } from './widgets.js';
 /** @import { Attributes, Child } from '../../parts.js' */
 
 /**
- * A button outside a form. What `run` returns is shown.
+ * A button outside a form. The result of `run` is displayed.
  * @typedef {{label: string, run: () => Child | Promise<Child>}} Action
  */
 
 /**
- * A button of a form. It gets the texts and the chosen files by the names of their fields; an unticked box is absent.
+ * A form button. It receives the text values and selected files by field name; unticked checkboxes are omitted.
  * @typedef {object} FormAction
  * @property {string} label
  * @property {(values: Record<string, string>, files: Record<string, File>) => Child | Promise<Child>} run
@@ -55,7 +55,7 @@ export function codeField(label, name, attributes) {
 }
 
 /**
- * A field for a day up to today, with today filled in.
+ * A date field that allows dates up to today, and defaults to today.
  * @param {string} label
  * @param {string} name
  * @returns {HTMLElement}
@@ -76,7 +76,7 @@ export function checkbox(label, name, attributes) {
 }
 
 /**
- * A box that the user must tick before a step that is hard to undo.
+ * A checkbox that the user must tick before a step that is hard to undo.
  * @param {string} label
  * @returns {HTMLElement}
  */
@@ -85,7 +85,7 @@ export function confirmation(label) {
 }
 
 /**
- * A required text of several lines.
+ * A required multi-line text field.
  * @param {Child} label
  * @param {string} name
  * @param {{text?: string, maxLength?: number}} [options] `text` is filled in

@@ -27,7 +27,7 @@ export function showBusy() {
 }
 
 /**
- * Replaces the whole page, and moves the keyboard's focus to its first field or else to its title.
+ * Replaces the entire page, and focuses its first field or else its title.
  * @param {Application} application
  * @param {Page} page
  * @param {Child} message good news to show above the content, or a `note` of any tone

@@ -1,13 +1,13 @@
-// Copies the pages into the browser, so that the service worker offline.js can open them without connection.
+// Caches the pages in the browser, so that the service worker offline.js can open them offline.
 //
-// There is no list of modules to maintain: the copy has every script and style sheet that the page has loaded.
-// That is complete as long as a role imports all that it uses statically.
+// There is no module list to maintain: the cache holds every script and style sheet that the page has loaded. It is
+// complete as long as a role uses only static imports.
 
-/** What a page fetches when it opens, apart from scripts and style sheets. */
+/** The resources that a page fetches on load, other than scripts and style sheets. */
 const OTHER_FILES = ['./', '../icon.svg', '../health/live', '../v1/genesis', '../v1/contracts'];
 
 /**
- * Makes or renews the copies, and registers the service worker. Call it after the role's modules have been loaded.
+ * Creates or refreshes the cache, and registers the service worker. Call it after the role's modules have loaded.
  * @returns {Promise<void>} rejects without connection, or if the browser has no service workers
  */
 export async function installForOfflineUse() {
@@ -19,7 +19,7 @@ export async function installForOfflineUse() {
 }
 
 /**
- * The gateway's content security policy demands Trusted Types, so a browser that has them accepts no plain string.
+ * The gateway's content security policy requires Trusted Types, so browsers that support them reject plain strings.
  * @returns {string}
  */
 function workerUrl() {

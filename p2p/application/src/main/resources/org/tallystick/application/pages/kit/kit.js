@@ -1,4 +1,4 @@
-// All that the screens of an application need. docs/reference/application-pages.md describes it.
+// Exports everything that an application's screens need. See docs/reference/application-pages.md.
 
 export * from '../../parts.js';
 export { language } from '../../words.js';

@@ -13,15 +13,15 @@ import { formatsIn } from './formats.js';
 /** Text keys for names sent by the server. They apply to every screen, whichever folder defines them. */
 const SHARED_KEY = /^(reason|note|orderKind|operation|dossier|field)\./;
 
-/** With the full stop that follows it, if one does. */
+/** Also captures a trailing full stop, if any. */
 const PLACEHOLDER = /\{(\w+)(?::(money|number|day|moment))?}(\.?)/g;
 
 /** @type {Record<string, string>} from all folders that have been loaded */
 const sharedTexts = {};
 
 /**
- * Makes the function `t` of a folder. `t.in('nl')` gives that of one language, for a letter.
- * A key `K.one` replaces K where `{count}` is 1. A placeholder can name a format, as `{total:money}` does.
+ * Creates a folder's translation function `t`. `t.in('nl')` returns the function for a specific language, for letters.
+ * The key `K.one` replaces K when `{count}` is 1. A placeholder can specify a format, as in `{total:money}`.
  * @template {string} TextKey
  * @param {{en: Record<TextKey, string>, nl: Record<NoInfer<TextKey>, string>}} texts
  * @returns {Translator<TextKey> & {in: (chosen: Language) => Translator<TextKey>}}

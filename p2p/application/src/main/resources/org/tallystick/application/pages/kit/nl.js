@@ -1,4 +1,4 @@
-// The Dutch texts of the kit's frame and parts.
+// Dutch strings for the kit's layout and components.
 
 export default {
   'locale.decimalSeparator': ',',

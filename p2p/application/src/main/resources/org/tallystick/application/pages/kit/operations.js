@@ -41,7 +41,7 @@ export async function clientFor(key) {
 }
 
 /**
- * Makes all further requests of the page with a key.
+ * Authenticates all of the page's subsequent requests with the given key.
  * @param {Key} key
  * @returns {Promise<void>}
  */

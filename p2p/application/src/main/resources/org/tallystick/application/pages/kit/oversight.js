@@ -1,4 +1,4 @@
-// The screens Approvals and Journal. A role spreads them among its own: `screens = { '': home, ...oversightScreens }`.
+// The Approvals and Journal screens. A role adds them to its own: `screens = { '': home, ...oversightScreens }`.
 import { countWaiting, drawApprovals } from './oversight/approvals.js';
 import { drawJournal } from './oversight/journal.js';
 import { drawOrder } from './oversight/order.js';

@@ -16,7 +16,7 @@ import { codeBlock, find, showStep } from './widgets.js';
  */
 
 /**
- * A letter on A4, with its address behind the window of an envelope. Each letter begins on a sheet of its own.
+ * An A4 letter, with the address positioned for a window envelope. Each letter starts on a new sheet.
  * @param {Letter} heading
  * @param {...Child} body
  * @returns {HTMLElement}
@@ -35,7 +35,8 @@ export function letter({ sender, recipient, references = [], subject, language }
 }
 
 /**
- * A code beside its QR code, in a frame. In a letter it must come after the heading, out of sight of the window.
+ * A framed code next to its QR code. In a letter it must follow the heading, so that the envelope window does not
+ * reveal it.
  * @param {Child} caption
  * @param {string} code
  * @param {SVGElement} picture from `qrCode` or `qrCodes`

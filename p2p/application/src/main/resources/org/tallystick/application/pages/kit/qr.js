@@ -1,9 +1,9 @@
-// QR codes. The server computes their pattern, so it sees their text; it keeps nothing of it.
+// QR codes. The server computes the pattern, so it sees the text, but does not store it.
 import { svg } from '../../parts.js';
 import { read } from './operations.js';
 import { t } from './texts.js';
 
-/** The operation `DrawQrCodes` takes at most this many. */
+/** The maximum number of texts per `DrawQrCodes` request. */
 const MAX_TEXTS = 100;
 const MAX_CHARACTERS = 10_000;
 
@@ -17,7 +17,7 @@ export async function qrCode(text) {
 }
 
 /**
- * Many QR codes in few requests, for a pile of letters.
+ * Renders many QR codes in batched requests, for bulk letters.
  * @param {string[]} texts
  * @returns {Promise<SVGElement[]>} in the order of the texts
  */

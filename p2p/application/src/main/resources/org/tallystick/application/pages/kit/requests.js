@@ -80,7 +80,7 @@ async function envelopeOf(client, operation, body) {
 }
 
 /**
- * A client's writes whose outcome is unknown, and which are still valid. Writes at the same time share the map.
+ * A client's unexpired writes whose outcome is unknown. Concurrent writes share the map.
  * @param {Client} client
  */
 function unansweredOf(client) {
@@ -120,7 +120,7 @@ export async function sendWrite(client, operation, fields, pauses = RETRY_PAUSES
     } catch (error) {
       const { reason, status } = /** @type {Problem} */ (error);
       if (reason === 'RequestExpired') {
-        knownKits.delete(client); // one of the clocks may have been set since
+        knownKits.delete(client); // either clock may have been adjusted since
       }
       if (status === UNPROCESSABLE || reason === 'MALFORMED' || reason === 'INTERNAL') {
         throw error; // from the application, which knows about earlier attempts

@@ -1,4 +1,4 @@
-// Turns the address `#/ROLE/SCREEN?PARAMETERS` into a page. The modules of a role are loaded when it is first opened.
+// Routes the URL `#/ROLE/SCREEN?PARAMETERS` to a page. A role's modules are loaded when it is first opened.
 import { el, refresh } from '../../parts.js';
 import { language } from '../../words.js';
 import { parseAddress, pathTo } from './address.js';
@@ -49,7 +49,7 @@ import { SECOND } from './time.js';
 const REFRESH_INTERVAL = 5 * SECOND;
 const LEDGER_SCREEN = /^#\/(accounts|blocks|contracts|transactions)\//;
 
-/** The browser lists 250 by default, and install.js needs all. */
+/** The browser records 250 resource entries by default, and install.js needs all of them. */
 const MAX_LISTED_RESOURCES = 2_000;
 
 /** @type {Application} */
@@ -61,14 +61,14 @@ let obstacle;
 /** @type {string | undefined} the id of the role whose key is in use */
 let startedRole;
 
-/** Roles start one after another, so that the key of a role that the reader has left never replaces a later one. */
+/** Roles start sequentially, so that the key of a role that the user has left never replaces a later role's key. */
 let starting = Promise.resolve();
 
-/** Aborts when the reader leaves the present screen. */
+/** Aborted when the user leaves the current screen. */
 let visit = new AbortController();
 
 /**
- * Draws the screen of the address, and again whenever the address changes. Call it once, from app.js.
+ * Renders the screen for the current URL, and again whenever the URL changes. Call it once, from app.js.
  * @param {Application} described
  * @returns {Promise<void>}
  */
@@ -119,7 +119,7 @@ export async function saveAndRedraw(operation, fields, message = t('common.saved
 }
 
 /**
- * Says that an order has been prepared, and that nothing has changed yet.
+ * A notice that an order has been prepared and that nothing has changed yet.
  * @returns {HTMLElement}
  */
 export function waitsForColleague() {
@@ -145,7 +145,7 @@ function followLink(event) {
 }
 
 /**
- * Never fails: a problem becomes the content, under the title and navigation that were known by then.
+ * Never fails: an error is rendered as the content, with the title and navigation known at that point.
  * @param {AbortSignal} signal
  * @returns {Promise<Page>}
  */
@@ -179,7 +179,7 @@ async function buildPage(signal) {
 }
 
 /**
- * Connects with the key of a role unless it is in use.
+ * Connects with a role's key unless it is already in use.
  * @param {string} roleId
  * @param {Role} role
  * @param {string} [code] the secret in the address

@@ -1,7 +1,7 @@
-// A saved page is one HTML file that works from a disk, without any service.
+// A saved page is a single HTML file that works from disk, without a server.
 //
-// The browser puts it together from the very modules and style sheets that it is served. Each module becomes a `data:`
-// address in an import map. Its text stays the same, except for the names of its imports and `import.meta.url`.
+// The browser assembles it from the same modules and style sheets that it is served. Each module becomes a `data:` URL
+// in an import map. Its source is unchanged, except for its import specifiers and `import.meta.url`.
 import { download, el, fill } from '../../parts.js';
 import { language } from '../../words.js';
 import { explain, refuse } from './errors.js';
@@ -22,10 +22,10 @@ const STATIC_IMPORT = /^((?:import|export)\b[^;'"]*?\bfrom |import )['"](\.\.?\/
 const STYLE_IMPORT = /^@import ['"]([^'"]+)['"];/gm;
 const DATA_ID = 'built-in';
 
-/** Stands in for the server's origin, so that a saved page names no host. */
+/** A placeholder for the server's origin, so that a saved page contains no host name. */
 const NO_ORIGIN = 'https://saved.invalid';
 
-/** A saved page can load nothing but what it contains, and can send nothing. */
+/** A saved page can load only its embedded content, and cannot send anything. */
 const POLICY =
   "default-src 'none'; style-src data:; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'";
 
@@ -44,7 +44,7 @@ function dataAddress(mediaType, text) {
 }
 
 /**
- * The name of a module in the import map. It is a bare one, since nothing is relative to a `data:` address.
+ * A module's name in the import map. It is a bare specifier, since nothing resolves relative to a `data:` URL.
  * @param {URL} address
  */
 function moduleName(address) {
@@ -52,7 +52,7 @@ function moduleName(address) {
 }
 
 /**
- * Adds a module and all that it imports.
+ * Adds a module and its transitive imports.
  * @param {URL} address
  * @param {Map<string, string>} modules the `data:` address for each name
  */
@@ -94,7 +94,7 @@ function embeddedJson(value) {
 }
 
 /**
- * How a content security policy names an inline script.
+ * The content security policy hash source for an inline script.
  * @param {string} script
  */
 async function hashSource(script) {
@@ -103,7 +103,7 @@ async function hashSource(script) {
 }
 
 /**
- * The text of a saved page. The same files and data always give the same text.
+ * Returns the HTML of a saved page. The output is deterministic for the same files and data.
  * @param {SavedPage} page
  * @param {string[]} styleSheets their addresses
  * @returns {Promise<string>}
@@ -136,7 +136,7 @@ export async function assemblePage({ entry, data }, styleSheets) {
 }
 
 /**
- * Lets the browser save a page, with the style sheets of the present one.
+ * Downloads a saved page that uses the current page's style sheets.
  * @param {string} fileName such as `notary.html`
  * @param {SavedPage} page
  * @returns {Promise<void>}
@@ -148,7 +148,7 @@ export async function savePage(fileName, page) {
 }
 
 /**
- * Draws the only screen of a saved page. Call it once, from the entry.
+ * Renders the single screen of a saved page. Call it once, from the entry module.
  * @param {object} screen
  * @param {string} screen.title
  * @param {(data: any) => Child | Promise<Child>} screen.draw gets the data that was built in

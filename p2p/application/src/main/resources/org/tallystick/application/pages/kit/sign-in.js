@@ -7,7 +7,7 @@ import { t } from './sign-in/texts.js';
 let bar;
 
 /**
- * The member of staff who is signed in in this browser, with the key for their requests.
+ * The staff member signed in on this browser, with the key for their requests.
  * @returns {ReturnType<typeof currentSignIn>} undefined if nobody is, or if the sign-in has ended
  */
 export function staffSignIn() {
@@ -15,7 +15,7 @@ export function staffSignIn() {
 }
 
 /**
- * What a screen for staff shows to a visitor who is not signed in. After the sign-in the same address is shown again.
+ * The card that staff screens show to a visitor who is not signed in. Sign-in returns to the same URL.
  * @returns {HTMLElement}
  */
 export function signInCard() {

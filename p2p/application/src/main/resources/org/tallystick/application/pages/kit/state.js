@@ -3,14 +3,14 @@
 export const settings = {
   /** The id of the ledger. */
   chainId: '',
-  /** Dates are those of the organisation, wherever the browser is. */
+  /** Dates use the organisation's time zone, regardless of the browser's. */
   timeZone: 'Europe/Amsterdam',
   /** A currency with two decimals, as in ISO 4217. */
   currency: 'EUR',
 };
 
 /**
- * The key for something that the browser stores. Ledgers that are served from the same origin do not share it.
+ * Returns a browser storage key that is not shared with other ledgers served from the same origin.
  * @param {string} name
  * @returns {string}
  */

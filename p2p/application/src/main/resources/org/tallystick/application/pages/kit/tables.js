@@ -88,7 +88,7 @@ export function dataTable({ name, columns, rows, empty = t('table.empty'), pageS
     previous.disabled = shown.start === 0;
     next.disabled = shown.end === rows.length;
     if ((focused === next && next.disabled) || (focused === previous && previous.disabled)) {
-      (next.disabled ? previous : next).focus(); // a disabled button would drop the keyboard's focus
+      (next.disabled ? previous : next).focus(); // a disabled button would lose keyboard focus
     }
   }
 
@@ -144,7 +144,7 @@ function tableRow(columns, row) {
 }
 
 /**
- * What a table exports: its headings, and then its rows.
+ * The cells that a table exports: the headings, followed by the rows.
  * @template Row
  * @param {Column<Row>[]} columns
  * @param {Row[]} rows

@@ -1,4 +1,4 @@
-// Small parts of screens, in addition to those of the gateway's parts.js. kit.css styles them.
+// Small UI components that complement the gateway's parts.js. Styled by kit.css.
 import { el, fill, note } from '../../parts.js';
 import { keepsStorage } from './browser.js';
 import { t } from './texts.js';
@@ -21,7 +21,7 @@ export function find(parent, selector, fallback) {
 }
 
 /**
- * Replaces the content of a region, and moves the keyboard's focus there.
+ * Replaces the content of a region and focuses it.
  * @param {HTMLElement} region
  * @param {...Child} content
  */
@@ -62,7 +62,7 @@ export function spread(left, right) {
 }
 
 /**
- * A few figures that stand out, side by side.
+ * A row of highlighted key figures.
  * @param {...Child[]} pairs each `[name, value]`
  * @returns {HTMLElement}
  */

@@ -20,7 +20,7 @@ import java.util.zip.ZipOutputStream;
 import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.UnreadableFileException.Problem;
 
-/** Makes, finds and damages files for the tests of their readers. */
+/** Creates, locates and corrupts files for the file reader tests. */
 public final class SampleFiles {
     private SampleFiles() {}
 

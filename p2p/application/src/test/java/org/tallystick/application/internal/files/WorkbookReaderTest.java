@@ -125,7 +125,7 @@ class WorkbookReaderTest {
         assertThat(read().get(0).cells()).containsExactly("Zoë");
     }
 
-    /** In Shift JIS the letter takes the next bracket along, so the comment never begins. Column ZZZZZZ would fill the memory. */
+    /** In Shift JIS the letter consumes the next bracket, so the comment never starts. Column ZZZZZZ would exhaust memory. */
     @Test
     void noEncodingShowsTheLibraryACellThatTheSurveyHasNotSeen() throws Exception {
         String declaration = "<?xml version='1.0'" + " ".repeat(100) + "encoding='Shift_JIS'?>";

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** A clock that moves when it is told to, and by a step at each reading. */
+/** A clock that advances on demand, and by a fixed step on each read. */
 final class SteppingClock extends Clock {
     private final Duration step;
     private Instant now = Instant.EPOCH;

@@ -15,7 +15,7 @@ public record AccessScope(String path) {
     public static final AccessScope METRICS = new AccessScope("metrics");
     /** The endpoints needed to submit transactions. */
     public static final AccessScope CLIENT = new AccessScope("client");
-    /** Attachments, and the receipts of erasures. */
+    /** Attachments and erasure receipts. */
     public static final AccessScope PERSONAL = new AccessScope("personal");
     /** The queries, tables and events of all contracts. */
     public static final AccessScope CONTRACTS = new AccessScope("contracts");
@@ -23,13 +23,13 @@ public record AccessScope(String path) {
     private static final Pattern KNOWN_PATHS = Pattern.compile("|metrics|client|personal|contracts(/[^/]+){0,2}");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9.-]{1,64}");
 
-    /** The longest scope that the contract {@code access} takes. */
+    /** The maximum scope length that the {@code access} contract accepts. */
     private static final int MAX_LENGTH_IN_GRANT = 64;
 
     /**
-     * Reads a scope that an operator has written.
+     * Parses an operator-supplied scope.
      *
-     * @throws IllegalArgumentException when no route can have it
+     * @throws IllegalArgumentException if it cannot match any route
      */
     public static AccessScope parse(String path) {
         if (!KNOWN_PATHS.matcher(path).matches()) {
@@ -43,7 +43,7 @@ public record AccessScope(String path) {
      * The narrowest scope that covers a request with the parameters {@code contract} and {@code name}. A name without a
      * contract narrows nothing, since every contract can have that name.
      *
-     * @throws IllegalArgumentException when one of them is no name
+     * @throws IllegalArgumentException if either is not a valid name
      */
     public static AccessScope ofContract(RequestParameters parameters) {
         Optional<String> contract = parameters.find("contract");
@@ -61,7 +61,7 @@ public record AccessScope(String path) {
         return new AccessScope(path + "/" + name);
     }
 
-    /** Whether the other scope is this one or lies below it. */
+    /** Whether the other scope equals this one or is nested in it. */
     boolean covers(AccessScope other) {
         return equals(ALL) || equals(other) || other.path.startsWith(path + "/");
     }

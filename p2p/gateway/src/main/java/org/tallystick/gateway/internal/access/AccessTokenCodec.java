@@ -42,7 +42,7 @@ public final class AccessTokenCodec {
         return Optional.of(new AccessToken(account, until, signatures));
     }
 
-    /** The bytes that an account signs in order to read one ledger at one origin until a time. */
+    /** The message that an account signs to read one ledger at one origin until the given time. */
     public static byte[] message(Hash chainId, String origin, AccountId account, Instant until) {
         byte[] content = new CanonicalWriter(USUAL_MESSAGE_BYTES)
                 .text(origin)

@@ -52,7 +52,7 @@ public final class HiddenLedgerFilter {
         /** Whether the request's token was accepted before, and its account was known at the last check. */
         boolean hasSession(GatewayRequest head);
 
-        /** False if {@link #knows} would not be true. It waits for the disk, but not for the ledger's threads. */
+        /** A pre-check for {@link #knows}: false if that would not be true. Blocks on disk I/O, but not on the ledger's threads. */
         boolean mayKnow(GatewayRequest head, AccessToken token);
 
         /** Whether the request's account is a member, or may read the requested resource. Fails for an invalid token. */

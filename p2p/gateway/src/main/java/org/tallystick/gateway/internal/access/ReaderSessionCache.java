@@ -36,20 +36,20 @@ final class ReaderSessionCache {
      * @param payer as of the last decision
      */
     record Session(AccessToken token, GatewayPayer payer, Map<AccessScope, DatedDecision> decisions) {
-        /** The decision for a scope, unless there is none or it is too old. */
+        /** Returns the cached decision for a scope; empty if it is missing or stale. */
         Optional<AccessDecision> freshDecision(AccessScope scope, long nowNanos) {
             return Optional.ofNullable(decisions.get(scope))
                     .filter(dated -> nowNanos - dated.atNanos() <= DECISION_TTL.toNanos())
                     .map(DatedDecision::decision);
         }
 
-        /** Whether any of its decisions is not too old. */
+        /** Whether any cached decision is still fresh. */
         boolean hasFreshDecision(long nowNanos) {
             return decisions.keySet().stream()
                     .anyMatch(scope -> freshDecision(scope, nowNanos).isPresent());
         }
 
-        /** This session with one more decision. A session that is full drops its earlier ones. */
+        /** Returns a copy with the decision added. A full session evicts its earlier decisions. */
         Session with(AccessScope scope, DatedDecision dated, GatewayPayer newPayer) {
             Map<AccessScope, DatedDecision> kept = new HashMap<>();
             if (decisions.size() < MAX_SCOPES_PER_SESSION) {

@@ -47,7 +47,7 @@ public final class WebOrigins {
         return LOOPBACK.matcher(host).matches();
     }
 
-    /** The port that the scheme of an address implies. */
+    /** The default port for a URI's scheme. */
     public static int defaultPort(URI address) {
         return address.getScheme().equals("https") ? HTTPS_PORT : HTTP_PORT;
     }

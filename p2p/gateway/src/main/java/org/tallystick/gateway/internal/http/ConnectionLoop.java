@@ -36,13 +36,13 @@ import org.slf4j.LoggerFactory;
 final class ConnectionLoop {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLoop.class);
 
-    /** The kernel holds this much, or twice as much, for each client that does not read. */
+    /** The kernel buffers this many bytes, or twice as many, for each client that stops reading. */
     private static final int SOCKET_BUFFER_BYTES = 64 << 10;
 
     private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** An open connection. The loop calls it on the loop's thread. */
+    /** An open connection. Its methods are called on the event loop's thread. */
     interface LoopConnection {
         /** Checks the deadlines; called about ten times a second. */
         void tick();
@@ -144,7 +144,7 @@ final class ConnectionLoop {
     /** Closes the socket and this loop's connections. Returns the terminating thread; empty if it never started. */
     Optional<Thread> close() {
         long timeoutMillis = CLOSE_TIMEOUT.toMillis();
-        if (!hasStopped()) { // Netty 4.2 can end a loop without closing its channels
+        if (!hasStopped()) { // Netty 4.2 can terminate a loop without closing its channels
             loop.submit(this::closeChannels).awaitUninterruptibly(timeoutMillis);
         }
         loop.shutdownGracefully(/* quietPeriod= */ 0, timeoutMillis, TimeUnit.MILLISECONDS);

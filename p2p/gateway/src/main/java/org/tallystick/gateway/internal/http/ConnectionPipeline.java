@@ -42,9 +42,9 @@ final class ConnectionPipeline {
     }
 
     /**
-     * Sets a channel up, on its own thread.
+     * Initializes a channel, on the channel's thread.
      *
-     * @param peer the other end of the channel
+     * @param peer the remote address
      */
     HttpConnection attach(Channel channel, InetAddress peer) {
         HttpConnection connection = new HttpConnection(services, channel, peer);
@@ -70,7 +70,7 @@ final class ConnectionPipeline {
         return handler;
     }
 
-    /** The step leaves the queue if its channel closes first. */
+    /** The step is removed from the queue if its channel closes first. */
     private void queueHandshakeStep(Runnable step, Channel channel, GatewayPayer payer) {
         CompletableFuture<Void> queued = handshakes.submit(payer, () -> {
             step.run();

@@ -27,7 +27,7 @@ enum ConnectionStage {
     /** How long a client has to read its last response. */
     private static final Duration LINGER_TIME = Duration.ofSeconds(1);
 
-    /** Whether bytes may still wait in the kernel for a client that does not read. */
+    /** Whether bytes may still be buffered in the kernel for a client that is not reading. */
     boolean isSending() {
         return this == WRITING || isOpenEnded();
     }

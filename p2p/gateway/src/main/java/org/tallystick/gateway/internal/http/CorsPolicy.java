@@ -85,7 +85,7 @@ final class CorsPolicy {
                 || gatewayAddresses.stream().map(WebOrigins::origin).anyMatch(origin::equals);
     }
 
-    /** Adds the CORS headers to a response, if its request has come from another site that may call. */
+    /** Adds CORS headers to the response to a request from an allowed cross-site origin. */
     void addHeaders(HttpRequest head, HttpHeaders response) {
         String origin = head.headers().get("origin", "");
         if (isOpenToAllSites(head)) {

@@ -195,7 +195,7 @@ final class Dispatcher {
 
     private CompletableFuture<? extends GatewayReply> handle(AdmittedRequest admitted) {
         try {
-            requireBudget(admitted); // again: the payer's earlier requests have been charged by now
+            requireBudget(admitted); // check again: the payer's earlier requests have been charged by now
             requireMinHeight(admitted);
             return admitted.route().handler().handle(admitted.request());
         } catch (Exception e) {

@@ -53,7 +53,7 @@ final class EventStreamWriter {
         this.throttle = new StreamThrottle(nanoTime);
     }
 
-    /** When the stream last had nothing left to write. It falls behind while the client does not read. */
+    /** The last time the stream had nothing left to write. Does not advance while the client is not reading. */
     long lastReadyAtNanos() {
         return lastReadyAtNanos;
     }

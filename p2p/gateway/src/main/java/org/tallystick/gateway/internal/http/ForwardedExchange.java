@@ -54,7 +54,8 @@ final class ForwardedExchange extends ChannelInboundHandlerAdapter {
     private final ExchangeListener listener;
 
     private Optional<Channel> upstream = Optional.empty();
-    private Optional<Supplier<FullHttpRequest>> unsent = Optional.empty(); // has the body, so a cancel drops it
+    // retains the body, so it is cleared on cancellation
+    private Optional<Supplier<FullHttpRequest>> unsent = Optional.empty();
     private Consumer<Channel> onReusable = Channel::close;
     private boolean mayHaveActed;
     private boolean hasResponseStarted;
@@ -74,9 +75,9 @@ final class ForwardedExchange extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Sends the request once there is a connection.
+     * Sends the request once a connection is available.
      *
-     * @param putBack takes the connection when it can serve another request
+     * @param putBack receives the connection when it can be reused
      */
     void start(CompletableFuture<Channel> connection, Supplier<FullHttpRequest> request, Consumer<Channel> putBack) {
         onReusable = putBack;

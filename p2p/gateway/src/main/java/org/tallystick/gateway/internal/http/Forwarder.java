@@ -42,7 +42,7 @@ final class Forwarder {
     private final WorkBudgets budgets;
 
     /**
-     * Where one request goes.
+     * The destination of a forwarded request.
      *
      * @param target as the client sent it, with all prefixes
      */

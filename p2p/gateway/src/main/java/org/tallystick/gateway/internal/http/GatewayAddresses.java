@@ -26,7 +26,7 @@ import org.tallystick.gateway.internal.routes.ApplicationRoute;
  * this machine can send that header too. Thread-safe.
  */
 final class GatewayAddresses {
-    /** A request target in the form that is meant for proxies (RFC 9112, section 3.2.2). */
+    /** A request target in absolute form, as sent to proxies (RFC 9112, section 3.2.2). */
     private static final Pattern ABSOLUTE_TARGET = Pattern.compile("(?i)https?://(?<host>[^/?#]*)/?(?<rest>.*)");
 
     private static final Pattern PROBE_PATHS =
@@ -42,7 +42,7 @@ final class GatewayAddresses {
         this.configured = List.copyOf(configured);
     }
 
-    /** Adds the addresses that a gateway has by listening on loopback. */
+    /** Adds the implicit addresses of a gateway that listens on loopback. */
     void listeningOn(InetSocketAddress local, boolean tls) {
         InetAddress ip = local.getAddress();
         if (ip.isLoopbackAddress()) {
@@ -70,7 +70,7 @@ final class GatewayAddresses {
     /**
      * Checks the {@code Host} of a request, and rewrites its target to a path of the gateway.
      *
-     * @return the addresses that the client can have used, the likeliest first; none for a probe
+     * @return the addresses that the client may have used, most likely first; none for a probe
      * @throws HttpProblem when the request is for another host, or has to be redirected
      */
     List<URI> resolve(HttpRequest head) {
@@ -87,9 +87,9 @@ final class GatewayAddresses {
     }
 
     /**
-     * The host of a request in lower case, with its port. A target that names the host is rewritten to a path.
+     * Returns a request's host and port in lower case. Rewrites an absolute-form target to a path.
      *
-     * @throws HttpProblem when it has several
+     * @throws HttpProblem if the request has several hosts
      */
     static String hostOf(HttpRequest head) {
         if (head.headers().getAll("host").size() > 1) { // a proxy may have used the other one
@@ -129,7 +129,7 @@ final class GatewayAddresses {
         head.setUri(head.uri().substring(prefixWithoutSlash.length()));
     }
 
-    /** The longest of the operator's prefixes with which a path begins, or else a slash. Each ends in a slash. */
+    /** Returns the longest configured prefix that matches the path, or a single slash. Every prefix ends in a slash. */
     private String longestPrefixOf(String path) {
         String longest = "/";
         for (URI address : configured) {
@@ -153,7 +153,7 @@ final class GatewayAddresses {
     private List<URI> addressesMatching(String host) {
         List<URI> direct =
                 loopback.stream().filter(address -> hasAuthority(address, host)).toList();
-        if (!direct.isEmpty()) { // the client may also be behind a proxy that names its upstream
+        if (!direct.isEmpty()) { // the client may also be behind a proxy that sends its upstream's address as the host
             return Stream.concat(configured.stream(), direct.stream()).toList();
         }
         return configured.stream()
@@ -162,7 +162,7 @@ final class GatewayAddresses {
                 .toList();
     }
 
-    /** Whether a {@code Host} has the name and port of an address. It may spell out a default port. */
+    /** Whether a {@code Host} header matches an address's host and port. The default port may be explicit. */
     private static boolean hasAuthority(URI address, String host) {
         if (host.equals(address.getRawAuthority())) {
             return true;

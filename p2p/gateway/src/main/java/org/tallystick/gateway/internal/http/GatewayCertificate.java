@@ -57,7 +57,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
     private static final int MAX_FILE_BYTES = 1 << 20;
     private static final char BYTE_ORDER_MARK = 0xfeff;
     private static final Duration MAX_WARNING_PERIOD = Duration.ofDays(14);
-    /** Renewal jobs act when about a third of the lifetime is left, so a warning waits for the last fifth. */
+    /** Renewal jobs run when about a third of the lifetime is left, so warn only during the last fifth. */
     private static final int WARNING_DIVISOR = 5;
     /** The number of failed checks tolerated before a health warning, since a renewal may be in progress. */
     private static final int TOLERATED_FAILURES = 5;
@@ -70,7 +70,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
     private volatile int consecutiveFailures; // written by one thread at a time
     private Optional<NodeRuntime> watcher = Optional.empty(); // guarded by this
 
-    /** A file's content, and the time in which all of its certificates are valid. */
+    /** A key store's content, and the period in which all of its certificates are valid. */
     private static final class LoadedKeyStore {
         final byte[] content;
         final SSLContext context;
@@ -98,7 +98,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
             }
         }
 
-        /** Whether it names the host, also by a wildcard. */
+        /** Whether the certificate matches the host, including by wildcard. */
         boolean isFor(String host) {
             String name = host.toLowerCase(Locale.ROOT);
             return names.contains(name) || names.contains(name.replaceFirst("^[^.]+", "*"));
@@ -133,7 +133,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
     }
 
     private static String reason(Exception failure) {
-        if (failure instanceof AccessDeniedException) { // as when a renewal job has written it as root
+        if (failure instanceof AccessDeniedException) { // for example, a renewal job wrote it as root
             return "the user " + System.getProperty("user.name") + " may not read it";
         } else if (failure instanceof NoSuchFileException) {
             return "there is no such file";
@@ -214,7 +214,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         return current.context;
     }
 
-    /** Sets the host names that clients ask for. A certificate for one of them is not replaced by a certificate for none. */
+    /** Sets the host names that clients use. A certificate that matches one of them is never replaced by one that matches none. */
     public void expectHosts(List<String> names) {
         hosts = List.copyOf(names);
     }
@@ -251,7 +251,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         }
     }
 
-    /** Logs the first failure that is not tolerated, and counts no further. */
+    /** Logs the first failure beyond the tolerated number, then stops counting. */
     private void countFailure(Exception failure) {
         int earlier = consecutiveFailures;
         if (earlier == TOLERATED_FAILURES) {

@@ -60,7 +60,7 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
     private final GatewaySite site;
     private final boolean isHidden;
 
-    /** @param name of the ledger on a shared port; empty on a private one */
+    /** @param name the ledger's name on a shared port; empty on a private port */
     GatewayServer(Ledger ledger, String name, GatewaySettings settings, PortResources resources) {
         GatewayTimeouts timeouts = new GatewayTimeouts(resources.limits().timeout());
         boolean hasApplication = settings.application().isPresent();

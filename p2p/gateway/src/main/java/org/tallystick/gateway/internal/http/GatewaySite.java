@@ -29,7 +29,7 @@ record GatewaySite(
         Optional<EventFeed> feed,
         Optional<Forwarder.NextHop> nextHop) {
 
-    /** A site that belongs to no ledger. It takes the largest bodies that any gateway does. */
+    /** Creates a site that is not tied to a ledger. It accepts the largest body size of any gateway. */
     static GatewaySite ofPort(CorsPolicy cors, WorkBudgets budgets, Dispatcher dispatcher) {
         return new GatewaySite("", cors, SizeLimits.LARGEST, budgets, dispatcher, Optional.empty(), Optional.empty());
     }

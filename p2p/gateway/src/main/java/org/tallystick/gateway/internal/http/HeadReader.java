@@ -13,10 +13,13 @@ import org.tallystick.gateway.internal.shares.GatewayPayer;
 
 /** Converts a request head decoded by Netty into a {@link GatewayRequest}, undoing proxy rewrites. Thread-safe. */
 final class HeadReader {
-    /** The schemes with which a browser signs in at a proxy, which may pass the header on. */
+    /** The schemes that browsers use to authenticate to a proxy, which may forward the header. */
     private static final Pattern PROXY_CREDENTIALS = Pattern.compile("(?i)(Basic|Digest|Negotiate|NTLM) .*");
 
-    /** Netty reads a body of eight bytes after this header of an old draft. No proxy does, so the two would disagree on a request's end. */
+    /**
+     * This obsolete draft header makes Netty read an eight-byte body. Proxies do not, so they would disagree on where the
+     * request ends.
+     */
     private static final String OLD_WEB_SOCKET_KEY = "sec-websocket-key1";
 
     private final TrustedProxies proxies;
@@ -25,7 +28,7 @@ final class HeadReader {
         this.proxies = proxies;
     }
 
-    /** The address of the client: the other end of the connection, or the address that a trusted proxy names. */
+    /** The client's address: the connection's remote address, or the one reported by a trusted proxy. */
     InetAddress clientOf(HttpRequest head, InetAddress peer) {
         return proxies.clientOf(peer, head.headers().getAll(TrustedProxies.HEADER));
     }

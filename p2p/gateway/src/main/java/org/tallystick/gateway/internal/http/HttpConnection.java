@@ -253,7 +253,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         }
         incoming.dropBody();
         incoming.progress().dropWork();
-        if (!(reply instanceof ForwardedBody)) { // which keeps its memory until the request ends
+        if (!(reply instanceof ForwardedBody)) { // a forwarded body retains its memory until the request ends
             lease.releaseBytes();
         }
         if (failure != null) {

@@ -16,7 +16,7 @@ final class InboundLimiter extends ChannelDuplexHandler {
     static final int MAX_READ_BYTES = 16 << 10;
     /** Enough for a TLS handshake and the largest head. Reading pauses here until the request is admitted. */
     private static final int MAX_UNADMITTED_BYTES = 32 << 10;
-    /** With its head, its chunks and TLS, a request may be this many times as large as the largest body. */
+    /** The maximum request size, including headers, chunking and TLS, as a multiple of the maximum body size. */
     private static final long FRAMING_FACTOR = 2;
 
     // A request may arrive in this many fragments, plus one per MIN_BYTES_PER_FRAGMENT.
@@ -28,7 +28,7 @@ final class InboundLimiter extends ChannelDuplexHandler {
         /** The body size limit of the current request. */
         int maxBodyBytes();
 
-        /** Bytes are about to be passed on. */
+        /** Called just before bytes are passed down the pipeline. */
         void onBytes();
 
         /** Called when the current request has exceeded a limit. */
@@ -80,7 +80,7 @@ final class InboundLimiter extends ChannelDuplexHandler {
 
     private void passOn(ByteBuf received) {
         listener.onBytes();
-        context.fireChannelRead(received); // the connection may admit or discard in here
+        context.fireChannelRead(received); // the connection may admit or discard the request during this call
         if (isTooFragmented(reads, bytes)) {
             listener.reject(tooFragmented());
         } else if (hasTooManyBytes()) {
@@ -121,7 +121,7 @@ final class InboundLimiter extends ChannelDuplexHandler {
         setReading(true);
     }
 
-    /** The next bytes belong to another request. */
+    /** Resets the state for the next request. */
     void reset() {
         reads = 0;
         bytes = 0;

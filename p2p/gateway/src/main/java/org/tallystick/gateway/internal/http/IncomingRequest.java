@@ -40,7 +40,7 @@ final class IncomingRequest {
         return progress;
     }
 
-    /** The id of the transaction that it has handed to the node. */
+    /** The id of the transaction that this request submitted to the node. */
     Optional<Hash> transaction() {
         return progress.transaction();
     }
@@ -64,7 +64,7 @@ final class IncomingRequest {
     /**
      * Adds a chunk to the body.
      *
-     * @throws HttpProblem when the request may have no body, or its body is too large or has too many chunks
+     * @throws HttpProblem if the request must not have a body, or its body is too large or has too many chunks
      */
     void append(ByteBuf chunk, int maxBodyBytes) {
         int newSize = body.size() + chunk.readableBytes();
@@ -86,7 +86,7 @@ final class IncomingRequest {
         body.writeBytes(ByteBufUtil.getBytes(chunk));
     }
 
-    /** Hands the whole body over to the handler's side. */
+    /** Passes the complete body to the handler. */
     void completeBody() {
         progress.setBody(body.toByteArray());
         dropBody();

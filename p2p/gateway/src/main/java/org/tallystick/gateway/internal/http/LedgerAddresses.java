@@ -16,7 +16,7 @@ import org.tallystick.gateway.internal.response.HttpProblem;
  * Thread-safe.
  */
 public final class LedgerAddresses {
-    /** The paths of all ledgers begin with this. */
+    /** The common path prefix of all ledgers. */
     static final String PREFIX = "/ledgers/";
 
     /** A lower-case DNS label, so that a name is valid in both a path and a host. */
@@ -39,8 +39,8 @@ public final class LedgerAddresses {
     record NamedTarget(Optional<String> ledger, List<URI> addresses) {}
 
     /**
-     * @param domains each as {@link #checkedDomain} returns it
-     * @throws IllegalArgumentException when an address of the port could be taken for that of a ledger
+     * @param domains results of {@link #checkedDomain}
+     * @throws IllegalArgumentException if one of the port's addresses could be mistaken for a ledger's
      */
     LedgerAddresses(GatewayAddresses portAddresses, List<URI> domains) {
         this.portAddresses = portAddresses;
@@ -54,7 +54,7 @@ public final class LedgerAddresses {
         }
     }
 
-    /** @throws IllegalArgumentException when no ledger can have the name */
+    /** @throws IllegalArgumentException if it is not a valid ledger name */
     public static String checkedName(String name) {
         if (!NAME_ALONE.matcher(name).matches()) {
             throw new IllegalArgumentException(
@@ -85,7 +85,7 @@ public final class LedgerAddresses {
         return domains.isEmpty() ? pathOf(name, first()) : subdomainOf(name, domains.get(0));
     }
 
-    /** Whether a host, given without its port, is that of the port or of a subdomain. */
+    /** Whether a host name, without a port number, belongs to this port or one of its subdomains. */
     boolean has(String hostName) {
         return WebOrigins.isLoopback(hostName)
                 || isConfigured(hostName)
@@ -106,7 +106,7 @@ public final class LedgerAddresses {
      */
     NamedTarget resolve(HttpRequest head, String hostName) {
         List<URI> subdomains = subdomainsOf(hostName);
-        if (!subdomains.isEmpty() && !isConfigured(hostName)) { // which may end in .localhost
+        if (!subdomains.isEmpty() && !isConfigured(hostName)) { // a configured host may end in .localhost
             String name = hostName.substring(0, hostName.indexOf('.'));
             return new NamedTarget(Optional.of(name), new GatewayAddresses(subdomains).resolve(head));
         }
@@ -122,7 +122,7 @@ public final class LedgerAddresses {
                 addresses.stream().map(address -> pathOf(name, address)).toList());
     }
 
-    /** The addresses that have a host as a subdomain; several if a domain has several ports. */
+    /** The addresses in which the host is a subdomain; several if a domain has several ports. */
     private List<URI> subdomainsOf(String hostName) {
         Matcher parts = SUBDOMAIN.matcher(hostName);
         if (!parts.matches()) {

@@ -64,12 +64,12 @@ final class ListeningSocket {
         loops.forEach(loop -> loop.abortRequestsAt(site));
     }
 
-    /** Whether an I/O thread has ended. */
+    /** Whether any I/O thread has terminated. */
     boolean hasStopped() {
         return loops.stream().anyMatch(ConnectionLoop::hasStopped);
     }
 
-    /** Closes the socket and all connections. Returns the threads, which are about to end. */
+    /** Closes the socket and all connections. Returns the threads, which are about to terminate. */
     List<Thread> close() {
         List<Thread> threads = new ArrayList<>();
         for (ConnectionLoop loop : loops) {

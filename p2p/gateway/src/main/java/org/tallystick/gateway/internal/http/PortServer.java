@@ -35,9 +35,9 @@ final class PortServer {
     }
 
     /**
-     * Binds the socket, and accepts connections.
+     * Binds the socket and starts accepting connections.
      *
-     * @throws TransportException when it cannot listen; it is then closed
+     * @throws TransportException if binding fails, in which case the server is closed
      */
     void listen(SiteRouter router) {
         ConnectionServices services = new ConnectionServices(
@@ -71,7 +71,7 @@ final class PortServer {
         return addresses;
     }
 
-    /** For work that belongs to no ledger. */
+    /** The runtime for work that is not specific to a ledger. */
     NodeRuntime runtime() {
         return runtime;
     }

@@ -72,7 +72,7 @@ final class PortSites {
         return fallback;
     }
 
-    /** Collects a request for another process; see {@link GatewaySite#via}. */
+    /** The site that receives requests to be forwarded to another process; see {@link GatewaySite#via}. */
     GatewaySite forwarding() {
         return forwarding;
     }

@@ -32,7 +32,7 @@ public final class PrivatePort implements RunningGateway, SiteRouter {
     /**
      * Starts a gateway for a node.
      *
-     * @throws TransportException when it cannot listen; it then leaves no thread behind
+     * @throws TransportException if it cannot listen; no threads are leaked
      */
     public static RunningGateway start(Ledger ledger, PortSettings portSettings, GatewaySettings settings) {
         PrivatePort started = new PrivatePort(ledger, portSettings, settings);

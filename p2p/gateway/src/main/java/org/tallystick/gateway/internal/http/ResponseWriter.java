@@ -80,11 +80,12 @@ final class ResponseWriter {
         HttpResponseStatus status = HttpResponseStatus.valueOf(reply.status().code());
         HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, status);
         HttpHeaders headers = response.headers();
-        if (reply.status() != HttpStatus.NOT_MODIFIED) { // there it would be the length of the client's copy
+        // in a 304 it would denote the length of the client's cached copy
+        if (reply.status() != HttpStatus.NOT_MODIFIED) {
             HttpUtil.setContentLength(response, reply.body().size());
         }
         HttpUtil.setKeepAlive(response, staysOpen);
-        if (staysOpen) { // spelled out for HTTP/1.0
+        if (staysOpen) { // explicit for HTTP/1.0
             headers.set("connection", "keep-alive").set("keep-alive", "timeout=" + keepAlive.toSeconds());
         }
         reply.headers().forEach(headers::set);

@@ -53,7 +53,7 @@ public final class SharedPort implements SiteRouter {
     private final PortSites sites;
     private final Forwarder forwarder;
 
-    // Changed while holding this.
+    // Modified only while holding this object's lock.
     private final Map<String, PortTenant> byName = new ConcurrentHashMap<>();
     private final Map<String, PortTenant> byOwnHost = new ConcurrentHashMap<>();
     private boolean isClosed;
@@ -83,7 +83,7 @@ public final class SharedPort implements SiteRouter {
                 sites.root().budgets());
     }
 
-    /** A name that the certificate of every process with these settings has. */
+    /** A host name present in the certificate of every process with these settings. */
     private String certifiedName() {
         if (!settings.addresses().isEmpty()) {
             return settings.addresses().get(0).getHost();
@@ -96,7 +96,7 @@ public final class SharedPort implements SiteRouter {
     /**
      * Opens a port without ledgers.
      *
-     * @throws TransportException when it cannot listen; it then leaves no thread behind
+     * @throws TransportException if it cannot listen; no threads are leaked
      */
     public static SharedPort open(PortSettings settings, SharingSettings sharing) {
         SharedPort port = new SharedPort(settings, sharing);
@@ -141,10 +141,10 @@ public final class SharedPort implements SiteRouter {
     }
 
     /**
-     * Serves a ledger from now on.
+     * Starts serving a ledger.
      *
-     * @param ownAddresses with host names that only this ledger has
-     * @throws LedgerException when the port is closed, or the name or one of the hosts is taken
+     * @param ownAddresses addresses whose host names are exclusive to this ledger
+     * @throws LedgerException if the port is closed, or the name or one of the hosts is taken
      */
     public synchronized RunningGateway add(Ledger ledger, String name, List<URI> ownAddresses, GatewaySettings own) {
         if (isClosed) {

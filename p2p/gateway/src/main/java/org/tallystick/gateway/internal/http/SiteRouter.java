@@ -21,7 +21,7 @@ interface SiteRouter {
      */
     SiteChoice route(HttpRequest head);
 
-    /** Looks for the ledger that knows the reader of a request. */
+    /** Finds the ledger that recognises a request's reader. */
     interface HiddenSiteSearch {
         /** Never fails. Empty if the request stays with the site for unauthenticated clients. */
         CompletableFuture<Optional<GatewaySite>> find(GatewayRequest request, RequestProgress progress);

@@ -30,9 +30,9 @@ public record TrustedProxies(List<AddressRange> ranges) {
         ranges = List.copyOf(ranges);
     }
 
-    /** The addresses that begin with the same {@code bits} as {@code first}. */
+    /** A CIDR range: the addresses that share their leading {@code bits} with {@code first}. */
     public record AddressRange(InetAddress first, int bits) {
-        /** From {@code ADDRESS} or {@code ADDRESS/BITS}. It never looks up a name. */
+        /** Parses {@code ADDRESS} or {@code ADDRESS/BITS}. Never performs a DNS lookup. */
         public static AddressRange parse(String text) {
             Matcher parts = RANGE.matcher(text);
             Optional<InetAddress> first = parts.matches() ? parseAddress(parts.group("address")) : Optional.empty();
@@ -65,8 +65,7 @@ public record TrustedProxies(List<AddressRange> ranges) {
     }
 
     /**
-     * The first address from the right that is not trusted. An entry that is no address ends the search at the proxy that
-     * wrote it.
+     * Returns the rightmost untrusted address. An entry that is not an address ends the search at the proxy that wrote it.
      *
      * @param peer the other end of the connection
      * @param forwardedFor the values of all {@link #HEADER} lines, in their order

@@ -43,7 +43,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
  * TLS with a certificate for this port's own name, or plain HTTP on loopback only.
  */
 final class UpstreamPool {
-    /** The name of the handler that ends each pipeline. */
+    /** The name of the last handler in each pipeline. */
     static final String LAST_HANDLER = "last";
 
     private static final Logger LOG = LoggerFactory.getLogger(UpstreamPool.class);
@@ -71,7 +71,7 @@ final class UpstreamPool {
 
     private record IdleUpstream(Channel channel, Future<?> expiry) {}
 
-    /** Closes a connection that fails, or on which something arrives without a request. */
+    /** Closes a connection that fails or receives unsolicited data. */
     private static final class UpstreamEnd extends SimpleChannelInboundHandler<Object> {
         @Override
         protected void channelRead0(ChannelHandlerContext context, Object unasked) {
@@ -95,7 +95,7 @@ final class UpstreamPool {
         this.nextWarningAtNanos = new AtomicLong(runtime.nanoTime());
     }
 
-    /** The open connection that was used last, if there is one. */
+    /** Takes the most recently used open connection, if any. */
     Optional<Channel> takeIdle(EventLoop loop, InetSocketAddress process) {
         Deque<IdleUpstream> waiting = idle.getOrDefault(new LoopAndProcess(loop, process), new ArrayDeque<>(0));
         for (IdleUpstream next = waiting.pollLast(); next != null; next = waiting.pollLast()) {
@@ -126,7 +126,7 @@ final class UpstreamPool {
                 channel, channel.eventLoop().schedule(expire, timeouts.request().toNanos(), TimeUnit.NANOSECONDS)));
     }
 
-    /** A new connection, which is ready for a request. */
+    /** Opens a new connection that is ready for a request. */
     CompletableFuture<Channel> connect(EventLoop loop, InetSocketAddress process) {
         return resolve(process)
                 .thenComposeAsync(resolved -> open(loop, resolved), loop)
@@ -138,7 +138,7 @@ final class UpstreamPool {
     }
 
     /** Resolves the name for each connection, as a process can restart with another address. */
-    @SuppressWarnings("AddressSelection") // the name of one process
+    @SuppressWarnings("AddressSelection") // the name identifies a single process
     private CompletableFuture<InetSocketAddress> resolve(InetSocketAddress process) {
         if (!process.isUnresolved()) {
             return CompletableFuture.completedFuture(process);

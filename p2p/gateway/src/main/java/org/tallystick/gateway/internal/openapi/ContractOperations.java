@@ -98,7 +98,7 @@ final class ContractOperations {
     }
 
     /**
-     * A table or a type of event, as a list.
+     * A list of table rows or of events of one type.
      *
      * @param rowMembers the schemas of the members {@code key} and {@code value} of its rows
      */

@@ -17,14 +17,14 @@ import org.tallystick.schema.RecordType;
 import org.tallystick.schema.ValueJson;
 
 /**
- * The schemas of the types of one contract. Not thread-safe.
+ * The schemas of one contract's types. Not thread-safe.
  *
- * <p>Generated clients must compile whatever a contract's author has named things. So the name of each type begins with that of
- * its contract, and ends in a word that says its kind, such as {@code Record}. That keeps it apart from the types of languages
- * and generators; {@link GeneratedNames} keeps it apart from the others in the document.
+ * <p>Generated clients must compile regardless of the names that a contract uses. Each type name therefore starts with the
+ * contract's name and ends with a suffix for its kind, such as {@code Record}. This avoids collisions with language and
+ * generator types; {@link GeneratedNames} avoids collisions within the document.
  */
 final class ContractTypes {
-    /** A keyword of JSON Schema, and the member in which a generated class keeps them. */
+    /** A JSON Schema keyword, and also the member in which a generated class stores additional properties. */
     private static final String ADDITIONAL_PROPERTIES = "additionalProperties";
 
     private final String contract;
@@ -152,7 +152,7 @@ final class ContractTypes {
         });
     }
 
-    /** Generated Go ignores the enum. Without the pattern it cannot tell two options with the same fields apart. */
+    /** Generated Go ignores the enum, and needs the pattern to distinguish two options with the same fields. */
     private Map<String, Object> optionSchema(RecordType option) {
         JsonMembers name = JsonSchemas.enumOf(List.of(option.name())).and("pattern", "^" + option.name() + "$");
         Map<String, Object> tag = Map.of(ValueJson.TYPE, name.build());

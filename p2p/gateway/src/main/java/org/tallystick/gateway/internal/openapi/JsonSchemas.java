@@ -44,7 +44,7 @@ final class JsonSchemas {
         return Map.of("oneOf", options);
     }
 
-    /** A string that matches a regular expression as a whole. */
+    /** A string that fully matches a regular expression. */
     static Map<String, Object> matching(String pattern) {
         return ofType("string").and("pattern", "^" + pattern + "$").build();
     }

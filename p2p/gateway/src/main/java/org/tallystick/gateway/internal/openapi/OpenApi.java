@@ -37,7 +37,7 @@ final class OpenApi {
 
     /** These reserve their names first, so that a contract cannot cause a gateway type to be renumbered. */
     private void addFixedRoutes(List<Route> routes) {
-        components.schemaOf(RowDocument.class); // the messages of streams, to which no operation refers
+        components.schemaOf(RowDocument.class); // used by stream messages, which no operation references
         for (Route route : routes) {
             RouteDescription description = route.description();
             if (description.expansion().isEmpty()) {

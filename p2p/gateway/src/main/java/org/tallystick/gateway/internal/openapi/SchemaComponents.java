@@ -20,7 +20,7 @@ import org.tallystick.schema.FieldType;
 
 /** The named schemas of one OpenAPI document, and the schemas of the gateway's own {@link Documents}. Not thread-safe. */
 final class SchemaComponents {
-    /** Java types that are written like a basic type of contracts. */
+    /** Java types that are serialized like a basic contract type. */
     private static final Map<Class<?>, FieldType.Basic> BASIC_TYPES = Map.of(
             boolean.class, FieldType.Basic.BOOLEAN,
             int.class, FieldType.Basic.INT,
@@ -33,12 +33,12 @@ final class SchemaComponents {
 
     private final Map<String, Object> byName = new TreeMap<>();
 
-    /** The schemas that have been defined so far, in the order of their names. */
+    /** The schemas defined so far, sorted by name. */
     Map<String, Object> byName() {
         return Collections.unmodifiableMap(byName);
     }
 
-    /** Gives a schema a name; returns a reference to it. */
+    /** Registers a named schema and returns a reference to it. */
     Map<String, Object> define(String name, Map<String, Object> schema) {
         byName.put(name, schema);
         return Map.of("$ref", "#/components/schemas/" + name);

@@ -26,10 +26,10 @@ import org.tallystick.model.Bytes;
 public record AuthorizedRequest(
         GatewayRequest head, Optional<AccountId> reader, GatewayPayer payer, RequestProgress progress) {
 
-    /** More than a body can have unless the ledger allows larger transactions than by default. */
+    /** More values than a body can hold, unless the ledger allows transactions above the default size. */
     private static final int MAX_JSON_VALUES = 150_000;
 
-    /** A request without a reader, for which its address pays. */
+    /** Creates an unauthenticated request, which is charged to the client's address. */
     public static AuthorizedRequest anonymous(GatewayRequest head, RequestProgress progress) {
         return new AuthorizedRequest(head, Optional.empty(), head.address(), progress);
     }
@@ -63,13 +63,13 @@ public record AuthorizedRequest(
         return isJson() ? JsonForm.parse(progress.takeBody(), maxParts, isFile) : takeForm(maxParts);
     }
 
-    /** The unchecked bytes of the body, whatever type the client has declared. A body can be taken only once. */
+    /** Returns the raw body, regardless of its declared content type. The body can be consumed only once. */
     public Bytes takeBytes() {
         return Bytes.wrap(progress.takeBody());
     }
 
     /**
-     * The unchecked bytes of the body. A body can be taken only once.
+     * Returns the raw body. The body can be consumed only once.
      *
      * @throws HttpProblem unless the client has declared it as JSON
      */

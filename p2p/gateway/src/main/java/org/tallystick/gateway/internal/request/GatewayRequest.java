@@ -26,12 +26,12 @@ public record GatewayRequest(
 
     /** The headers of a request. */
     public interface HeaderLookup {
-        /** The first value of the header with a name, in whatever case the client wrote the name. */
+        /** Returns the first value of the named header, matching the name case-insensitively. */
         Optional<String> find(String name);
     }
 
     /**
-     * A request from the method and target of its first line.
+     * Creates a request from the method and target of its request line.
      *
      * @throws HttpProblem when the query string is malformed
      */

@@ -23,10 +23,10 @@ final class JsonForm {
     private static final Pattern COMMA = Pattern.compile(",");
     private static final Pattern CLOSING = Pattern.compile("}\\s*+\\z");
 
-    /** How some writers of JSON escape the characters of Base64. */
+    /** The escapes that some JSON serializers apply to Base64 characters. */
     private static final Map<String, String> ESCAPES = Map.of("\\/", "/", "\\u002B", "+", "\\u003d", "=");
 
-    /** Has one character for each byte. */
+    /** One character per byte. */
     private final String body;
 
     private int position;
@@ -36,10 +36,10 @@ final class JsonForm {
     }
 
     /**
-     * The members by their names.
+     * Returns the members by name.
      *
-     * @param isFile whether the member with a name is a file in Base64
-     * @throws HttpProblem when the body is no object, has a name twice, or has too many members
+     * @param isFile whether the named member is a Base64-encoded file
+     * @throws HttpProblem if the body is not an object, has a duplicate name, or has too many members
      */
     static Map<String, FormPart> parse(byte[] body, int maxParts, Predicate<String> isFile) {
         return new JsonForm(body).parts(maxParts, isFile);

@@ -55,9 +55,9 @@ public final class MultipartForm {
     }
 
     /**
-     * The parts by their names.
+     * Returns the parts by name.
      *
-     * @throws HttpProblem when the body is no such form, has a name twice, or has too many parts
+     * @throws HttpProblem if the body is not a valid multipart form, has a duplicate name, or has too many parts
      */
     static Map<String, FormPart> parse(String contentType, Bytes body, int maxParts) {
         Matcher type = CONTENT_TYPE.matcher(contentType);
@@ -71,7 +71,7 @@ public final class MultipartForm {
     }
 
     private Map<String, FormPart> parts(int maxParts) {
-        skip(LINE_END); // some clients begin with one
+        skip(LINE_END); // some clients send a leading line break
         require(
                 skip(delimiter.view(LINE_END.size(), delimiter.size() - LINE_END.size())),
                 "must start with its boundary");
@@ -89,7 +89,7 @@ public final class MultipartForm {
         return parts;
     }
 
-    /** Java's clients send texts in Latin-1 by default, with a question mark for each letter that it lacks. */
+    /** Java clients send text in Latin-1 by default, replacing unmappable characters with question marks. */
     private static boolean mayBeGarbled(String head, Bytes content) {
         return OTHER_CHARSET.matcher(head).find()
                 && !FILE.matcher(head).find()

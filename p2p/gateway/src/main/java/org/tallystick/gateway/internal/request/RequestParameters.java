@@ -13,7 +13,7 @@ import org.tallystick.gateway.internal.response.HttpProblem;
 
 /** The parameters of a request by name: those of its query string and, once its route is known, of its path. Immutable. */
 public final class RequestParameters {
-    /** Netty's decoder drops further ones silently, and a list without its last filter would show too much. */
+    /** Netty's decoder silently drops excess parameters, and a list that lost its last filter would return too much. */
     private static final int MAX_PARAMETERS = 64;
 
     private final Map<String, List<String>> values;
@@ -46,7 +46,7 @@ public final class RequestParameters {
         return new RequestParameters(decoded);
     }
 
-    /** Decodes bytes that have come as one character each. Netty would replace malformed ones silently. */
+    /** Decodes UTF-8 from a string with one character per byte. Netty would silently replace malformed sequences. */
     private static String decodeUtf8(String bytes) {
         try {
             return StandardCharsets.UTF_8
@@ -58,7 +58,7 @@ public final class RequestParameters {
         }
     }
 
-    /** These parameters and those of a path, which replace any of the same name. */
+    /** Returns a copy with the path parameters added; they override parameters of the same name. */
     RequestParameters with(Map<String, String> ofPath) {
         Map<String, List<String>> all = new HashMap<>(values);
         ofPath.forEach((name, value) -> all.put(name, List.of(value)));
@@ -69,7 +69,7 @@ public final class RequestParameters {
         return Collections.unmodifiableSet(values.keySet());
     }
 
-    /** A parameter of the path, which is always present. */
+    /** Returns a path parameter, which is always present. */
     public String get(String name) {
         return find(name).orElseThrow();
     }
@@ -79,15 +79,15 @@ public final class RequestParameters {
         return all(name).stream().findFirst();
     }
 
-    /** The values of a parameter that can be repeated, in their order. */
+    /** Returns the values of a repeatable parameter, in order. */
     public List<String> all(String name) {
         return values.getOrDefault(name, List.of());
     }
 
     /**
-     * A parameter as a whole number; empty if it is absent.
+     * Returns a parameter as an integer; empty if it is absent.
      *
-     * @throws IllegalArgumentException when it is no number from {@code min} to {@code max}
+     * @throws IllegalArgumentException if it is not a number from {@code min} to {@code max}
      */
     public Optional<Long> number(String name, long min, long max) {
         Optional<Long> number = find(name).map(Long::parseLong);

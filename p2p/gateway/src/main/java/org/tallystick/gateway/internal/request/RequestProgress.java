@@ -38,7 +38,7 @@ public final class RequestProgress {
         return reply;
     }
 
-    /** The bytes of the body that have arrived so far. */
+    /** The number of body bytes received so far. */
     public int bodySize() {
         return bodySize;
     }
@@ -52,7 +52,7 @@ public final class RequestProgress {
         body = Optional.of(content);
     }
 
-    /** Hands the body to its one reader, so that a request that then waits for the node does not keep it in memory. */
+    /** Transfers the body to its single consumer, so that a request waiting for the node does not retain it. */
     byte[] takeBody() {
         Optional<byte[]> taken = body;
         body = Optional.empty();
@@ -100,7 +100,7 @@ public final class RequestProgress {
         this.hadBudget = hadBudget;
     }
 
-    /** The id of the transaction that this request has handed to the node. */
+    /** The id of the transaction that this request submitted to the node. */
     public Optional<Hash> transaction() {
         return transaction;
     }
@@ -109,7 +109,7 @@ public final class RequestProgress {
         transaction = Optional.of(id);
     }
 
-    /** Whether its transaction has become final through this request, and was not final before. */
+    /** Whether this request caused its transaction to become final, as opposed to finding it already final. */
     public boolean madeFinal() {
         return madeFinal;
     }

@@ -1,2 +1,2 @@
-/** A request in its stages: its immutable head, its progress, and the authorized request that a handler gets. */
+/** The stages of a request: its immutable head, its progress, and the authorized request passed to a handler. */
 package org.tallystick.gateway.internal.request;

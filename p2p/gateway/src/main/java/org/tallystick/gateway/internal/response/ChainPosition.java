@@ -34,7 +34,7 @@ public record ChainPosition(long height, int index, Optional<Hash> seen) {
         return after(block.height(), block.hash());
     }
 
-    /** Reads what {@link #toString} writes. */
+    /** Parses the output of {@link #toString}. */
     public static ChainPosition parse(String text) {
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
@@ -62,17 +62,17 @@ public record ChainPosition(long height, int index, Optional<Hash> seen) {
                         + "; if this persists, the ledger was restored and has lost that block");
     }
 
-    /** The height of the block that {@link #seen} is the hash of. */
+    /** The height of the block whose hash is {@link #seen}. */
     public long seenHeight() {
         return index == 0 ? height - 1 : height;
     }
 
-    /** Throws LOST_HISTORY unless this position leads into the block at its height, which has these hashes. */
+    /** Throws LOST_HISTORY unless this position is consistent with the given hashes of the block at its height. */
     public void requireLeadsInto(Hash parent, Hash hash) {
         requireSeen(index == 0 ? parent : hash);
     }
 
-    /** Throws if a node's last block shows that the node has not reached this position, or has another history. */
+    /** Throws if the node's head shows that it has not reached this position, or has a different history. */
     public void requireConsistentWith(BlockRef head) {
         if (seen.isPresent() && seenHeight() > head.height()) {
             throw behind("this node", head.height(), seenHeight());

@@ -71,14 +71,14 @@ public final class Documents {
             boolean hasApplication) {}
 
     /**
-     * How long the transactions that were submitted to this node took to become final.
+     * A histogram of the time to finality of transactions submitted to this node.
      *
-     * @param counts up to each of {@link Metrics.Durations#BOUNDS}, and then of all
-     * @param millis their sum
+     * @param counts cumulative counts for each of {@link Metrics.Durations#BOUNDS}, followed by the total count
+     * @param millis the sum of all durations
      */
     public record Finality(List<Long> counts, long millis) {}
 
-    /** The two quotas of an organisation, each with its use. */
+    /** An organisation's two quotas and their usage. */
     public record QuotaEntry(String organisation, long bytesPerDay, long bytesUsed, long stateBytes, long stateUsed) {}
 
     /** A connected peer; it has a name if it is a validator. */
@@ -90,7 +90,7 @@ public final class Documents {
     /** The genesis in its canonical encoding and as the text of a genesis file. */
     public record GenesisDocument(Hash chainId, Bytes encoded, String text) {}
 
-    // The relay of polls
+    // Poll relay
 
     /** The bytes of the genesis, whose hash is the chain id. */
     public record EncodedGenesis(Hash chainId, Bytes encoded) {}
@@ -98,7 +98,7 @@ public final class Documents {
     /** The ids of polls, without proof. */
     public record PollIds(List<String> polls) {}
 
-    /** The relays to try when one fails; if there are any, with the checkpoint of this node, from which to verify their proofs. */
+    /** The fallback relays and, if there are any, this node's checkpoint for verifying their proofs. */
     public record OtherRelays(List<String> relays, Optional<Bytes> checkpoint) {}
 
     /** The gateway's unverified acknowledgement of a ballot. Only the proof of its row shows that the ledger has it. */
@@ -112,7 +112,7 @@ public final class Documents {
     /** The values that a client puts into its next transaction in a lane. */
     public record LaneState(int lane, long sequence, Instant validUntil, long resourceLimit) {}
 
-    /** An encoded call whose fee a client wants to know. */
+    /** A request for a fee quote for an encoded call. */
     public record QuoteRequest(AccountId sender, ContractId contract, Bytes call) {}
 
     /** The estimated fee of a call; empty if it needs none. */
@@ -191,7 +191,7 @@ public final class Documents {
 
     // Blocks
 
-    /** The header of a final block. The proposer is a validator's name, or its key if it is no validator any more. */
+    /** The header of a final block. The proposer is a validator's name, or its key if it is no longer a validator. */
     public record BlockLine(
             long height, Hash hash, Hash parent, Hash stateRoot, Instant time, String proposer, int transactionCount) {}
 
@@ -209,7 +209,7 @@ public final class Documents {
     /** A query's result, and the height of the state that it read. */
     public record QueryAnswer(long height, Optional<Object> value) {}
 
-    /** An entry of a table, which has no value when it was removed; or an event, which has no key. */
+    /** A table entry (without a value if it was removed) or an event (without a key). */
     public record RowDocument(
             String contract,
             String name,
@@ -220,7 +220,7 @@ public final class Documents {
             Optional<Instant> time,
             Optional<AccountId> sender) {}
 
-    /** A page of a list. A stream from its {@code position} has the later changes. */
+    /** A page of a list. A stream started at {@code position} delivers the subsequent changes. */
     public record RowList(long height, String position, List<RowDocument> rows, Optional<String> next) {}
 
     /** The changes that a proposal would make if approved now, or the reason why it would fail. */
@@ -248,8 +248,8 @@ public final class Documents {
             List<String> difference,
             List<String> problems) {}
 
-    /** A form with a jar, and with JSON that gives the settings of contracts by the names of their classes. */
-    @SuppressWarnings("ArrayRecordComponent") // it only describes the form, and a byte[] is a file there
+    /** A form with a jar and the contract settings as JSON, keyed by class name. */
+    @SuppressWarnings("ArrayRecordComponent") // only describes the form, in which a byte[] denotes a file
     public record JarForm(byte[] jar, Optional<String> settings) {}
 
     /**
@@ -270,7 +270,7 @@ public final class Documents {
     /** An approved version. It takes effect at its height, once a quorum of validators has announced it. */
     public record ComingVersion(int version, Optional<Hash> code, long height, List<String> announcedBy, int quorum) {}
 
-    /** A version that this node will not run: for lack of its operator's consent, or because it cannot. */
+    /** A version that this node will not run, because its operator has not approved it or the node cannot run it. */
     public record MissingCode(int version, boolean awaitsConsent, String detail) {}
 
     // Attachments
@@ -289,6 +289,6 @@ public final class Documents {
     /** The attachments about one person. */
     public record HoldingList(List<LedgerAttachments.Holding> holdings) {}
 
-    /** An attachment: its small fields, each as a text of JSON with its proof, and the names of its blobs. */
+    /** An attachment: its small fields, each as JSON text with a proof, and the names of its blobs. */
     public record AttachmentDocument(Registration entry, List<Disclosure> fields, List<String> blobs) {}
 }

@@ -21,7 +21,7 @@ public record Download(String fileName, String mediaType, InputStream content, l
         return Map.of("content-disposition", "attachment; filename=\"" + fileName + "\"");
     }
 
-    /** The next bytes; none after the end. May block. */
+    /** Returns the next chunk; empty at the end. May block. */
     public Bytes nextChunk() {
         try {
             return Bytes.wrap(content.readNBytes(CHUNK_BYTES));

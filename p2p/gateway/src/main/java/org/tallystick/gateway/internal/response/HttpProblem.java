@@ -99,7 +99,7 @@ public final class HttpProblem extends RuntimeException {
                 HttpStatus.PERMANENT_REDIRECT, "MOVED", detail, Optional.empty(), Map.of("location", location));
     }
 
-    /** For a path that has only these methods. HEAD goes with GET, and OPTIONS with every path. */
+    /** For a path that supports only the given methods. GET implies HEAD, and OPTIONS is always allowed. */
     public static HttpProblem wrongMethod(List<String> methods) {
         List<String> allowed = new ArrayList<>(methods);
         if (methods.contains("GET")) {

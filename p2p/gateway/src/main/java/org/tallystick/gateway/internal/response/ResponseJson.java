@@ -15,7 +15,7 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.schema.ValueJson;
 
-/** Writes Java records as JSON objects. Values are written as those of contracts, and an empty optional is left out. */
+/** Serializes Java records as JSON objects. Values use the same format as contract values, and empty optionals are omitted. */
 public final class ResponseJson {
     /** Records that are written as a string, not as an object. */
     private static final Set<Class<?>> WRITTEN_AS_TEXT =

@@ -12,7 +12,7 @@ import org.tallystick.schema.SchemaDecoder;
 final class ActiveSchemas {
     private final Ledger ledger;
 
-    /** Reads some bytes with the decoder of their contract; returns null if they hold no value. */
+    /** Decodes bytes with their contract's decoder; returns null if they contain no value. */
     interface SchemaReading<T> {
         T read(SchemaDecoder decoder) throws MalformedException;
     }
@@ -30,7 +30,7 @@ final class ActiveSchemas {
         return find(contract).orElseThrow(() -> HttpProblem.notFound("contract " + contract + " with a schema"));
     }
 
-    /** Empty when the contract has no schema, or the bytes do not fit it: a block may have any bytes as a call. */
+    /** Empty if the contract has no schema or the bytes do not match it: a call in a block can be arbitrary bytes. */
     <T> Optional<T> tryToRead(String contract, SchemaReading<T> reading) {
         Optional<SchemaDecoder> decoder = find(contract);
         if (decoder.isEmpty()) {
@@ -48,9 +48,9 @@ final class ActiveSchemas {
     }
 
     /**
-     * The call or query with a name.
+     * Returns the call or query with the given name.
      *
-     * @throws HttpProblem when there is none; it lists the names that exist
+     * @throws HttpProblem if there is none; the message lists the valid names
      */
     static ContractSchema.Operation operation(List<ContractSchema.Operation> operations, String name) {
         for (ContractSchema.Operation operation : operations) {

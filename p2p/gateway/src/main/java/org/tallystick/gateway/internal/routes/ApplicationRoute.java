@@ -32,7 +32,7 @@ public final class ApplicationRoute {
     /** The path prefix of its public documents. */
     public static final String DOCUMENTS = PREFIX + "public/";
 
-    /** The bound on the sum over a payer, its groups and its tier: 16 MiB for an account alone, 12 MiB for an address. */
+    /** The limit on the sum across a payer, its groups and its tier: 16 MiB for a standalone account, 12 MiB for an address. */
     private static final long MAX_SUM_BYTES = 48 << 20;
 
     private static final int MIN_BYTES_PER_CALL = 32 << 10;
@@ -60,7 +60,7 @@ public final class ApplicationRoute {
                 .respondAsync(ResponseFormat.json(Object.class), this::call);
     }
 
-    /** Not {@link RouteAccess#PUBLIC}, since a document costs work, which the client's budget must bound. */
+    /** Not {@link RouteAccess#PUBLIC}, since the work of serving a document must be limited by the client's budget. */
     public Route documentRoute() {
         return Route.get(DOCUMENTS + "{path...}")
                 .id("getApplicationDocument")

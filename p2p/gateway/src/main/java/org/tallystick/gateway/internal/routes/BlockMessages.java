@@ -10,9 +10,9 @@ import org.tallystick.model.Hash;
 /**
  * The messages that one block adds to one kind of stream.
  *
- * @param messages by their index; a state entry that no schema describes is empty and keeps its index, so that all nodes count
- *     alike
- * @param bytesRead about the size of the transactions that were read to make the messages
+ * @param messages by index; a state entry that no schema describes is empty but keeps its index, so that indexes match on all
+ *     nodes
+ * @param bytesRead the approximate size of the transactions read to build the messages
  */
 record BlockMessages(Hash parent, Hash hash, List<Optional<StreamMessage>> messages, long bytesRead) {
     // Estimated object overhead, excluding the text.

@@ -133,7 +133,7 @@ public final class ChainRoutes {
                 .mapToObj(index -> new TransactionInBlock(block, index));
     }
 
-    /** Reads each block only when the stream gets to it. Pruned blocks are left out. */
+    /** Reads blocks lazily. Skips pruned blocks. */
     private Stream<FinalBlock> blocksDownFrom(long newest) {
         return LongStream.iterate(newest, height -> height >= 0, height -> height - 1)
                 .limit(MAX_BLOCKS_READ)
@@ -141,7 +141,7 @@ public final class ChainRoutes {
                 .flatMap(height -> ledger.chain().block(height).join().stream());
     }
 
-    /** The first of some transactions; fewer than the page size when they are large. */
+    /** Returns the first page of the transactions; it is shorter than the page size if they are large. */
     private List<TransactionDocument> page(Stream<TransactionInBlock> transactions, long pageSize) {
         List<TransactionDocument> page = new ArrayList<>();
         Iterator<TransactionInBlock> remaining = transactions.iterator();

@@ -41,7 +41,7 @@ public final class ContractRoutes {
     private final Ledger ledger;
     private final ActiveSchemas schemas;
     private final DocumentMapper documents;
-    /** Used only on the worker of queries. */
+    /** Used only on the query worker. */
     private final QueryDeadline deadline;
     /** The active schemas as plain JSON values. Replaced, never mutated. */
     private volatile Map<SchemaDecoder, Object> schemaJsonCache = Map.of();

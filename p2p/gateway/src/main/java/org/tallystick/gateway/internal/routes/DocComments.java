@@ -15,7 +15,7 @@ final class DocComments {
 
     private DocComments() {}
 
-    /** Removes each documentation comment that has its lines to itself. The line breaks stay, and so do the line numbers of errors. */
+    /** Removes documentation comments that occupy entire lines. Preserves line breaks, so line numbers in errors stay correct. */
     static String removedFrom(String module) {
         StringBuilder kept = new StringBuilder();
         Matcher start = START_OF_LINE.matcher(module);

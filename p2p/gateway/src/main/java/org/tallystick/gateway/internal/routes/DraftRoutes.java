@@ -146,7 +146,7 @@ public final class DraftRoutes {
         return members(json, Set.of("sender", content), Set.of("lane", "fee"));
     }
 
-    /** The members of an object, without the optional ones that are null; none if there is no object. */
+    /** Returns an object's members, omitting optional members that are null; empty if the object is absent. */
     static Map<String, JsonNode> members(JsonNode json, Set<String> required, Set<String> optional)
             throws MalformedException {
         if (json == null) {

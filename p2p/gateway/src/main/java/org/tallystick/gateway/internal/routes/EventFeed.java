@@ -102,7 +102,7 @@ public final class EventFeed {
         BlockRef head = ledger.head();
         cache.evictLostBlocks(head);
         from.requireConsistentWith(head);
-        // A client that has given a bare height learns the hash before it, so that it can resume safely.
+        // A client that supplied only a height is sent the preceding block's hash, so that it can resume safely.
         boolean isRightAfterHead = from.index() == 0 && from.seenHeight() == head.height();
         ChainPosition next = isRightAfterHead ? ChainPosition.after(head) : from;
 
@@ -113,7 +113,7 @@ public final class EventFeed {
             budgets.charge(payer, WRITE_MILLIS_PER_CHUNK + draft.text.length() / CHARS_WRITTEN_PER_MILLI);
         }
         boolean isFull = draft.isFull() && next.height() <= head.height();
-        draft.text.append("id: " + next + "\n\n"); // moves the client's position past what its filter left out
+        draft.text.append("id: " + next + "\n\n"); // advances the client's position past filtered-out messages
         return new StreamChunk(draft.text.toString(), next, !hasBudget, isFull);
     }
 

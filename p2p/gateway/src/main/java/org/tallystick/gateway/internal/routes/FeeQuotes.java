@@ -44,7 +44,7 @@ final class FeeQuotes {
                 .respondJson(QuoteAnswer.class, this::quote);
     }
 
-    /** Where the handlers that call {@link #offer} run. */
+    /** The worker for handlers that call {@link #offer}. */
     RouteWorker workerOfDrafts() {
         return ledger.genesis().economy().isPresent() ? RouteWorker.QUERIES : RouteWorker.BLOCKS;
     }

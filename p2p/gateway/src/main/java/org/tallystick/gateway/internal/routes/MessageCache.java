@@ -41,7 +41,7 @@ final class MessageCache {
     private long cachedBytes;
     private boolean wasUsedSinceTrim;
 
-    /** All cached blocks lead to this position. */
+    /** All cached blocks belong to the history that ends at this position. */
     private ChainPosition history = ChainPosition.startOf(0);
 
     private record KindAndHeight(StreamKind kind, long height) {}
@@ -52,7 +52,7 @@ final class MessageCache {
         this.documents = new DocumentMapper(ledger);
     }
 
-    /** The problem for a stream from a height whose messages the node no longer has. */
+    /** The error for a stream that starts at a height whose messages have been pruned. */
     static HttpProblem pruned(Ledger ledger, StreamKind kind, long height) {
         String advice = kind == StreamKind.ROWS
                 ? "read the list, and follow from its position"
@@ -60,7 +60,7 @@ final class MessageCache {
         return HttpProblem.pruned("the " + kind.label() + " of height " + height + " are not kept here; " + advice);
     }
 
-    /** A node can replace its store while the gateway runs. Empties the cache unless the last block follows from its blocks. */
+    /** A node can replace its store while the gateway runs. Clears the cache unless the head descends from the cached blocks. */
     void evictLostBlocks(BlockRef head) {
         try {
             history.requireOn(ledger);
@@ -111,7 +111,7 @@ final class MessageCache {
         cachedBytes = 0;
     }
 
-    /** Empties the cache if it has not been used since the last call, and otherwise keeps it within its share. */
+    /** Clears the cache if it has been unused since the last call; otherwise trims it to its quota. */
     synchronized void trim() {
         if (!wasUsedSinceTrim) {
             clear();

@@ -99,9 +99,9 @@ public final class PackageRoute {
     }
 
     /**
-     * The code of each contract that can be packaged; what is wrong with the others is added to the problems.
+     * Returns the code of each contract that can be packaged; errors for the others are added to {@code problems}.
      *
-     * @param only the one main class that is wanted
+     * @param only if present, the only main class to package
      */
     private static List<ContractCode> codeIn(Map<String, FormPart> form, Optional<String> only, List<String> problems)
             throws MalformedException {

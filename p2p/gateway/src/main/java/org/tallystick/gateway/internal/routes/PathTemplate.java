@@ -17,7 +17,7 @@ public final class PathTemplate {
         this.segments = segmentsOf(text);
     }
 
-    /** Slashes at the end are ignored. */
+    /** Trailing slashes are ignored. */
     static List<String> segmentsOf(String path) {
         return List.of(path.split("/"));
     }

@@ -30,7 +30,10 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
-/** Health and metrics of a shared port. Health names no ledger; the metrics do, and so need the operator's token. Thread-safe. */
+/**
+ * Health and metrics of a shared port. Health reveals no ledger names; the metrics do, so they require the operator's token.
+ * Thread-safe.
+ */
 public final class PortRoutes implements RequestAuthorizer {
     private static final Logger LOG = LoggerFactory.getLogger(PortRoutes.class);
     private static final String SCHEME = "Bearer ";
@@ -58,7 +61,7 @@ public final class PortRoutes implements RequestAuthorizer {
         this.tokenHash = operatorToken.map(PortRoutes::hashOf);
     }
 
-    /** From now on only this token opens the metrics; none if it is empty. */
+    /** Replaces the token that grants access to the metrics; if empty, no token does. */
     public void replaceToken(Optional<String> operatorToken) {
         tokenHash = operatorToken.map(PortRoutes::hashOf);
     }

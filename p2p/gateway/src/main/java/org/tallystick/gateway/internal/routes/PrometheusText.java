@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.StringJoiner;
 import org.tallystick.api.Metrics.Series;
 
-/** Writes metrics in the text format of Prometheus, version 0.0.4. */
+/** Writes metrics in the Prometheus text format, version 0.0.4. */
 final class PrometheusText {
     static final String MEDIA_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 

@@ -113,7 +113,7 @@ public final class ProofRoutes {
         return lookup.orElseThrow().toBytes();
     }
 
-    /** The proof file, from the epoch that the parameter {@code since} names. */
+    /** Builds the proof file, starting at the epoch given by the {@code since} parameter. */
     Bytes prove(ProofRequest claim, RequestParameters parameters) {
         long sinceEpoch = parameters.number("since", 0, Integer.MAX_VALUE).orElse(0L);
         ProofResult result = ledger.prove(claim.since(sinceEpoch)).join();

@@ -60,7 +60,7 @@ public final class RelayRoutes {
         this.genesis = GatewayResponse.json(HttpStatus.OK, new EncodedGenesis(ledger.chainId(), encoded));
     }
 
-    /** The addresses of the other relays, each with the prefix and without a slash at its end. */
+    /** The URLs of the other relays, each with the prefix and without a trailing slash. */
     public List<String> others() {
         return relay.others().stream()
                 .map(gateway -> WebOrigins.normalize(gateway).toString().replaceFirst("/$", "") + PREFIX)

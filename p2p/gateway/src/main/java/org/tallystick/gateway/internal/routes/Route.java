@@ -47,9 +47,9 @@ public record Route(
         RouteHandler<CompletableFuture<? extends GatewayReply>> handler) {
 
     /**
-     * Does the work of a route, on the route's worker.
+     * Handles a request on the route's worker.
      *
-     * @param <T> its result
+     * @param <T> the result type
      */
     public interface RouteHandler<T> {
         /** Exceptions are mapped to error responses by {@link HttpProblem#of}. */

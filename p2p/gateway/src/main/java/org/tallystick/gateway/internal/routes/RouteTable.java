@@ -22,10 +22,10 @@ public final class RouteTable {
     private final Route optionsRoute;
 
     /**
-     * A request with its route.
+     * A request with its matched route.
      *
-     * @param head now has the parameters of the path too
-     * @param scope what the client must be allowed to read; empty on a public route
+     * @param head the request head, now including the path parameters
+     * @param scope the required read scope; empty on a public route
      */
     public record RouteMatch(Route route, GatewayRequest head, Optional<AccessScope> scope) {}
 

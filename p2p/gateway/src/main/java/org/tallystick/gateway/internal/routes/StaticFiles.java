@@ -151,7 +151,7 @@ public final class StaticFiles {
     }
 
     /**
-     * These files, without another copy of them, and those of an application.
+     * Adds an application's files to these files, which are shared rather than copied.
      *
      * @throws IllegalArgumentException when a file of the application is missing, or of an unknown type
      */
@@ -199,7 +199,7 @@ public final class StaticFiles {
         boolean gzip = acceptsGzip(request.headers().find("accept-encoding").orElse(""));
         GatewayResponse file = loaded.computeIfAbsent(new FileVariant(fileOf(request.path()), gzip), this::load);
         String tag = file.headers().get("etag");
-        // The header is a list of quoted tags, each perhaps with the W/ that a proxy has put before it.
+        // The header is a list of quoted ETags; a proxy may have prefixed each with W/.
         boolean isNotModified = tag != null
                 && request.headers().find("if-none-match").orElse("").contains(tag);
         return isNotModified

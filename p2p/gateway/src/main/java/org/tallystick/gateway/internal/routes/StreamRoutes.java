@@ -85,7 +85,7 @@ public final class StreamRoutes {
         };
     }
 
-    /** A browser that reconnects repeats its first address and adds {@code Last-Event-ID}, so the header comes first. */
+    /** A reconnecting browser repeats its original URL and adds {@code Last-Event-ID}, so the header takes precedence. */
     private ChainPosition startOf(GatewayRequest head) {
         return head.headers()
                 .find("last-event-id")

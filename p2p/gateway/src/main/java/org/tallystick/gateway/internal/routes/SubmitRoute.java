@@ -61,7 +61,7 @@ public final class SubmitRoute {
      */
     private final Map<Hash, Waiter> firstWaitersById = new ConcurrentHashMap<>();
 
-    /** @param headHeight of the last block when the request came; a receipt from up to there shows a replay */
+    /** @param headHeight the head height when the request arrived; a receipt at or below it indicates a replay */
     private record Waiter(RequestProgress progress, Transaction body, long headHeight) {}
 
     public SubmitRoute(Ledger ledger, WorkBudgets budgets, ReaderAuthorizer authorizer) {
@@ -172,7 +172,7 @@ public final class SubmitRoute {
             firstWaitersById.remove(id, waiter);
         });
         progress.setTransaction(id);
-        // The node keeps this callback until the transaction ends, so it refers to nothing but hashes.
+        // The node retains this callback until the transaction completes, so it captures only hashes.
         return ledger.relay(signed.transaction(), request.payer().nameAtNode())
                 .thenApply(result -> toResponse(id, leaf, result));
     }

@@ -19,7 +19,7 @@ public final class CacheShares {
 
     /** The kinds of cache, each with its capacity on a dedicated port. */
     public enum CacheKind {
-        /** Bytes of the messages of streams. */
+        /** Stream messages, in bytes. */
         MESSAGES(16 << 20),
         /** Verified access tokens. */
         SESSIONS(2_000),
@@ -107,7 +107,7 @@ public final class CacheShares {
         this.pools = pools;
     }
 
-    /** For a gateway that has a port to itself. */
+    /** For a gateway with a dedicated port. */
     public static CacheShares ofDedicatedPort() {
         return withCapacityFactor(1);
     }
@@ -130,7 +130,7 @@ public final class CacheShares {
         return new CacheShares(pools);
     }
 
-    /** The share of one more cache of this gateway. */
+    /** Creates the quota for another of this gateway's caches. */
     public CacheShare newShare(CacheKind kind) {
         CacheShare share = new CacheShare(pools.get(kind));
         shares.add(share);

@@ -53,7 +53,7 @@ public final class FairWorker implements JobQueue {
         }
     }
 
-    /** A worker on a thread of its own, which has the given name. */
+    /** Creates a worker with a dedicated thread of the given name. */
     public FairWorker(String name, NodeRuntime runtime, WorkBudgets budgets) {
         this(name, runtime, budgets, NO_MAX_CHARGE);
     }
@@ -90,7 +90,7 @@ public final class FairWorker implements JobQueue {
         return job.result;
     }
 
-    /** Whether no job runs or waits. */
+    /** Whether no job is running or queued. */
     public synchronized boolean isIdle() {
         return !running && paid.isEmpty() && unpaid.isEmpty();
     }
@@ -102,18 +102,18 @@ public final class FairWorker implements JobQueue {
     private synchronized void wake() {
         if (!running) {
             thread.execute(this::runNext);
-            running = true; // only now, as execute fails when memory is short
+            running = true; // set only now, as execute can fail when memory is low
         }
     }
 
-    /** Each job is a task of its own, so that threads which several ledgers share can serve another in between. */
+    /** Each job is a separate task, so that threads shared by several ledgers can serve other ledgers in between. */
     private void runNext() {
         boolean isStopping = false;
         try {
             Optional<Job<?>> job = nextJob();
             isStopping = job.isEmpty();
             job.ifPresent(this::run);
-        } finally { // also after an error: a query of a contract can take the whole heap for a moment
+        } finally { // even after an Error: a contract query can briefly exhaust the heap
             if (!isStopping) {
                 scheduleNext();
             }

@@ -44,7 +44,7 @@ public final class GatewayCapacity {
             HttpStatus.TOO_MANY_REQUESTS,
             HttpStatus.SERVICE_UNAVAILABLE);
 
-    // The two groups of anonymous connections, and the proportion in which they share.
+    // The two groups of anonymous connections, and their relative weights.
     private static final String ARRIVING = "arriving";
     private static final String SETTLED = "settled";
     private static final int ARRIVING_PER_SETTLED = 4;
@@ -142,7 +142,7 @@ public final class GatewayCapacity {
             arrivingFrom.ifPresent(this::moveTo);
         }
 
-        /** Makes the connection the newest of a payer, who also pays for what it takes from now on. */
+        /** Reassigns the connection to a payer as its newest one; further usage is charged to that payer. */
         void moveTo(GatewayPayer next) {
             arrivingFrom = Optional.empty();
             assign(next, SETTLED);

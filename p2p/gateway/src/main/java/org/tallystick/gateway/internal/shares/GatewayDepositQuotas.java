@@ -46,7 +46,7 @@ public final class GatewayDepositQuotas {
     private final Predicate<Hash> isUnreferenced;
     private final LongSupplier millis;
     private final Map<Tier, CacheShares.CacheShare> portShares;
-    private final Set<Reservation> inFlight = new HashSet<>(); // guarded by this, as the next
+    private final Set<Reservation> inFlight = new HashSet<>(); // guarded by this, like the next field
     private final Set<Reservation> onDisk = new HashSet<>();
 
     private final DailyAllowances clients = new DailyAllowances(CLIENT_BYTES_PER_DAY);

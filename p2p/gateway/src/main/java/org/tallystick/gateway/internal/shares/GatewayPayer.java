@@ -60,12 +60,12 @@ public record GatewayPayer(String ledger, Tier tier, List<String> path) {
         return new GatewayPayer(Tier.ANONYMOUS, prefixes);
     }
 
-    /** An account that shares with the others of its organisation. */
+    /** An account that shares a quota with the other accounts of its organisation. */
     public static GatewayPayer of(Tier tier, String organisation, AccountId account) {
         return new GatewayPayer(tier, List.of("organisation " + organisation, "account " + account));
     }
 
-    /** An account that is a group of its own. Only the operator or the governors may cause that. */
+    /** An account that forms its own group. Only the operator or the governors may grant this. */
     public static GatewayPayer alone(Tier tier, AccountId account) {
         return new GatewayPayer(tier, List.of(ALONE + account, "account " + account));
     }

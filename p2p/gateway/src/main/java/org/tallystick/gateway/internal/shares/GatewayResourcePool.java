@@ -23,7 +23,7 @@ final class GatewayResourcePool {
     private final Map<Tier, Long> evictedByTier = new EnumMap<>(Tier.class);
     private Optional<Long> lastFullAtNanos = Optional.empty();
 
-    /** @param resource the plural of what is counted, for metrics and warnings */
+    /** @param resource the resource's name in the plural, for metrics and warnings */
     GatewayResourcePool(String resource, long capacity, LongSupplier nanoTime) {
         this.resource = resource;
         this.capacity = capacity;
@@ -80,7 +80,7 @@ final class GatewayResourcePool {
         return evictedByTier.getOrDefault(tier, 0L);
     }
 
-    /** A warning for health, if the pool was full in the last minute. */
+    /** Returns a health warning if the pool was full in the last minute. */
     Optional<String> warning() {
         if (lastFullAtNanos.isEmpty() || nanoTime.getAsLong() - lastFullAtNanos.get() >= WARNING_PERIOD.toNanos()) {
             return Optional.empty();

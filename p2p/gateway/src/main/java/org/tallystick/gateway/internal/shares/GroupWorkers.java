@@ -31,7 +31,7 @@ public final class GroupWorkers implements JobQueue {
     /** The workers by tier, group and client. Guarded by this. */
     private final Map<Tier, Map<String, Map<String, FairWorker>>> workers = new EnumMap<>(Tier.class);
 
-    /** @param name names the threads */
+    /** @param name the thread name */
     public GroupWorkers(String name, NodeRuntime runtime, WorkBudgets budgets) {
         this.runtime = runtime;
         this.budgets = budgets;

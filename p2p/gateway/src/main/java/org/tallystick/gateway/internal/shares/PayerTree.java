@@ -22,10 +22,10 @@ public final class PayerTree<T> {
     private final Branch<T> root = new Branch<>(null, "");
     private final Map<T, Entry<T>> entries = new HashMap<>();
 
-    /** Where an item is, and its amount. */
+    /** An item's branch and amount. */
     private record Entry<T>(Branch<T> client, long amount) {}
 
-    /** Children and items are in the order of their arrival. Only the branch of a client has items. */
+    /** Children and items are in insertion order. Only client branches have items. */
     private static final class Branch<T> {
         final Branch<T> parent; // null for the root
         final String name;
@@ -50,7 +50,7 @@ public final class PayerTree<T> {
             return first;
         }
 
-        /** The child with the largest total, and of equal ones the oldest; null if there is none. */
+        /** The child with the largest total, with ties going to the oldest; null if there is none. */
         Branch<T> largestChild() {
             Branch<T> largest = null;
             for (Branch<T> child : children.values()) {
@@ -112,7 +112,7 @@ public final class PayerTree<T> {
         return root.total;
     }
 
-    /** The total of a tier at all ledgers. */
+    /** The total of a tier across all ledgers. */
     public long total(Tier tier) {
         return root.children.values().stream()
                 .map(ledger -> ledger.children.get(tier.name()))
@@ -129,7 +129,7 @@ public final class PayerTree<T> {
         return totals;
     }
 
-    /** The total of one of a tier's widest groups, among the payers without a ledger. */
+    /** The total of a top-level group in a tier, among the payers without a ledger. */
     long total(Tier tier, String group) {
         return branchOf(tier, group).map(branch -> branch.total).orElse(0L);
     }
@@ -140,7 +140,7 @@ public final class PayerTree<T> {
                 .map(branch -> branch.children.get(group));
     }
 
-    /** The totals of a payer's tier, of its groups, and last its own. */
+    /** The totals of a payer's tier, its groups and the payer itself, in that order. */
     public List<Long> totalsOf(GatewayPayer payer) {
         List<Long> totals = new ArrayList<>();
         Branch<T> branch = root;
@@ -162,7 +162,7 @@ public final class PayerTree<T> {
         return root.oldestOfLargest();
     }
 
-    /** The same within one of a tier's widest groups, which must have an item. */
+    /** Like the previous method, but within one top-level group of a tier, which must not be empty. */
     T oldestOfLargest(Tier tier, String group) {
         return branchOf(tier, group).orElseThrow().oldestOfLargest();
     }

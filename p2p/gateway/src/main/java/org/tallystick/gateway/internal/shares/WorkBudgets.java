@@ -86,7 +86,7 @@ public final class WorkBudgets {
         }
     }
 
-    /** Whether a payer may cause more work now. */
+    /** Whether a payer currently has budget for more work. */
     public synchronized boolean allows(GatewayPayer payer) {
         long now = nanoTime.getAsLong();
         double clientUsage = usageOf(payer.tier(), payer.client(), now);

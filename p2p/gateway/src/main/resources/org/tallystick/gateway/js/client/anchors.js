@@ -1,4 +1,4 @@
-// Checks the anchor behind a proof, in the steps of docs/reference/anchored-proofs.md.
+// Verifies a proof's anchor, following docs/reference/anchored-proofs.md.
 import { ByteReader, U16, U32, U64, U8, fromHex, fromUtf8, sha256, tag, toHex } from './bytes.js';
 import { isIncluded, readPath } from './claims.js';
 import { isSameBytes } from './der.js';
@@ -41,13 +41,13 @@ const MAX_RECEIPT_BYTES = 16_384;
 const CHECKPOINT = /^tallystick\/([0-9a-f]{64})\n([1-9]\d{0,14})\n([A-Za-z0-9+/]{43}=)\n\n(— .+\n)+$/;
 
 /**
- * Splits a file into its proof and its anchor, and checks neither.
+ * Splits a file into proof and anchor without verifying either.
  * @param {Uint8Array} file
  * @returns {{proof: Uint8Array, anchor: Uint8Array | null}}
  * @throws {LedgerError} MALFORMED
  */
 export function splitAnchor(file) {
-  const mark = tag('fixed'); // not a constant of the module, which must load where there is no TextEncoder
+  const mark = tag('fixed'); // not a module constant, as the module must load without TextEncoder
   const trailerAt = file.length - U32 - mark.length;
   if (trailerAt < 0 || !isSameBytes(file.subarray(-mark.length), mark)) {
     return { proof: file, anchor: null };
@@ -83,7 +83,7 @@ function readEvidence(input) {
 }
 
 /**
- * Reads the text of a checkpoint. Its signatures say who published it; the time does not rest on them.
+ * Parses a checkpoint note. Its signatures identify the publisher; the timestamp does not depend on them.
  * @param {Uint8Array} note
  */
 function readHistory(note) {
@@ -103,7 +103,7 @@ export function historyIn(encoded) {
 }
 
 /**
- * Whether an anchor has the checkpoint and the receipts of an older copy, and was renewed at least as far.
+ * Whether an anchor includes an older copy's checkpoint and receipts, and has been renewed at least as far.
  * @param {Uint8Array} encoded from `splitAnchor`
  * @param {Uint8Array} olderCopy
  */

@@ -1,5 +1,5 @@
-// Deposits the personal records of a call, and checks that each commitment is over the caller's own values and terms.
-// "Formats" in attachments.md has the bytes.
+// Deposits a call's personal records, and verifies that each commitment covers the caller's own values and terms. See
+// "Formats" in attachments.md for the encoding.
 import { HASH_SIZE, U32, ZERO_HASH, sha256, sizedText, tag, toHex, uint } from './bytes.js';
 import { rootOf } from './claims.js';
 import { queryString } from './connection.js';
@@ -13,7 +13,7 @@ import { decode, encode, encodeCall, isEnum } from './values.js';
 /** @typedef {NonNullable<Schema['personal']>[number]} PersonalRecord */
 
 /**
- * A personal record that fits its schema.
+ * A personal record validated against its schema.
  * @typedef {object} Draft
  * @property {PersonalRecord} record
  * @property {{name: string, isBlob: boolean, content: Blob}[]} fields in the record's order
@@ -51,8 +51,8 @@ export function personalRecordOf(schema, typeName) {
 }
 
 /**
- * A copy of a value in which each personal record is replaced, one after another. An attachment that was deposited
- * before stays. So does what does not fit its type; encoding reports that.
+ * Copies a value, replacing each personal record in sequence. Already deposited attachments are left as they are, as
+ * are values of the wrong type, which encoding reports later.
  * @param {Schema} schema
  * @param {ValueType} type
  * @param {any} value
@@ -139,7 +139,7 @@ function draftOf(schema, record, value, path) {
 }
 
 /**
- * The root over the salted fields.
+ * Computes the Merkle root of the salted fields.
  * @param {Draft} draft
  * @param {string} ownRandom
  * @param {string} nodeRandom
@@ -192,7 +192,7 @@ async function deposit(connection, schema, sender, draft) {
 }
 
 /**
- * Checks that a call and its personal records fit their schema, without sending anything.
+ * Validates a call and its personal records against the schema, without sending anything.
  * @param {Schema} schema
  * @param {string} name of the call
  * @param {object} fields a snapshot, with its files
@@ -207,7 +207,7 @@ export async function checkCall(schema, name, fields) {
 }
 
 /**
- * The fields of a call with each personal record deposited. Nothing is sent unless the whole call fits its schema.
+ * Deposits each personal record and returns the resulting call fields. Sends nothing unless the whole call is valid.
  * @param {Connection} connection
  * @param {Schema} schema a trusted one
  * @param {string} sender

@@ -19,7 +19,7 @@ const SCHEMA_HASHES = new Map([
   ['token', '2a514342582c167cf34369cecae3e5048f40fe23bcd2845e2275a91664de71ba'],
 ]);
 
-/** The same of its labels in this version of the library. The ledger does not have these, so they have no proof. */
+/** The hash of each schema's labels in this library version. They are not on-chain, so they cannot be proven. */
 const LABEL_HASHES = new Map([
   ['access', '89a51d79d1d176714b4e3d98ca46f19e7a6896e57da2ebc18a2766a8da9a7c11'],
   ['accounts', 'b4d299f0608c613003630454df23f77e3272f36bc501f406dfada0753a69e973'],
@@ -36,7 +36,7 @@ const LABEL_HASHES = new Map([
 ]);
 
 /**
- * Whether a schema is that of a built-in contract. Its labels can be anything.
+ * Whether a schema matches a built-in contract, ignoring labels.
  * @param {string} contract
  * @param {Schema} schema
  * @returns {Promise<boolean>}
@@ -47,7 +47,7 @@ export async function isBuiltInSchema(contract, schema) {
 }
 
 /**
- * A built-in schema, without its labels if they are not those of this version: they are what a signer reads.
+ * Strips a built-in schema's labels unless they match this version, since users rely on them when signing.
  * @param {string} contract
  * @param {Schema} schema
  * @returns {Promise<Schema>}

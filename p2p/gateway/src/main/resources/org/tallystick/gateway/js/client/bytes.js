@@ -1,8 +1,8 @@
-// Writes and reads the encoding of docs/reference/formats.md. Hashes and ids are hexadecimal text throughout the client.
+// Encodes and decodes the formats in docs/reference/formats.md. Hashes and ids are hex strings throughout the client.
 import { check } from './errors.js';
 
 /**
- * Bytes to be joined: an array of bytes, a single byte, hexadecimal text, or a list of any of these.
+ * Input for concatenation: a byte array, a single byte, a hex string, or a list of these.
  * @typedef {Uint8Array | number | string | ByteParts} BytePart
  */
 /** @typedef {BytePart[]} ByteParts */
@@ -52,7 +52,7 @@ export function utf8(text) {
 }
 
 /**
- * Decodes strictly: malformed UTF-8 throws, and a byte order mark stays.
+ * Decodes strictly: throws on malformed UTF-8 and preserves a byte order mark.
  * @param {Uint8Array} bytes
  */
 export function fromUtf8(bytes) {
@@ -135,7 +135,7 @@ export async function sha256(...parts) {
   return toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', join(parts))));
 }
 
-/** Reads fields one after another. Each method throws MALFORMED if the bytes do not hold its field. */
+/** Reads fields sequentially. Each method throws MALFORMED if its field is missing or invalid. */
 export class ByteReader {
   #bytes;
   #position = 0;
@@ -146,7 +146,7 @@ export class ByteReader {
   }
 
   /**
-   * Reads a value that fills the bytes exactly.
+   * Reads a value, rejecting trailing bytes.
    * @template T
    * @param {Uint8Array} bytes
    * @param {(input: ByteReader) => T} read
@@ -169,7 +169,7 @@ export class ByteReader {
   }
 
   /**
-   * The bytes that have been read from a position on.
+   * Returns the bytes read since a position.
    * @param {number} start
    */
   since(start) {
@@ -177,7 +177,7 @@ export class ByteReader {
   }
 
   /**
-   * The number of bytes before the next one with a value; negative if there is none.
+   * Returns the distance to the next occurrence of a byte; negative if not found.
    * @param {number} byte
    */
   distanceTo(byte) {
@@ -203,7 +203,7 @@ export class ByteReader {
   }
 
   /**
-   * Reads a field that can have only one value.
+   * Reads a field and checks that it has the expected value.
    * @param {string} field its name in formats.md
    * @param {BytePart} value
    */
@@ -213,7 +213,7 @@ export class ByteReader {
   }
 
   /**
-   * An unsigned integer of any magnitude.
+   * Reads an unsigned integer as a BigInt.
    * @param {number} size
    */
   bigUint(size) {
@@ -221,7 +221,7 @@ export class ByteReader {
   }
 
   /**
-   * An unsigned integer that a JavaScript number holds exactly.
+   * Reads an unsigned integer within JavaScript's safe integer range.
    * @param {number} size
    * @param {number} [max]
    */

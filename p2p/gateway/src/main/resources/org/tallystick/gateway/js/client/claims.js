@@ -34,13 +34,13 @@ const MAX_PATH_LENGTH = 64;
 const KEY_BITS = 8 * HASH_SIZE;
 const RECEIPT_SALT_SIZE = 16;
 
-/** The constants of the hash function FNV-1a of 32 bits. */
+/** The 32-bit FNV-1a constants. */
 const FNV = { basis: 0x811c9dc5, prime: 0x01000193 };
 
-/** The key of the salt of a subtree: the letter b, and the subtree's number. */
+/** A subtree's salt key: the letter b followed by the subtree number. */
 const SALT_KEY = { kind: 0x62, size: 5 };
 
-/** The first byte of what is hashed for a node of a Merkle tree or of the state trie. */
+/** The domain separation byte for hashing Merkle tree and state trie nodes. */
 const NodeKind = { LEAF: 0, INNER: 1 };
 const ClaimKind = { TRANSACTION: 1, RECEIPT: 2, VALUE: 3 };
 const OutcomeKind = { SUCCEEDED: 1, REVERTED: 2, FAILED: 3, REVERTED_IN_BATCH: 4 };
@@ -53,7 +53,7 @@ function largestPowerOfTwoBelow(count) {
 }
 
 /**
- * The root of a list (RFC 6962, section 2.1).
+ * Computes the Merkle root of a list (RFC 6962, section 2.1).
  * @param {BytePart[]} entries
  * @returns {Promise<string>}
  */
@@ -66,7 +66,7 @@ export async function rootOf(entries) {
 }
 
 /**
- * The root that a path leads to from an entry of a list (RFC 6962, section 2.1.1).
+ * Computes the Merkle root from an entry and its audit path (RFC 6962, section 2.1.1).
  * @param {BytePart} entry
  * @param {number} index
  * @param {number} size of the list
@@ -95,7 +95,7 @@ export function readPath(input) {
 }
 
 /**
- * Whether a path leads from an entry to the root of a list.
+ * Whether an audit path proves an entry's inclusion in a list.
  * @param {BytePart} entry
  * @param {string[]} path
  * @param {{index: number, size: number, root: string}} place
@@ -105,7 +105,7 @@ export async function isIncluded(entry, path, { index, size, root }) {
 }
 
 /**
- * Reads a path, and checks that it leads from an entry to the root of a list.
+ * Reads an audit path and verifies the entry's inclusion.
  * @param {ByteReader} input
  * @param {BytePart} entry
  * @param {{index: number, size: number, root: string}} place
@@ -162,7 +162,7 @@ async function hashedKey(space, key) {
 }
 
 /**
- * The way from the root of the state trie towards a key: 0 for left and 1 for right.
+ * Returns the path from the state trie root towards a key: 0 for left, 1 for right.
  * @param {string} keyHash
  * @param {number} depth
  */
@@ -192,7 +192,7 @@ async function endOfPath(keyHash, value, { end, otherLeaf, siblings }) {
 }
 
 /**
- * The state root that a key proof leads to. The proof holds if that is the root of a final block.
+ * Computes the state root from a key proof. The proof is valid if this matches a final block's root.
  * @param {string} space a contract's name, or empty for the ledger's own keys
  * @param {Uint8Array} key
  * @param {Uint8Array | null} value null for a key without one

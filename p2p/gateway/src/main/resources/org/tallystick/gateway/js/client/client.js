@@ -50,7 +50,7 @@ import { encodeCall } from './values.js';
  */
 
 /**
- * A page of a table or event.
+ * A page of table rows or events.
  * @typedef {object} RowPage
  * @property {any[]} rows
  * @property {string} height of the block as of which the rows are read
@@ -76,7 +76,7 @@ import { encodeCall } from './values.js';
 /** The system namespace, in which each schema is stored under `s` and its contract's name. */
 const LEDGER_SPACE = '';
 
-/** A call in a block can name anything as its contract, and the name becomes part of a path. */
+/** A call in a block can have an arbitrary contract name, which ends up in a URL path. */
 const CONTRACT_ID = /^[a-z][\w.-]*$/;
 
 /**
@@ -117,7 +117,7 @@ export async function connect(url, options = {}) {
   const [{ encoded }, contracts] = await Promise.all([connection.json('/v1/genesis'), fetchContracts(connection)]);
   const genesis = await readGenesis(fromHex(encoded));
   check(genesis.chainId === caller.chainId, `the gateway serves the ledger ${genesis.chainId}`, 'WRONG_CHAIN');
-  trustAnchor(genesis, trust.checkpoint); // rejects a checkpoint of another ledger now, not at the first proof
+  trustAnchor(genesis, trust.checkpoint); // rejects another ledger's checkpoint now rather than at the first proof
   return new Client(caller, genesis, contracts, trust, payment);
 }
 
@@ -161,7 +161,7 @@ export class Client {
     bindMethods(this, Client.prototype);
     Object.defineProperties(this, {
       contracts: { get: () => this.#contracts, enumerable: false }, // so that a frozen client can refresh
-      genesis: { enumerable: false }, // a deep freeze would fail on the bytes in these two
+      genesis: { enumerable: false }, // a deep freeze would fail on the byte arrays in these two
       trust: { enumerable: false },
     });
   }
@@ -212,7 +212,7 @@ export class Client {
   }
 
   /**
-   * Reads `contracts` again, which the calls of a new version need.
+   * Reloads `contracts`; required to use the calls of a new version.
    * @returns {Promise<void>}
    */
   async refresh() {
@@ -220,8 +220,8 @@ export class Client {
   }
 
   /**
-   * A schema that is safe to sign with: part of the genesis, built in, or proven. It is frozen.
-   * A built-in one has no labels if the gateway's differ from those of this client's version.
+   * Returns a frozen schema that is safe to sign with: from the genesis, built in, or proven. A built-in schema has no
+   * labels if the gateway's differ from this client version's.
    * @param {string} contract
    * @returns {Promise<Schema>}
    * @throws {LedgerError} UNKNOWN_CONTRACT, or that of a proof
@@ -261,7 +261,8 @@ export class Client {
   }
 
   /**
-   * A trusted schema with which some work succeeds. If the known one fails, a release may have added what it lacks.
+   * Returns a trusted schema for which `work` succeeds. If the cached one fails, a newer release may have what is
+   * missing.
    * @param {string} contract
    * @param {(schema: Schema) => unknown} work without effects
    * @returns {Promise<Schema>}
@@ -280,7 +281,7 @@ export class Client {
   }
 
   /**
-   * Has the gateway package and review the contracts in a jar. It does that only for its node's own governor.
+   * Asks the gateway to package and review the contracts in a jar. Allowed only for the node's own governor.
    * @param {Blob} jar
    * @param {{settings?: string, language?: string, compare?: string}} [options] as `POST /v1/packages` takes them
    * @returns {Promise<any>}
@@ -325,7 +326,8 @@ export class Client {
       value: snapshot(value, name, { files: true }),
     }));
     for (const { contract, name, value } of copies) {
-      await this.#schemaThatFits(contract, (candidate) => checkCall(candidate, name, value)); // before any of them deposits
+      // before any of them makes a deposit
+      await this.#schemaThatFits(contract, (candidate) => checkCall(candidate, name, value));
     }
     const parts = [];
     for (const { contract, name, value } of copies) {
@@ -347,7 +349,7 @@ export class Client {
   }
 
   /**
-   * Sends the same signed transaction until it is final, for at most 150 seconds.
+   * Resubmits the same signed transaction until it is final, for up to 150 seconds.
    * @param {SignedTransaction} transaction
    * @returns {Promise<FinalTransaction>} one that has succeeded
    * @throws {LedgerError} the contract's reason if the call reverts. INDETERMINATE has the `transaction`, which may be or
@@ -381,7 +383,7 @@ export class Client {
   }
 
   /**
-   * Yields the messages of a stream, each once, and reconnects automatically. Where it cannot keep a connection, it polls.
+   * Yields each stream message once, reconnecting automatically. Falls back to polling if connections do not stay open.
    * @param {StreamKind} kind
    * @param {StreamOptions} [options]
    * @returns {AsyncGenerator<StreamMessage>}
@@ -431,7 +433,7 @@ export class Client {
   }
 
   /**
-   * Checks that a transaction is final, and reads it from the proof. It may have reverted: look at its `status`.
+   * Verifies that a transaction is final and decodes it from the proof. It may have reverted: check its `status`.
    * @param {string} id
    * @returns {Promise<ProvenTransaction>}
    * @throws {LedgerError} as `verifyProof` does
@@ -463,7 +465,7 @@ export class Client {
   }
 
   /**
-   * The proven schema with which a contract executed a block.
+   * Returns a contract's proven schema as of a block.
    * @param {string} contract
    * @param {string} height
    * @returns {Promise<Schema | undefined>} undefined if it had none, or the ledger has no releases
@@ -476,7 +478,7 @@ export class Client {
   }
 
   /**
-   * Checks the value of a key in a table. It held at the proof's `time`, which a gateway can choose.
+   * Verifies the value of a table key as of the proof's `time`, which the gateway can choose.
    * @param {string} contract
    * @param {string} tableName
    * @param {unknown} key

@@ -32,7 +32,7 @@ const BEHIND_RETRY_MILLIS = 200;
 const TOKEN_LIFETIME_MILLIS = 300_000;
 const NO_TOKEN = { text: '', validUntil: 0 };
 
-/** A token with less time left is replaced. */
+/** Tokens with less remaining lifetime than this are renewed. */
 const MIN_TOKEN_LIFETIME_MILLIS = 120_000;
 
 /** Token rejections that indicate clock skew. */
@@ -46,7 +46,7 @@ const REQUEST_TIMEOUT = 408;
 const TOO_MANY_REQUESTS = 429;
 
 /**
- * Waits for a time, or until a signal aborts.
+ * Sleeps for the given time, or until the signal aborts.
  * @param {number} millis
  * @param {AbortSignal} [signal]
  * @returns {Promise<void>}
@@ -128,7 +128,7 @@ export async function readJson(response, maxBytes) {
 }
 
 /**
- * The query of a URL, with its question mark. A list repeats its name, and an absent value is left out.
+ * Builds a query string, including the question mark. Lists become repeated parameters; absent values are omitted.
  * @param {QueryParameters} parameters
  */
 export function queryString(parameters) {
@@ -204,7 +204,7 @@ export class Connection {
   }
 
   /**
-   * Notes that the ledger has a block.
+   * Records that the ledger has reached a height.
    * @param {string | undefined} height
    */
   sawBlock(height) {
@@ -223,7 +223,7 @@ export class Connection {
   }
 
   /**
-   * Turns a failure of the network into UNREACHABLE.
+   * Maps network errors to UNREACHABLE.
    * @template T
    * @param {Promise<T>} transfer
    * @returns {Promise<T>}
@@ -234,13 +234,13 @@ export class Connection {
     });
   }
 
-  /** The error for a gateway that has sent no bytes in time. */
+  /** Creates the error for a gateway read timeout. */
   silence() {
     return new LedgerError('UNREACHABLE', `${this.#caller.url} has sent nothing`, { silent: true });
   }
 
   /**
-   * Follows no redirect: that would turn a POST into a GET, and the token is for this origin.
+   * Does not follow redirects: they would turn a POST into a GET, and the token is bound to this origin.
    * @param {string} path
    * @param {RequestInit} options
    */
@@ -306,7 +306,7 @@ export class Connection {
   }
 
   /**
-   * Repeats a request while the node is behind: it catches up, or the load balancer picks another.
+   * Retries while the node is behind, until it catches up or the load balancer picks another.
    * @param {string} path
    * @param {object} [content]
    */
@@ -328,7 +328,7 @@ export class Connection {
   }
 
   /**
-   * The gateway's JSON for a path.
+   * Fetches JSON from a gateway path.
    * @param {string} path
    * @param {object} [content] makes the request a POST, of a FormData or of JSON
    * @returns {Promise<any>}
@@ -339,7 +339,7 @@ export class Connection {
   }
 
   /**
-   * The gateway's bytes for a path.
+   * Fetches raw bytes from a gateway path.
    * @param {string} path
    */
   async bytes(path) {

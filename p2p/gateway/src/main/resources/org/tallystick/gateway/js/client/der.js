@@ -1,4 +1,4 @@
-// Reads ASN.1 values in DER (X.690), as far as certificates and time stamps need it.
+// A minimal ASN.1 DER (X.690) parser for certificates and time stamps.
 import { ByteReader, U32, U8, fromUtf8, toHex } from './bytes.js';
 import { check } from './errors.js';
 
@@ -13,9 +13,9 @@ export const Tag = {
   BMP_STRING: 0x1e,
   SEQUENCE: 0x30,
   SET: 0x31,
-  /** Add n for `[n]` around a plain value. */
+  /** Add n to get the primitive tag `[n]`. */
   CONTEXT: 0x80,
-  /** Add n for `[n]` around further values. */
+  /** Add n to get the constructed tag `[n]`. */
   CONSTRUCTED_CONTEXT: 0xa0,
 };
 
@@ -44,7 +44,7 @@ function readValue(input) {
 }
 
 /**
- * Reads the one value that fills the bytes.
+ * Parses a single value, rejecting trailing bytes.
  * @param {Uint8Array} bytes
  * @throws {LedgerError} MALFORMED, as all functions here do for a value that is absent or of another type
  */

@@ -1,7 +1,7 @@
-// Ed25519 (RFC 8032) on BigInt, for browsers whose Web Crypto lacks it, and for signatures that it rejects.
-// Verification follows the ledger's rule in docs/reference/crypto.md. Signing does the same steps for every secret,
-// but BigInt takes no constant time, so keys.js uses this only where there is no choice.
-// The arithmetic of the curve is exported for the group of secret ballots.
+// Ed25519 (RFC 8032) using BigInt, for browsers without Web Crypto support for it and for signatures that Web Crypto
+// rejects. Verification follows the ledger's rule in docs/reference/crypto.md. Signing performs the same steps for
+// every secret, but BigInt is not constant-time, so keys.js uses it only as a last resort. The curve arithmetic is
+// exported for the secret ballot group.
 import { fromHex, join, toHex } from './bytes.js';
 
 /** @import { ByteParts } from './bytes.js' */
@@ -50,7 +50,7 @@ function affine(x, y) {
 }
 
 /**
- * The formula is complete, so it also doubles. Its letters are those of RFC 8032, 5.1.4.
+ * The addition formula is complete, so it also handles doubling. Variable names follow RFC 8032, 5.1.4.
  * @param {Point} first
  * @param {Point} second
  * @returns {Point}
@@ -164,7 +164,7 @@ export async function publicKeyOfSeed(seed) {
 }
 
 /**
- * It computes the public key itself: two signatures under different claimed public keys would give the secret away.
+ * Derives the public key from the seed, since signing with two different claimed public keys would leak the secret.
  * @param {Uint8Array} seed
  * @param {Uint8Array} message
  * @returns {Promise<Uint8Array>}

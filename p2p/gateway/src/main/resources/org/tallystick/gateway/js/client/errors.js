@@ -1,10 +1,13 @@
-// The client's error, and text that is safe to print.
+// The client's error type, and text sanitising.
 
 /** @import { Recovery } from './finality.js' */
 /** @import { SignedTransaction } from './signing.js' */
 /** @import { ContractRecord } from './values.js' */
 
-/** Controls, format characters such as direction overrides, unusual spaces, blank letters, and private code points. */
+/**
+ * Control characters, format characters such as direction overrides, unusual spaces, blank letters, and private-use
+ * code points.
+ */
 const HIDDEN = new RegExp(
   // eslint-disable-next-line no-misleading-character-class -- each character is meant on its own
   '(?![ \\u00a0\\u202f])[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Co}\\p{Z}\\u034f\\u115f\\u1160\\u17b4\\u17b5\\u2800\\u3164\\uffa0]',
@@ -52,7 +55,7 @@ export class LedgerError extends Error {
     /** A constant, such as BAD_PROOF or the name of a contract's reason. */
     this.reason = safeText(reason);
 
-    // These statements only declare the types of the details, so that an absent detail is no member.
+    // These statements only declare types, so absent details do not become properties.
     /** @type {number | undefined} the HTTP status, if a server has responded */
     this.status;
     /** @type {ContractRecord | undefined} the contract's reason with its values, if a call or query has reverted */
@@ -72,7 +75,7 @@ export class LedgerError extends Error {
   }
 
   /**
-   * The error as plain data. Send this to a worker or a store: structuredClone drops the reason of any Error.
+   * Returns the error as plain data. Use it for workers or storage, as structuredClone drops an Error's reason.
    * @returns {{name: string, reason: string, message: string} & Omit<ErrorDetails, 'cause'>}
    */
   toJSON() {

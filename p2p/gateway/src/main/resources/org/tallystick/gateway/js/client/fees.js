@@ -83,7 +83,7 @@ export async function agreeOnFee(connection, economy, payment, { sender, contrac
 }
 
 /**
- * Agrees to pay for a transaction, once and at most its `fee.max`.
+ * Signs as a transaction's sponsor, agreeing to pay once, up to its `fee.max`.
  * @param {Pick<SignedTransaction, 'body'>} transaction
  * @param {readonly (Key | KeyData)[]} keys of the sponsor
  * @param {(body: Awaited<ReturnType<typeof readTransaction>>) => boolean | Promise<boolean>} accepts decides by what

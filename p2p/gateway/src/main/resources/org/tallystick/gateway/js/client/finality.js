@@ -9,7 +9,7 @@ import { isSignedBy } from './keys.js';
 /** @typedef {Awaited<ReturnType<typeof readHeader>>} Header */
 
 /**
- * A recovery: the governors have continued the ledger with other validators, without the consent of the old ones.
+ * A recovery: the governors resumed the ledger with a new validator set, without the old validators' consent.
  * @typedef {object} Recovery
  * @property {string} id to be confirmed by the present governors
  * @property {string} height of the last block before it
@@ -21,14 +21,14 @@ const HEADER_VERSION = 1;
 const RECOVERY_VERSION = 1;
 const RECOVERY_ENGINE_FIELDS = 'recovery';
 
-// A certificate is stored as an envelope of the engine that has this certificate as its only item.
+// A certificate is stored as the only item of a consensus engine envelope.
 const ENVELOPE_VERSION = 1;
 const NO_FLAGS = 0;
 const CERTIFICATE_ITEM = 3;
 const FINALIZE_VOTE = 3;
 
 /**
- * Reads the header of a block, and adds its `hash`.
+ * Decodes a block header and adds its `hash`.
  * @param {Uint8Array} bytes
  */
 export async function readHeader(bytes) {
@@ -55,7 +55,7 @@ export async function readHeader(bytes) {
 }
 
 /**
- * The bounds of a validator set keep three times any sum of its powers exact.
+ * The validator set limits ensure that three times any sum of voting powers is a safe integer.
  * @param {number[]} powers
  */
 function sumOf(powers) {

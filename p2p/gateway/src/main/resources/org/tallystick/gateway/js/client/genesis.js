@@ -15,8 +15,8 @@ import { instantText } from './values.js';
  */
 
 /**
- * The configuration of an epoch. `powers` has the voting power of each validator, `lanes` is the parameter max_lanes, `timeZone`
- * is a POSIX TZ rule, and `bytes` is the encoding that headers hash.
+ * An epoch's configuration. `powers` is each validator's voting power, `lanes` is the max_lanes parameter, `timeZone`
+ * is a POSIX TZ rule, and `bytes` is the encoding whose hash appears in block headers.
  * @typedef {{epoch: number, validators: Validator[], powers: number[], lanes: number, timeZone: string,
  *   bytes: Uint8Array} & Governance} Config
  */
@@ -143,7 +143,7 @@ function readGovernance(input) {
 }
 
 /**
- * Puts a configuration together. A genesis has the same parts, with other fields between them.
+ * Assembles a configuration. A genesis contains the same parts, interleaved with other fields.
  * @param {ReturnType<typeof readValidatorSet>} validatorSet
  * @param {ReturnType<typeof readParameters>} parameters
  * @param {Encoded<Governance> | null} governance
@@ -172,7 +172,7 @@ export function readConfig(input) {
 }
 
 /**
- * The hash by which a header names a configuration.
+ * The hash that identifies a configuration in a block header.
  * @param {Config} config
  */
 export function configHash(config) {

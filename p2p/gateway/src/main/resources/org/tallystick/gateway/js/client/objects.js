@@ -1,14 +1,14 @@
 // Defences against frameworks that proxy, freeze or mutate objects.
 import { check } from './errors.js';
 
-/** Deeper than any record of a contract, so only a cycle reaches it. */
+/** Deeper than any contract record, so only a cycle reaches it. */
 const MAX_DEPTH = 64;
 
-/** The path to a value within a cycle is long; an error shows this many of its characters. */
+/** Paths within a cycle are long, so error messages truncate them to this length. */
 const MAX_PATH_SHOWN = 100;
 
 /**
- * Binds the methods of an object to it, so that they also work through a Proxy, as in Vue, and as callbacks.
+ * Binds an object's methods, so that they also work as callbacks and through a Proxy (as in Vue).
  * @param {object} object
  * @param {object} prototype has the methods, and no accessors
  */
@@ -50,7 +50,7 @@ export function deepFreeze(value) {
 }
 
 /**
- * Unlike instanceof, this also knows a Date of another frame or of a test runner's sandbox.
+ * Unlike instanceof, this also recognises a Date from another frame or a test runner's sandbox.
  * @param {unknown} value
  * @returns {value is Date}
  */
@@ -59,7 +59,7 @@ export function isDate(value) {
 }
 
 /**
- * Whether a value is a Blob, a File or bytes, also of another frame.
+ * Whether a value is a Blob, a File or bytes, even if it comes from another frame.
  * @param {unknown} value
  * @returns {value is BlobPart}
  */
@@ -73,7 +73,7 @@ function holdsData([name, { get, enumerable, value }]) {
 }
 
 /**
- * Whether `Object.entries` misses data of an object: of a Map, a FormData, a Promise, or a class with getters.
+ * Whether `Object.entries` would miss an object's data, as for a Map, FormData, Promise or class with getters.
  * @param {object} object
  */
 function hidesData(object) {

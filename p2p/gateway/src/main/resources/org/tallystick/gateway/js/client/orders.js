@@ -20,7 +20,7 @@ function sizedName(text) {
 }
 
 /**
- * The account under which an office makes its calls.
+ * The account that an office's calls are sent from.
  * @param {Office} office
  * @returns {Promise<string>}
  */
@@ -29,7 +29,7 @@ export function officeAccount({ role, scope, approverRole = role }) {
 }
 
 /**
- * The bytes of each call of each step. They are a copy, so what is hashed is what is decoded.
+ * Copies the bytes of every call in every step, so that the same bytes are hashed and decoded.
  * @param {readonly Step[]} steps
  */
 function bytesOf(steps) {
@@ -79,7 +79,7 @@ export async function readSteps(steps, schemaOf) {
 }
 
 /**
- * The event with which the step in a transaction has ended, if it has ended in this way.
+ * Finds the event that ended a transaction's step with the given outcome, if any.
  * @param {'StepDone' | 'StepFailed'} ending
  * @param {readonly ContractRecord[]} events of the transaction
  */

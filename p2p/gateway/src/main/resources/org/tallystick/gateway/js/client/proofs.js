@@ -1,4 +1,4 @@
-// Verifies a proof file, in the steps of "Proof file" in docs/reference/formats.md.
+// Verifies a proof file, following the steps under "Proof file" in docs/reference/formats.md.
 import { checkAnchor, historyIn, keepsAllOf, splitAnchor } from './anchors.js';
 import { ByteReader, HASH_SIZE, U16, U32, ZERO_HASH, join, sha256, tag, toHex } from './bytes.js';
 import { checkClaims, checkIncluded } from './claims.js';
@@ -66,7 +66,7 @@ function checkAgainstTrusted(trusted, height, hash) {
 }
 
 /**
- * Checks that a header is of this ledger and of an epoch.
+ * Checks that a header belongs to this ledger and the given epoch.
  * @param {Header} header
  * @param {Epoch} epoch
  * @param {Checkpoint} trusted
@@ -79,7 +79,7 @@ async function checkBelongs(header, epoch, trusted) {
 }
 
 /**
- * Follows the changes of epoch from the trusted one on. The last block of each epoch names the next configuration.
+ * Follows epoch changes from the trusted epoch. The last block of each epoch commits to the next configuration.
  * @param {ByteReader} input
  * @param {Checkpoint} trusted
  * @returns {Promise<{epoch: Epoch, recoveries: Recovery[]}>} the last epoch, and the recoveries on the way
@@ -115,7 +115,7 @@ async function followEpochs(input, trusted) {
 }
 
 /**
- * Reads the header of an earlier block, and checks that it is in the history of a final one.
+ * Reads an earlier block's header and checks that it is an ancestor of a final block.
  * @param {ByteReader} input
  * @param {Header} attested
  * @param {Checkpoint} trusted
@@ -159,7 +159,7 @@ function checkNotExpired({ height, trust }, now) {
 }
 
 /**
- * The trusting period of the checkpoint that a proof reaches. It begins at the block's time, and never later than now.
+ * The trusting period of a proof's resulting checkpoint. It starts at the block time or now, whichever is earlier.
  * @param {Checkpoint} trusted
  * @param {Header} attested
  * @param {number} now
@@ -229,7 +229,7 @@ function isSameCheckpoint(first, second) {
 }
 
 /**
- * Checks a proof file through all changes of validators and governors, and its anchor if it has one.
+ * Verifies a proof file across all validator and governor changes, including its anchor, if any.
  * @param {Genesis} genesis from `readGenesis`
  * @param {Uint8Array} file
  * @param {Trust} [trust]
@@ -254,7 +254,7 @@ export async function verifyProof(genesis, file, trust = {}) {
   }
   const isHalfOver = trusted.trust && witnesses.now >= trusted.trust.since + trusted.trust.periodMs / 2;
   if (isHalfOver && isSameCheckpoint(trust.checkpoint, checkpoint)) {
-    renew?.(proof.checkpoint); // no sooner, since it withdraws the epochs that attest older proof files
+    renew?.(proof.checkpoint); // not earlier, as renewal drops the epochs that attest older proof files
   }
   return proof;
 }
@@ -283,7 +283,7 @@ export function renewingTrust({ checkpoint, acceptRecoveries = [], authorities, 
 }
 
 /**
- * Gives a proof, however old, the earliest anchor that covers its block, or the renewals of the one that it has.
+ * Adds to a proof of any age the earliest anchor that covers its block, or the renewals of its existing anchor.
  * @param {Client} client whose trust counts
  * @param {Uint8Array} file a proof
  * @param {{above?: number | string}} [options] `above` passes over the anchors of up to that size

@@ -1,4 +1,4 @@
-// Reads the calls, events, reasons and rows in proofs, with schemas that are trusted.
+// Decodes the calls, events, reasons and rows in proofs, using trusted schemas.
 import { fromHex, fromUtf8, join, toHex, utf8 } from './bytes.js';
 import { check } from './errors.js';
 import { APPROVALS, stepEvent } from './orders.js';
@@ -10,12 +10,12 @@ import { decode, decodeCall, decodedBy, encode } from './values.js';
 
 /** @typedef {(contract: string) => Promise<Schema | undefined>} SchemaSource gives only schemas that are trusted */
 
-/** The contract whose calls are other calls. */
+/** The contract whose calls wrap other calls. */
 export const BATCH = 'batch';
 
 /**
- * The schema that a verified proof has of some version of a contract. A name never changes its meaning, so any version
- * that has a name reads it rightly.
+ * Extracts the schema of some version of a contract from a verified proof. A name never changes its meaning, so any
+ * version that defines the name decodes it correctly.
  * @param {Pick<Proof, 'values'>} proof
  * @param {string} contract
  * @returns {Schema | undefined}
@@ -93,7 +93,7 @@ export function tableOf({ contract, tables }, tableName) {
  */
 export function rowKey(schema, tableName, key) {
   const table = tableOf(schema, tableName);
-  const tableNumber = schema.tables.indexOf(table) + 1; // table 0 belongs to the library
+  const tableNumber = schema.tables.indexOf(table) + 1; // table 0 is reserved for the library
   return toHex(join(tableNumber, encode(schema, table.key, key, 'key')));
 }
 

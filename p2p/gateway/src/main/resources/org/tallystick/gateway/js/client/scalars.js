@@ -31,7 +31,7 @@ function scaled(text, places) {
 }
 
 /**
- * The reverse of `scaled`, without zeros at the end.
+ * The inverse of `scaled`, without trailing zeros.
  * @param {bigint} number
  * @param {number} places
  */
@@ -49,7 +49,8 @@ export const DATE = {
   toNumber(text) {
     const millis = /^\d{4}-\d\d-\d\d$/.test(text) ? Date.parse(text) : NaN;
     const days = Number.isNaN(millis) ? undefined : BigInt(millis) / DAY;
-    return days !== undefined && DATE.toText(days) === text ? days : undefined; // Date takes 30 February for a day in March
+    // Date rolls 30 February over into March
+    return days !== undefined && DATE.toText(days) === text ? days : undefined;
   },
   toText: (days) => new Date(Number(days * DAY)).toISOString().split('T')[0],
 };

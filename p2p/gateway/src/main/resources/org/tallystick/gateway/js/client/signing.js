@@ -52,7 +52,7 @@ import { encode } from './values.js';
  */
 
 /**
- * The value of a field `Signed<…>`.
+ * The value of a `Signed<…>` field.
  * @typedef {object} SignedStatement
  * @property {string} ledger its chain id
  * @property {string} contract
@@ -139,7 +139,7 @@ function isRightSignature(keyAndSignature, message) {
 }
 
 /**
- * Whether a statement has signatures and all are right. The caller must check that their keys are the signer's.
+ * Whether a signed statement has signatures and all are valid. The caller must check that the keys are the signer's.
  * @param {string} chainId
  * @param {StatementSchema} schema
  * @param {string} name of the record

@@ -7,10 +7,10 @@ import { copyOptions } from './objects.js';
 
 /**
  * @typedef {object} StreamOptions
- * @property {string | number} [from] the last position handled, that of a list, or a height; else the next block
+ * @property {string | number} [from] last handled position, list position or height; default: the next block
  * @property {string} [contract] only the messages of this contract
  * @property {string} [name] only this event or table
- * @property {AbortSignal} [signal] ends the stream
+ * @property {AbortSignal} [signal] aborts the stream
  * @property {(connected: boolean, error?: LedgerError) => void} [onConnection]
  * @property {number} [patience] how long to wait for a node that has not reached the position, in milliseconds
  */
@@ -19,7 +19,7 @@ import { copyOptions } from './objects.js';
 /** @typedef {{data: any, position: string}} StreamMessage */
 
 /**
- * The fields of a server-sent event. A heartbeat has no `data`, and only a problem has an `event`.
+ * The fields of a server-sent event. A heartbeat has no `data`, and only errors have an `event`.
  * @typedef {{id: string, event?: string, data?: string, retry?: string}} ServerEvent
  */
 
@@ -99,7 +99,7 @@ function parseEvent(text) {
 class EventSplitter {
   #unfinished = '';
 
-  /** A line break at the end of the last piece, which may be the first of two. */
+  /** A trailing line break from the previous chunk, which may be the first of two. */
   #lineBreak = '';
 
   /**
@@ -174,7 +174,7 @@ export class ResumingStream {
   #position;
   #isConnected = false;
 
-  /** Until this time the stream does not try to keep a connection. */
+  /** Until this time the stream polls instead of holding a connection open. */
   #pollUntil = 0;
 
   /** @type {number | null} since when the node has lacked the block of the position */
@@ -195,7 +195,7 @@ export class ResumingStream {
   }
 
   /**
-   * Yields each message once, until the signal aborts or a failure is not transient.
+   * Yields each message once, until the signal is aborted or a non-transient failure occurs.
    * @returns {AsyncGenerator<StreamMessage>}
    */
   async *messages() {
@@ -233,7 +233,7 @@ export class ResumingStream {
     for await (const { id, event: isProblem, data, retry } of events) {
       const content = data && JSON.parse(data);
       if (isProblem && content.reason === 'EXPIRED') {
-        return; // the next request has a new token
+        return; // the next request uses a fresh token
       }
       if (isProblem) {
         throw new LedgerError(content.reason, content.detail, { status: content.status });

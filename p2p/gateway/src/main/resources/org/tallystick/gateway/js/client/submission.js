@@ -91,7 +91,7 @@ export class Lanes {
 }
 
 /**
- * Signs a call as the next of a lane, with a fee where it needs one, and sends it until it is final.
+ * Signs a call with the lane's next sequence number, adds a fee if required, and resubmits it until it is final.
  * @param {Connection} connection
  * @param {Pick<Caller, 'chainId' | 'account' | 'keys' | 'now'> & {genesis: Genesis}} caller
  * @param {{lane: number, contract: string, call: Uint8Array, payment: Payment}} draft
@@ -122,7 +122,7 @@ export async function signAndSubmit(connection, caller, { lane, contract, call, 
   return submitUntilFinal(connection, transaction, { isNew: isSentOnce });
 }
 
-/** Only the fetch of Node is known to send a POST once. Browsers repeat it unnoticed when a connection breaks. */
+/** Only Node's fetch is known to send a POST just once. Browsers silently retry when a connection breaks. */
 function fetchSendsOnce() {
   return !globalThis.location && Boolean(Reflect.get(globalThis, 'process')?.versions?.undici);
 }
@@ -172,7 +172,7 @@ async function sendOnce(connection, { id, body, signatures, sponsorSignatures })
 }
 
 /**
- * Sends the same transaction until it is final.
+ * Resubmits the same transaction until it is final.
  *
  * A rejection is certain only for a transaction that has never been sent before. After that, an earlier attempt may
  * have reached other nodes, so the outcome is INDETERMINATE.

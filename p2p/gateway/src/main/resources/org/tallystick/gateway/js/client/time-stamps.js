@@ -1,4 +1,4 @@
-// Checks a time stamp of RFC 3161 against the certificates of the authorities that the verifier trusts.
+// Verifies an RFC 3161 time stamp against the certificates of the trusted authorities.
 import { Tag, contentOf, isSameBytes, numberOf, objectIdOf, partsOf, partsOfField, readDer, timeOf } from './der.js';
 import { check, safeText } from './errors.js';
 import { Extension, KeyUsage, allowsUsage, extensionOf, findPath, readCertificate, readExtension } from './x509.js';
@@ -103,7 +103,7 @@ function identifies(id, certificate) {
 }
 
 /**
- * Whether the signed attributes name this very certificate (RFC 5035), and not only one with the same key.
+ * Whether the signed attributes identify this exact certificate (RFC 5035), not just one with the same key.
  * @param {Map<string, DerValue>} attributes
  * @param {X509Certificate} certificate
  */
@@ -118,7 +118,7 @@ async function namesCertificate(attributes, certificate) {
 }
 
 /**
- * RFC 3161, section 2.3: stamping is the one purpose of the key.
+ * RFC 3161, section 2.3: time stamping must be the key's only purpose.
  * @param {X509Certificate} certificate
  */
 function isForStamping(certificate) {

@@ -1,4 +1,4 @@
-// Converts the values of contracts between JSON and bytes, by their schema: "Records of contracts" in formats.md.
+// Schema-driven conversion of contract values between JSON and bytes; see "Records of contracts" in formats.md.
 import {
   ByteReader,
   ED25519,
@@ -24,7 +24,7 @@ import { DATE, DECIMAL, DURATION, MONTH } from './scalars.js';
 /** @import { Scalar } from './scalars.js' */
 
 /**
- * A type of a schema.
+ * A type in a schema.
  * @typedef {object} ValueType
  * @property {string} type a built-in type such as `long` or `list`, or the name of a record or enum of the schema
  * @property {any} [of] for `optional` and `list` the ValueType of the content; for `named` the names of the records
@@ -36,7 +36,7 @@ import { DATE, DECIMAL, DURATION, MONTH } from './scalars.js';
 /** @typedef {ValueType & {name: string}} Field a field of a record */
 
 /**
- * What a contract offers, and how its values are encoded.
+ * A contract's interface and the encoding of its values.
  * @typedef {object} Schema
  * @property {string} contract
  * @property {number} version
@@ -64,7 +64,7 @@ import { DATE, DECIMAL, DURATION, MONTH } from './scalars.js';
  */
 
 /**
- * Converts the values of one kind of type.
+ * The codec for one kind of type.
  * @typedef {object} Codec
  * @property {(value: any, type: ValueType, path: string, schema: SchemaTypes) => BytePart} write
  * @property {(input: ByteReader, type: ValueType, schema: SchemaTypes) => any} read
@@ -84,7 +84,7 @@ const PRESENT = 1;
 const RECORD_NAME = { type: 'text', max: 64 };
 
 /**
- * The JSON form of a time: ISO 8601 for the years 1 to 9999, and else its digits.
+ * The JSON format of an instant: ISO 8601 for the years 1 to 9999, otherwise a string of digits.
  * @param {number | bigint} millis Unix milliseconds
  */
 export function instantText(millis) {
@@ -102,7 +102,7 @@ function expect(condition, path, expected) {
 }
 
 /**
- * Integers are stored plus an offset, so that their bytes sort as the numbers do.
+ * Integers are stored with an offset, so that byte order matches numeric order.
  * @param {number} size in bytes
  * @param {bigint} offset the negative of the lowest value
  * @param {(number: bigint) => string | number} toJson
@@ -141,8 +141,8 @@ function instantCodec() {
 }
 
 /**
- * A text that is stored as a signed integer. Only texts are taken: a Date has no day without a time zone, and a number
- * such as 0.1 is not exact.
+ * A string value stored as a signed integer. Only strings are accepted: a Date does not identify a day without a time
+ * zone, and a number such as 0.1 is inexact.
  * @param {number} size in bytes
  * @param {Scalar} scalar
  * @returns {Codec}
@@ -165,7 +165,7 @@ function scalarCodec(size, { expected, min, max, toNumber, toText }) {
 }
 
 /**
- * Hashes, keys and signatures: hexadecimal text of a fixed length, where a key has its scheme in front.
+ * Hashes, keys and signatures: fixed-length hex strings. A key is prefixed with its scheme.
  * @param {RegExp} form
  * @param {Codec['read']} read
  * @returns {Codec}
@@ -273,7 +273,7 @@ function enumCodec(names) {
 }
 
 /**
- * A field of a record. An absent one named `constructor` or `valueOf` is not the function that all objects inherit.
+ * Reads a record field. An absent field named `constructor` or `valueOf` must not resolve to the inherited function.
  * @param {Record<string, unknown>} record
  * @param {string} name
  */

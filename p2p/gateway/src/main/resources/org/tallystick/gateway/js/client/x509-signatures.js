@@ -1,4 +1,4 @@
-// Checks signatures whose algorithm and key are named as in X.509: ECDSA and RSA, with SHA-2.
+// Verifies signatures that use X.509 algorithm and key identifiers: ECDSA and RSA, with SHA-2.
 import { join, toHex } from './bytes.js';
 import { Tag, contentOf, numberOf, objectIdOf, partsOf, partsOfField, readDer } from './der.js';
 import { check } from './errors.js';

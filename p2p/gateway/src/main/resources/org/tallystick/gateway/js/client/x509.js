@@ -28,7 +28,7 @@ export const Extension = {
   EXTENDED_KEY_USAGE: '2.5.29.37',
 };
 
-/** Bits in the first byte of a key usage. */
+/** Bits in the first byte of the key usage extension. */
 export const KeyUsage = { DIGITAL_SIGNATURE: 0x80, NON_REPUDIATION: 0x40, CERTIFICATE_SIGNING: 0x04 };
 
 const COMMON_NAME = '2.5.4.3';
@@ -104,7 +104,7 @@ export function extensionOf(certificate, id) {
 }
 
 /**
- * Whether the key may be used in one of some ways. A certificate that names no usage allows all.
+ * Whether any of the given key usages is allowed. A certificate that specifies no key usage allows all of them.
  * @param {X509Certificate} certificate
  * @param {number} usages bits of `KeyUsage`
  */
@@ -127,7 +127,7 @@ function mayIssue(certificate, below) {
 }
 
 /**
- * A critical extension that this client does not apply, such as a constraint on names, makes a certificate unusable.
+ * An unsupported critical extension, such as name constraints, makes a certificate unusable.
  * @param {X509Certificate} certificate
  */
 function isUnderstood({ extensions }) {
@@ -135,7 +135,7 @@ function isUnderstood({ extensions }) {
 }
 
 /**
- * Whether a path may end at a trusted certificate. One whose issuer is trusted too only completes a path.
+ * Whether a trusted certificate can end a path. One whose issuer is also trusted serves only as an intermediate.
  * @param {X509Certificate} certificate
  * @param {X509Certificate[]} trusted
  */

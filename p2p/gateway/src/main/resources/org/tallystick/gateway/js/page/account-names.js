@@ -47,7 +47,7 @@ function nameAndId(id, whole) {
 }
 
 /**
- * An account by its name if it has one, and else by its id.
+ * Links to an account, showing its name if it has one and its id otherwise.
  * @param {string} id
  * @param {{whole?: boolean}} [options] `whole` shortens no id
  */
@@ -173,7 +173,7 @@ export async function lookUpNames(ids) {
   [...known.keys()].slice(0, -MAX_REMEMBERED).forEach((id) => known.delete(id));
 }
 
-/** Looks up the accounts that the screen shows, and writes their names into it. */
+/** Looks up the accounts shown on screen and fills in their names. */
 export async function nameAccountsOnScreen() {
   if (isLookingUp || !session.status) {
     return;

@@ -13,7 +13,7 @@ import { detailsLink, sentence } from './values.js';
 export const UNAUTHORIZED = 401;
 export const FORBIDDEN = 403;
 
-/** These reasons need no technical detail and no alarm. */
+/** These reasons are shown without technical details or alarm styling. */
 const ORDINARY_REASONS = [
   'NO_STATEMENT',
   'CHAIN_ID_NEEDED',
@@ -26,7 +26,7 @@ const ORDINARY_REASONS = [
   'NOT_ANCHORED_YET',
 ];
 
-/** How long the browser gets to start a download. */
+/** The time allowed for the browser to start a download. */
 const DOWNLOAD_LIFETIME_MILLIS = 60_000;
 
 /** @type {WeakMap<Element, () => Promise<Child>>} how each live region is drawn */
@@ -53,7 +53,7 @@ export function actionButton(text, result, work, primary = true, explain = probl
     if (button.ariaDisabled || isDoubleClick || button.form?.reportValidity() === false) {
       return;
     }
-    button.ariaDisabled = 'true'; // unlike `disabled`, this keeps the keyboard's focus
+    button.ariaDisabled = 'true'; // unlike `disabled`, this keeps keyboard focus
     fill(result, el('p.soft', t('common.working')));
     fill(result, await work().catch(explain));
     result.scrollIntoView({ block: 'nearest' });
@@ -63,7 +63,7 @@ export function actionButton(text, result, work, primary = true, explain = probl
 }
 
 /**
- * An `actionButton` that does not stand out.
+ * An `actionButton` with secondary styling.
  * @param {Child} text
  * @param {HTMLElement} result
  * @param {() => Promise<Child>} work
@@ -72,7 +72,7 @@ export function secondaryButton(text, result, work) {
   return actionButton(text, result, work, false);
 }
 
-/** A required field into which the reader pastes an id. */
+/** A required input for pasting an id. */
 export function idField() {
   return el('input', { type: 'text', required: true, autocomplete: 'off', spellcheck: 'false' });
 }
@@ -110,7 +110,7 @@ function recoveryQuestion(recovery) {
 }
 
 /**
- * Explains an error in the reader's language.
+ * Explains an error in the user's language.
  * @param {Problem} error
  * @returns {HTMLElement}
  */
@@ -130,7 +130,7 @@ export function problem(error) {
 }
 
 /**
- * Lets the browser save a file.
+ * Triggers a file download.
  * @param {string} name
  * @param {BlobPart | Uint8Array} content
  */
@@ -141,7 +141,7 @@ export function download(name, content) {
 }
 
 /**
- * A region that `refresh` draws again.
+ * Creates a region that `refresh` re-renders.
  * @param {() => Promise<Child>} render its failure is shown the first time; later the region stays as it is
  * @returns {Promise<HTMLElement>}
  */
@@ -152,7 +152,7 @@ export async function live(render) {
 }
 
 /**
- * Whether the reader has the keyboard's focus, a pressed button or a selection in a region.
+ * Whether a region contains the keyboard focus, a pressed button or a selection.
  * @param {Element} region
  */
 function isInUse(region) {
@@ -178,7 +178,7 @@ async function redraw(region) {
 }
 
 /**
- * Draws all live regions again, except those in use. It never fails.
+ * Re-renders all live regions except those in use. Never fails.
  * @returns {Promise<void>}
  */
 export async function refresh() {

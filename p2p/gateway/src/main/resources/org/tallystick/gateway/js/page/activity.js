@@ -11,14 +11,14 @@ const HOUR = 60 * MINUTE;
 export const DAY = 24 * HOUR;
 const STEPS = [SECOND, 5 * SECOND, 15 * SECOND, MINUTE, 5 * MINUTE, 15 * MINUTE, HOUR, 6 * HOUR, DAY, 7 * DAY];
 
-/** The upper bounds of the node's histogram, as `Metrics.Durations.BOUNDS` has them. */
+/** The upper bounds of the node's histogram buckets; mirrors `Metrics.Durations.BOUNDS`. */
 const BOUNDS_MILLIS = [1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1_000, 5_000];
 
-/** The chart joins the buckets between these. */
+/** The chart merges the buckets between these bounds. */
 export const FINALITY_BOUNDS_MILLIS = [10, 50, 250, 1_000, 5_000];
 
 /**
- * Puts newer blocks before those that are known, if the two form one chain; else only the newer ones count.
+ * Prepends newer blocks to the known ones if they form one chain; otherwise keeps only the newer blocks.
  * @param {BlockLine[]} newer the newest first, as the result is
  * @param {BlockLine[]} known
  * @returns {BlockLine[]}
@@ -29,7 +29,7 @@ export function joinBlocks(newer, known) {
 }
 
 /**
- * Counts transactions in periods of a round length, from the oldest block to the newest.
+ * Counts transactions per interval, using a round interval length, from the oldest block to the newest.
  * @param {BlockLine[]} blocks the newest first; at least one
  * @returns {{step: number, starts: number[], counts: (number | null)[]}} in milliseconds; null before the oldest block
  */
@@ -38,7 +38,7 @@ export function transactionsPerPeriod(blocks) {
   const [newest, oldest] = [times[0], times[times.length - 1]];
   const shortest = (newest - oldest) / (MAX_COLUMNS - 1);
   const step = STEPS.find((length) => length >= shortest) ?? Math.ceil(shortest / DAY) * DAY;
-  const offset = step < HOUR ? 0 : new Date(newest).getTimezoneOffset() * MINUTE; // days begin at the reader's midnight
+  const offset = step < HOUR ? 0 : new Date(newest).getTimezoneOffset() * MINUTE; // days start at local midnight
   const periodOf = (/** @type {number} */ time) => Math.floor((time - offset) / step);
   const first = Math.min(periodOf(oldest), periodOf(newest) - MIN_COLUMNS + 1);
   const counts = new Array(periodOf(newest) - first + 1).fill(0).fill(null, 0, periodOf(oldest) - first);

@@ -14,7 +14,7 @@ export function isMeasured(value) {
 }
 
 /**
- * Round values at equal distances, from 0 or below to the greatest value or above. Whole values get whole ticks.
+ * Evenly spaced round ticks that span 0 and the maximum value. Integer data gets integer ticks.
  * @param {Measurement[]} values
  * @returns {number[]} at least two, ascending
  */
@@ -34,7 +34,7 @@ export function ticksFor(values) {
 }
 
 /**
- * The stretches without a gap, so that a missing value is never drawn as if it had been measured.
+ * Splits values into contiguous runs, so that a missing value is never drawn as if it had been measured.
  * @param {Measurement[]} values
  * @returns {number[][]} the indexes of each stretch
  */
@@ -53,7 +53,7 @@ export function stretchesOf(values) {
 }
 
 /**
- * The columns that get a label: evenly spread, beginning with the first.
+ * The columns to label: evenly spaced, starting with the first.
  * @param {number} columns
  * @param {number} maxLabels
  * @returns {number[]} their indexes
@@ -64,7 +64,7 @@ export function labelledColumns(columns, maxLabels) {
 }
 
 /**
- * Shortens the labels of an axis if all are whole amounts of money.
+ * Drops the cents from axis labels if all are whole amounts of money.
  * @param {string[]} labels
  * @returns {string[]}
  */

@@ -28,14 +28,14 @@ import { t } from './texts.js';
 
 /** @typedef {{x: (column: number) => number, y: (value: Measurement) => number, columnWidth: number}} Scale */
 
-/** The width and the height of the plot, in its own units. */
+/** The width and height of the plot, in SVG units. */
 const SIDE = 1_000;
 const MAX_LABELS = 6;
 const SERIES_STYLES = 4;
 const FILLED_PART_OF_COLUMN = 0.72;
 
 /**
- * Makes an SVG element.
+ * Creates an SVG element.
  * @param {string} name
  * @param {Record<string, string | number>} attributes
  * @param {(Node | string)[]} children
@@ -49,7 +49,7 @@ export function svg(name, attributes, ...children) {
 }
 
 /**
- * Values over time, with the band of a forecast for each series that has `low` and `high`.
+ * A time series chart, with a forecast band for each series that has `low` and `high`.
  * @param {Chart} chart
  * @returns {HTMLElement}
  */
@@ -81,7 +81,7 @@ export function barChart(chart) {
  */
 function line(values, { x, y }) {
   const strokes = stretchesOf(values).map((columns) => columns.map((column) => `${x(column)} ${y(values[column])}`));
-  // A stroke of no length has round ends, so a lone value shows as a dot.
+  // A zero-length stroke has round caps, so an isolated value appears as a dot.
   return svg('path', { class: 'stroke', d: strokes.map((points) => `M${points.join('L')}h0`).join('') });
 }
 
@@ -132,7 +132,7 @@ function figure(chart, kind, marksOf) {
     ...(limit ? [level('stroke limit', limit.value)] : []),
     ...labels.map((_, column) => tooltip(chart, column, columnWidth)),
   );
-  // A chart of zeros has no scale, so its top gets no label such as € 0.01.
+  // An all-zero chart has no scale, so omit a top label such as € 0.01.
   const hasScale = [...all, limit?.value].some(Boolean);
   const tickTexts = ticks.map((tick) => (hasScale || tick === 0 ? format(tick) : '\u00a0'));
   const tickLabels = withoutZeroCents(tickTexts).map((text) => el('span', text));
@@ -165,7 +165,7 @@ function tooltip(chart, column, width) {
 function columnLabels(labels) {
   const shown = labelledColumns(labels.length, MAX_LABELS);
   const cells = labels.map((label, column) => {
-    const isMinor = shown.length > MAX_LABELS / 2 && shown.indexOf(column) % 2 === 1; // left out where it is narrow
+    const isMinor = shown.length > MAX_LABELS / 2 && shown.indexOf(column) % 2 === 1; // hidden in narrow layouts
     return el(isMinor ? 'span.minor' : 'span', shown.includes(column) && label);
   });
   return el('div.labels', { 'aria-hidden': 'true' }, cells);

@@ -1,4 +1,4 @@
-// The columns of a table or an event, as the projection flattens their records.
+// The columns of a table or event, flattened in the same way as in the projection.
 import { contentType, fieldsOf, inRecord, quantityField, title } from './labels.js';
 import { t } from './texts.js';
 
@@ -13,7 +13,7 @@ import { t } from './texts.js';
  */
 
 /**
- * Divides a column into one for each simple field within it.
+ * Splits a column into one column per simple field.
  * @param {Schema} schema
  * @param {Column} column
  * @returns {Column[]}
@@ -72,7 +72,7 @@ export function cellOf(row, { path }) {
 }
 
 /**
- * The type of a column, with the unit that it has in a row.
+ * A column's type, with its unit resolved for the given row.
  * @param {any} row
  * @param {Column} column
  */

@@ -16,7 +16,7 @@ import { GATEWAY, hasStorage } from './session.js';
  * @property {string} [signOut] the address that ends the session at the provider
  */
 
-/** These names have the path, since one host can serve several ledgers. */
+/** These keys include the path, because one host can serve several ledgers. */
 const RECORD = `sign-in ${GATEWAY.pathname}`;
 const SIGN_OUT_WISH = `sign-out ${GATEWAY.pathname}`;
 
@@ -69,7 +69,7 @@ export function leaveToSignOut(signIn) {
   location.assign(signIn.page);
 }
 
-/** Whether this tab has come from `leaveToSignOut`. True only once. */
+/** Whether this tab was redirected by `leaveToSignOut`. Returns true only once. */
 export function takeSignOutWish() {
   const isWished = sessionStorage.getItem(SIGN_OUT_WISH) !== null;
   sessionStorage.removeItem(SIGN_OUT_WISH);

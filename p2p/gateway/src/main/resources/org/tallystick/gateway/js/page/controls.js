@@ -1,4 +1,4 @@
-// Input controls for the values of any contract, made from its schema.
+// Input controls for any contract's values, generated from its schema.
 import { personalRecordOf } from '../client/attachments.js';
 import { DURATION } from '../client/scalars.js';
 import { disclosure, el, fill, note } from './elements.js';
@@ -21,7 +21,7 @@ import { findText, phrase, t } from './texts.js';
 
 const ID_ATTRIBUTES = { required: true, pattern: '\\s*[0-9a-fA-F]{64}\\s*' };
 
-/** Gives each list of suggestions an id of its own. */
+/** A counter for unique suggestion list ids. */
 let suggestionLists = 0;
 
 /**
@@ -73,7 +73,7 @@ function textField(name, attributes, { hint, parse = (typed) => typed, suggestio
 }
 
 /**
- * Whether the name of a field says that it is a limit, so that its form offers "no limit".
+ * Whether a field's name indicates a limit, in which case the form offers "no limit".
  * @param {ValueType & {name?: string}} type
  */
 function isLimit({ type, name = '' }) {
@@ -109,7 +109,7 @@ function numberField(type, name) {
 }
 
 /**
- * A decimal with a point or a comma, and no separator of thousands.
+ * A decimal input that accepts a point or a comma, but no thousands separator.
  * @param {ValueType} type
  * @param {string} name
  */
@@ -119,7 +119,7 @@ function decimalField({ unit }, name) {
 }
 
 /**
- * Browsers without a picker for months show a field for text, which the pattern and the placeholder serve.
+ * Browsers without a month picker fall back to a text input, hence the pattern and placeholder.
  * @param {string} name
  */
 function monthField(name) {
@@ -187,7 +187,7 @@ function optionalControl(schema, type, name) {
 }
 
 /**
- * A choice of one of several records, and the fields of that record.
+ * A selector for one of several record types, followed by the selected record's fields.
  * @param {Schema} schema
  * @param {string[]} records
  * @param {string} name
@@ -212,7 +212,7 @@ function listControl(schema, type, name) {
   const place = el('div');
   const showItems = () => {
     const nodes = items.map((item) => item.node);
-    fill(place, nodes).dispatchEvent(new Event('input', { bubbles: true })); // the form reads its values back
+    fill(place, nodes).dispatchEvent(new Event('input', { bubbles: true })); // makes the form re-read its values
   };
   const add = () => {
     if (items.length < (type.max ?? 0)) {
@@ -312,7 +312,7 @@ function attachmentTerms() {
 }
 
 /**
- * The fields of a personal record. The browser must not remember them, nor send them to a spelling service.
+ * The fields of a personal record. The browser must not save them or send them to a spell-checking service.
  * @param {Schema} schema
  * @param {{name: string, blobs: string[]}} record
  * @param {string} name

@@ -3,13 +3,13 @@ import { safeText } from '../../tallystick.js';
 import { t } from './texts.js';
 
 /**
- * Content of an element: text, a node, or a list of these. `false`, `null` and `undefined` show nothing.
+ * Element content: text, a node, or a list of these. `false`, `null` and `undefined` render nothing.
  * @typedef {Node | string | number | false | null | undefined | void | Children} Child
  */
 /** @typedef {Child[]} Children */
 
 /**
- * A function is a listener, such as `onclick`. An attribute that is `false`, `null` or `undefined` is left out.
+ * Function values are listeners, such as `onclick`. Attributes that are `false`, `null` or `undefined` are omitted.
  * @typedef {{[name: string]: string | number | boolean | null | undefined | ((event: any) => unknown)}} Attributes
  */
 
@@ -26,7 +26,7 @@ import { t } from './texts.js';
 /** Control and bidirectional formatting characters, except line breaks and tabs. */
 const CONTROLS = /(?![\n\t])[\p{Cc}\p{Bidi_C}\u2028\u2029]/gu;
 
-/** Without `autocomplete="off"` a browser writes what is typed into these to its disk, where no erasure reaches it. */
+/** Without `autocomplete="off"`, browsers save the input of these elements to disk, out of reach of an erasure. */
 const FIELDS = ['input', 'select', 'textarea'];
 
 const MAX_UNSHORTENED_LENGTH = 16;
@@ -104,7 +104,7 @@ export function link(path, ...text) {
 }
 
 /**
- * A box on the screen.
+ * A card container.
  * @param {Child} heading null for none
  * @param {Child[]} body
  */
@@ -131,7 +131,7 @@ export function badge(tone, text) {
 }
 
 /**
- * A list with a rule between its items.
+ * A list with dividers between its items.
  * @param {Child[]} items
  * @param {string} [textIfEmpty]
  * @returns {HTMLElement}
@@ -145,7 +145,7 @@ export function lines(items, textIfEmpty = t('common.none')) {
 }
 
 /**
- * Names with their values. A pair whose value is null or undefined is left out.
+ * A list of name/value pairs. Pairs with a null or undefined value are omitted.
  * @param {Child[][]} pairs each `[name, value]`
  */
 export function facts(...pairs) {
@@ -163,7 +163,7 @@ export function disclosure(summary, ...body) {
 }
 
 /**
- * A table that scrolls sideways. On a narrow screen each cell shows its column's heading.
+ * A horizontally scrolling table. On a narrow screen each cell shows its column heading.
  * @param {string} name for screen readers
  * @param {Child[]} headings
  * @param {Child[][]} rows

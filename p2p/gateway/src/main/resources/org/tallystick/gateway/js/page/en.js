@@ -27,7 +27,7 @@ export const EN = {
   'common.nextPage': 'Next page',
   'common.working': 'One moment…',
 
-  // The frame around all screens
+  // Shared page layout
   'frame.application': 'To the application',
   'frame.skip': 'Skip to the content',
   'frame.search': 'Search',
@@ -53,7 +53,7 @@ export const EN = {
   'signIn.back': 'Back to the application',
   'signIn.keyHint': 'You read the ledger with the key of your sign-in. Sign out to use another key.',
 
-  // Values and transactions in sentences
+  // Descriptions of values and transactions
   'value.ownAccount': '{name} (you)',
   'value.allGovernors': 'The governors',
   'value.issuedBy': 'issuer:',
@@ -79,14 +79,14 @@ export const EN = {
   'name.second': 'second',
   'name.cause': 'cause',
 
-  // The status of a transaction
+  // Transaction status
   'status.SUCCEEDED': 'final',
   'status.REVERTED': 'reverted',
   'status.FAILED': 'failed',
   'status.PENDING': 'pending',
   'status.DROPPED': 'dropped',
 
-  // The health of the node. Capitalized keys are its states
+  // Node health. Capitalised keys are health states
   'health.works': 'The ledger works',
   'health.attention': 'The ledger works, but needs attention',
   'health.waits': 'This node cannot confirm calls now',
@@ -110,7 +110,7 @@ export const EN = {
   'health.ConsensusDelayed': 'The validators do not agree in time. Check their clocks and load.',
   'health.VersionNeeded': 'The node does not run a new version. Review its code, and accept it.',
 
-  // Problems. Keys in capitals are the reasons of errors
+  // Errors. Uppercase keys are error reasons
   'problem.NOT_OWN_GOVERNOR':
     'This node reads a jar only for its own governor. Use the block explorer of your own organisation’s node.',
   'problem.other': 'This did not work.',

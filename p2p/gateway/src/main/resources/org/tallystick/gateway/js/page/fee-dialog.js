@@ -1,4 +1,4 @@
-// Shows what a call may cost before the reader signs it.
+// Shows what a call may cost before the user signs it.
 import { el } from './elements.js';
 import { number } from './formats.js';
 import { phrase, t } from './texts.js';
@@ -23,7 +23,7 @@ function confirm({ max, symbol }) {
     el('div.row', el('button', choose(''), t('fee.decline')), el('button.primary', choose('pay'), t('fee.pay'))),
   );
   document.body.append(dialog);
-  dialog.showModal(); // focuses the first button, so a key that is still held down pays nothing
+  dialog.showModal(); // focuses the first button, so a held-down key cannot confirm the fee
   return new Promise((resolve) => {
     dialog.onclose = () => {
       dialog.remove();

@@ -1,4 +1,4 @@
-// Numbers, amounts and times in the reader's language.
+// Formats numbers, amounts and times for the user's locale.
 import { language } from '../../words.js';
 import { DURATION } from '../client/scalars.js';
 import { el, link } from './elements.js';
@@ -11,7 +11,7 @@ export const UNLIMITED = '9223372036854775807';
 
 export const LOCALE = language === 'nl' ? 'nl-NL' : 'en-GB';
 const DATE_FORMAT = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeStyle: 'medium' });
-// A day is the same for every reader, so these read and show it in one zone.
+// A date is the same for every user, so it is parsed and formatted in a fixed time zone.
 const DAY_FORMAT = new Intl.DateTimeFormat(LOCALE, { dateStyle: 'medium', timeZone: 'UTC' });
 const MONTH_FORMAT = new Intl.DateTimeFormat(LOCALE, { year: 'numeric', month: 'long', timeZone: 'UTC' });
 const CURRENCY_CODE = /^[A-Z]{3}$/;
@@ -28,7 +28,7 @@ export const TIME_UNITS = [
 ];
 
 /**
- * A whole number of any size, with separators between the thousands.
+ * Formats an integer of any size with thousands separators.
  * @param {string | number} value
  */
 export function number(value) {
@@ -36,7 +36,7 @@ export function number(value) {
 }
 
 /**
- * A date and time, in the reader's time zone.
+ * Formats a date and time in the user's time zone.
  * @param {string} instant in its JSON form, which is a number of milliseconds beyond the year 9999
  */
 export function time(instant) {
@@ -55,7 +55,7 @@ export function month(yearAndMonth) {
 }
 
 /**
- * The value of a `duration`, exactly.
+ * Formats a `duration` value without rounding.
  * @param {string} text such as `PT36H`
  * @returns {string} such as "1 day, 12 hours"
  */
@@ -74,7 +74,7 @@ export function lengthOfTime(text) {
 }
 
 /**
- * The value of a `decimal` with all its digits, and with its unit.
+ * Formats a `decimal` value at full precision, with its unit.
  * @param {ValueType} type
  * @param {string} text such as `-12.5`
  * @returns {string}
@@ -91,7 +91,7 @@ export function blockLink(height) {
 }
 
 /**
- * A length of time, in the largest unit that gives a whole number.
+ * Formats a duration in the largest unit that divides it evenly.
  * @param {string | number} length a positive whole number of milliseconds
  * @returns {string} such as "90 minutes" or "1 day"
  */
@@ -115,7 +115,7 @@ export function byteSize(bytes) {
 }
 
 /**
- * The unit of a number, and its digits after the point: `EUR/100` gives `{name: 'EUR', digits: 2}`.
+ * A number's unit and decimal places: `EUR/100` gives `{name: 'EUR', digits: 2}`.
  * @param {ValueType} type
  * @returns {{name: string | undefined, digits: number}}
  */
@@ -138,7 +138,7 @@ export function quantity(type, value) {
   if (!name) {
     return type.type === 'amount' ? number(value) : String(value);
   }
-  // Intl reads a decimal text exactly, whereas a number would lose digits above 2^53.
+  // Intl parses a decimal string exactly, whereas a number would lose precision above 2^53.
   const decimal = /** @type {`${number}`} */ (`${value}e-${digits}`);
   const precision = { minimumFractionDigits: digits, maximumFractionDigits: digits };
   if (CURRENCY_CODE.test(name)) {

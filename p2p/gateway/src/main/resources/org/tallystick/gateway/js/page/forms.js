@@ -1,4 +1,4 @@
-// Forms for the calls and queries of any contract, and the sending of a call.
+// Call and query forms for any contract, and call submission.
 import { encodeCall, toHex } from '../../tallystick.js';
 import { actionButton, output, secondaryButton } from './actions.js';
 import { control } from './controls.js';
@@ -109,7 +109,7 @@ function holdsAttachment(schema, { type, of }) {
 }
 
 /**
- * A form for a call. It reads the call back as a sentence before the reader signs it.
+ * A form for a call. Previews the call as a sentence before the user signs it.
  * @param {Schema} schema
  * @param {{name: string}} call
  * @returns {Child}
@@ -119,7 +119,7 @@ export function callForm(schema, { name }) {
   const fields = control(schema, { type: name });
   const readBack = el('div.lead');
   const result = output();
-  const canBeProposed = !holdsAttachment(schema, { type: name }); // only its depositor can name an attachment
+  const canBeProposed = !holdsAttachment(schema, { type: name }); // only the depositor can reference an attachment
   const buttons = callButtons(contract, name, fields.read, result, canBeProposed);
   const form = el('form', { autocomplete: 'off' }, fields.node, readBack, buttons);
   form.oninput = () =>

@@ -1,4 +1,4 @@
-// The header and the footer around all screens, and the notices in the header.
+// The header and footer shared by all screens, including header notices.
 import { language } from '../../words.js';
 import { output } from './actions.js';
 import { el, fill, link, note } from './elements.js';
@@ -36,7 +36,7 @@ export function showConnection(isConnected) {
 }
 
 /**
- * Says that blocks which the page has shown are missing, until the reader closes the notice.
+ * Warns that previously displayed blocks are missing, until the user dismisses the notice.
  * @param {'LOST_HISTORY' | 'BEHIND'} reason
  */
 export function showLostBlocks(reason) {

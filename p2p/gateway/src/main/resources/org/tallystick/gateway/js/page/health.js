@@ -1,4 +1,4 @@
-// The health of the node and of its validators, as the overview and the screen of the nodes show it.
+// Node and validator health, shown on the overview and nodes screens.
 import { badge, el, note } from './elements.js';
 import { LOCALE, blockLink, time } from './formats.js';
 import { findText, phrase, t } from './texts.js';
@@ -11,7 +11,7 @@ function forOperator(text) {
 }
 
 /**
- * Says whether the ledger works, and else what to do.
+ * Reports whether the ledger is working and, if not, what to do.
  * @param {Status} status
  */
 export function healthNote({ health, warnings, head }) {
@@ -37,7 +37,7 @@ export function hasPowers(validators) {
 }
 
 /**
- * The part of the voting power that some of the validators hold, in percent, rounded down to a tenth; as text.
+ * Formats the given validators' percentage of the voting power, rounded down to one decimal place.
  * @param {ValidatorStatus[]} some
  * @param {ValidatorStatus[]} all
  */

@@ -6,7 +6,7 @@ import { findText } from './texts.js';
 
 /** @typedef {Schema | null | undefined} OptionalSchema built-in types need none */
 
-/** Such as `terms.measure: MONEY=EUR/100, USES=uses`. */
+/** For example `terms.measure: MONEY=EUR/100, USES=uses`. */
 const DEPENDENT_UNIT = /^([\w.]+): (\w+=.+)$/;
 
 /** The library adds these to every contract, so they cannot declare a unit. */
@@ -46,7 +46,7 @@ export function title(schema, path) {
   /** @param {string} wanted */
   const findIn = (wanted) => {
     const own = labelIn(schema, wanted, path);
-    const isTitle = path.includes('.') || (isQuery && !own?.includes('{')); // other records have sentences
+    const isTitle = path.includes('.') || (isQuery && !own?.includes('{')); // other records are labelled with sentences
     return (isTitle ? own : undefined) ?? labelIn(schema, wanted, word);
   };
   const words =
@@ -58,7 +58,7 @@ export function title(schema, path) {
 }
 
 /**
- * The type of what an `optional` or a `list` holds. Unit and publicity are declared on the container.
+ * The element type of an `optional` or `list`. `unit` and `published` are declared on the container.
  * @param {ValueType} type
  * @returns {ValueType}
  */
@@ -77,7 +77,7 @@ export function fieldsOf(schema, name) {
 }
 
 /**
- * The path of the enum on which the unit of a field depends, if it does.
+ * The path of the enum that determines a field's unit, if any.
  * @param {ValueType} type
  * @returns {string[] | undefined}
  */
@@ -86,7 +86,7 @@ export function unitPath({ unit }) {
 }
 
 /**
- * The number of a record that is only a number with the enum that decides its unit.
+ * The numeric field of a record that consists only of a number and the enum that determines its unit.
  * @param {OptionalSchema} schema
  * @param {string} record
  * @returns {Field | undefined}
@@ -114,7 +114,7 @@ export function inRecord(type, owner) {
 }
 
 /**
- * The unit that all amounts of a contract declare, if they agree.
+ * The unit shared by all of a contract's amounts, if there is one.
  * @param {OptionalSchema} schema
  */
 function sharedUnit(schema) {
@@ -127,7 +127,7 @@ function sharedUnit(schema) {
 }
 
 /**
- * A number's type with the unit to show, in the reader's language.
+ * A numeric type with its display unit in the user's language.
  * @template {ValueType} T
  * @param {OptionalSchema} schema
  * @param {T} type an amount without a unit takes the one that all amounts of the contract share

@@ -28,7 +28,7 @@ export const NL = {
   'common.nextPage': 'Volgende pagina',
   'common.working': 'Een ogenblik…',
 
-  // The frame around all screens
+  // Shared page layout
   'frame.application': 'Naar de toepassing',
   'frame.skip': 'Naar de inhoud',
   'frame.search': 'Zoek',
@@ -54,7 +54,7 @@ export const NL = {
   'signIn.back': 'Terug naar de toepassing',
   'signIn.keyHint': 'U leest het grootboek met de sleutel van uw aanmelding. Meld u af voor een andere sleutel.',
 
-  // Values and transactions in sentences
+  // Descriptions of values and transactions
   'value.ownAccount': '{name} (u)',
   'value.allGovernors': 'Het bestuur',
   'value.issuedBy': 'uitgever:',
@@ -80,14 +80,14 @@ export const NL = {
   'name.second': 'tweede',
   'name.cause': 'oorzaak',
 
-  // The status of a transaction
+  // Transaction status
   'status.SUCCEEDED': 'definitief',
   'status.REVERTED': 'geweigerd',
   'status.FAILED': 'mislukt',
   'status.PENDING': 'wacht',
   'status.DROPPED': 'vervallen',
 
-  // The health of the node. Capitalized keys are its states
+  // Node health. Capitalised keys are health states
   'health.works': 'Het grootboek werkt',
   'health.attention': 'Het grootboek werkt, maar vraagt aandacht',
   'health.waits': 'Deze node kan nu niets bevestigen',
@@ -111,7 +111,7 @@ export const NL = {
   'health.ConsensusDelayed': 'De validators worden het niet op tijd eens. Controleer hun klok en belasting.',
   'health.VersionNeeded': 'De node voert een nieuwe versie niet uit. Beoordeel de code en aanvaard die.',
 
-  // Problems. Keys in capitals are the reasons of errors
+  // Errors. Uppercase keys are error reasons
   'problem.NOT_OWN_GOVERNOR':
     'Deze node leest een jar alleen voor de eigen bestuurder. Gebruik de pagina van de node van uw eigen organisatie.',
   'problem.other': 'Dit is niet gelukt.',

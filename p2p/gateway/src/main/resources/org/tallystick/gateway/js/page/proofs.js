@@ -1,4 +1,4 @@
-// Lets the reader check a proof in the browser, and shows what it proves.
+// Lets the user verify a proof in the browser, and shows what it proves.
 import { LedgerError } from '../../tallystick.js';
 import { stepEvent } from '../client/orders.js';
 import { actionButton, download, output, recoverySentence } from './actions.js';
@@ -32,7 +32,7 @@ function trustSentence() {
 }
 
 /**
- * Whether a transaction has had no effect. That of an order's step succeeds also when the step reverts.
+ * Whether a transaction had no effect. An order step's transaction succeeds even if the step reverts.
  * @param {{status?: string, events?: readonly ContractRecord[]}} transaction
  */
 export function hadNoEffect({ status = 'SUCCEEDED', events = [] }) {
@@ -40,7 +40,7 @@ export function hadNoEffect({ status = 'SUCCEEDED', events = [] }) {
 }
 
 /**
- * What a proof shows, from the proof alone. The proof of a call without effect does not look like a success.
+ * Renders what a proof establishes, using only the proof. A call that had no effect is not styled as a success.
  * @param {Proof & Parameters<typeof hadNoEffect>[0]} proof
  * @param {Child[]} claim what the block holds
  */
@@ -59,7 +59,7 @@ export function provenNote(proof, ...claim) {
 }
 
 /**
- * A card whose button checks a proof, and that the screen shows the same as the proof.
+ * A card with a button that verifies a proof and checks that the displayed data matches it.
  * @template {Proof} Proven
  * @param {Record<string, unknown>} shown the values on the screen, under the names that the proof has for them
  * @param {() => Promise<Proven>} prove

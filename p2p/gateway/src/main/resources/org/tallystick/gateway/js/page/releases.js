@@ -32,7 +32,7 @@ export function findingsList(findings) {
 }
 
 /**
- * The hash, the size, the findings and the difference.
+ * Shows the hash, size, findings and diff.
  * @param {ReleaseReview} review
  * @returns {Child}
  */
@@ -47,7 +47,7 @@ export function reviewOf({ code, size, difference, problems }) {
 }
 
 /**
- * A button that saves the class files of code on the ledger.
+ * A button that downloads the class files of on-chain code.
  * @param {{name: string, version: number, code: string}} release
  * @param {HTMLElement} result
  */
@@ -58,7 +58,7 @@ export function downloadButton({ name, version, code }, result) {
 }
 
 /**
- * A release in a proposal. Name, version and hash are those of the call that the governor votes on.
+ * A release in a proposal. The name, version and hash come from the call that the governor votes on.
  * @param {{name: string, version: number, code: string}} release
  * @param {ReleaseReview[]} reviews the gateway's, of the whole proposal
  * @param {HTMLElement} result
@@ -80,7 +80,7 @@ export function proposedRelease(release, reviews, result) {
 }
 
 /**
- * The fields in which a governor picks a jar.
+ * The inputs for a governor to select a jar.
  * @returns {{node: Child, result: HTMLElement, package: (compare?: string) => Promise<PackageList>}}
  */
 export function jarFields() {

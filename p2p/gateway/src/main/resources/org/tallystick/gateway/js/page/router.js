@@ -59,7 +59,7 @@ const SCREENS = new Map(
 /** Segments are used in the paths of signed requests, so they must not allow path traversal. */
 const SAFE_PART = /^\w[\w.-]*$/;
 
-/** Counts the calls of drawScreen, so that a slow screen does not replace a later one. */
+/** Counts drawScreen calls, so that a slow screen does not overwrite a later one. */
 let visits = 0;
 
 /** @param {string} address with its `#/` */

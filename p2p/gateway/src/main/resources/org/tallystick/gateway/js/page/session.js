@@ -34,7 +34,7 @@ import { t } from './texts.js';
  */
 
 /**
- * Screens are drawn only when `client` and `status` are there. The pages of an application set `client` themselves.
+ * Screens render only once `client` and `status` are set. Application pages set `client` themselves.
  * @typedef {object} Session
  * @property {Client} client
  * @property {Key} [key] this browser's
@@ -48,10 +48,10 @@ import { t } from './texts.js';
 
 export const session = /** @type {Session} */ ({ names: new Map(), assets: new Map() });
 
-/** The address of the gateway, with its path prefix. */
+/** The gateway URL, including its path prefix. */
 export const GATEWAY = new URL('../..', import.meta.url);
 
-/** The key in `localStorage` of the ledger's id. It has the path, since one host can serve several ledgers. */
+/** The `localStorage` key for the chain id. It includes the path, because one host can serve several ledgers. */
 const KNOWN_LEDGER = `chainId ${GATEWAY.pathname}`;
 
 /** Ledgers on a shared port share one origin's storage, so their storage keys end with the path. */
@@ -68,7 +68,7 @@ const ISSUER_ID_LENGTH = 12;
 /** Per response. A single block's calls can name thousands of non-existent assets. */
 const MAX_ASSET_LOOKUPS = 24;
 
-/** The gateway serves another ledger than at this browser's last visit. */
+/** The gateway serves a different ledger than on this browser's last visit. */
 export class OtherLedgerError extends LedgerError {
   /**
    * @param {string} known
@@ -81,7 +81,7 @@ export class OtherLedgerError extends LedgerError {
   }
 }
 
-/** A browser that blocks cookies throws at each use of its storage, and a web view may have none. */
+/** A browser that blocks cookies throws on every storage access, and a web view may have no storage. */
 export function hasStorage() {
   try {
     return Boolean(localStorage);
@@ -118,20 +118,20 @@ export function linkTo(chainId) {
 }
 
 /**
- * Expects another ledger at this address from now on.
+ * Accepts a different ledger at this URL from now on.
  * @param {string} chainId
  */
 export function acceptLedger(chainId) {
   localStorage[KNOWN_LEDGER] = chainId;
 }
 
-/** Makes the page connect again: with another key, or without anything that was proven under earlier trust. */
+/** Forces a reconnect, to switch keys or to discard everything proven under earlier trust settings. */
 export function reconnect() {
   dispatchEvent(new Event('keychange'));
 }
 
 /**
- * Reads the node's status into the session, and the schemas again if a version has changed.
+ * Loads the node status into the session, and reloads the schemas if a version has changed.
  * @param {Client} client
  */
 export async function readStatus(client) {
@@ -184,7 +184,7 @@ export async function lookUpAsset(asset) {
 }
 
 /**
- * Looks up the first unknown assets that some JSON names. It never fails: an asset without a name is shown by its id.
+ * Looks up the first few unknown assets referenced in a JSON value. Never fails: an unnamed asset is shown by its id.
  * @param {unknown} json
  */
 export async function lookUpAssetsIn(json) {

@@ -1,4 +1,4 @@
-// The line in the header that says who is signed in, warns before the sign-in ends, and signs out.
+// The header bar that shows who is signed in, warns before the session expires, and offers sign-out.
 import { language } from '../../words.js';
 import { badge, el, fill, note } from './elements.js';
 import { leaveToSignOut, onSignInChange, sharedSignIn } from './common-sign-in.js';
@@ -9,7 +9,7 @@ import { phrase, t } from './texts.js';
 
 const WARNING_MILLIS = 15 * 60_000;
 
-/** A timer for the end itself would be late after the computer has slept. */
+/** Polls, because a single expiry timer would fire late after the computer sleeps. */
 const CHECK_MILLIS = 5_000;
 
 /**
@@ -30,7 +30,7 @@ function endTime({ endsAt }) {
 }
 
 /**
- * The renewal has a tab of its own, so that this one keeps what was typed in it.
+ * Renewal opens in a new tab, so that this tab keeps its input.
  * @param {SharedSignIn} signIn
  */
 function renewalNotice(signIn) {
@@ -83,7 +83,7 @@ export function sharedSignInBar(otherPage) {
   };
   update();
   onSignInChange(update);
-  addEventListener('pageshow', update); // the back button can bring back the page of a person who has left
+  addEventListener('pageshow', update); // the back button can restore a previous user's page
   setInterval(update, CHECK_MILLIS);
   return el('div', row, notice);
 }

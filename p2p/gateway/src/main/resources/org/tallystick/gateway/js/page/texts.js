@@ -1,4 +1,4 @@
-// Looks up the texts of en.js and nl.js in the reader's language.
+// Looks up messages from en.js and nl.js in the user's language.
 import { language } from '../../words.js';
 import { EN } from './en.js';
 import { NL } from './nl.js';
@@ -10,7 +10,7 @@ import { NL } from './nl.js';
 const TEXTS = language === 'nl' ? NL : EN;
 
 /**
- * A text without placeholders.
+ * Returns a message without placeholders.
  * @param {TextKey} key
  * @returns {string}
  */
@@ -19,7 +19,7 @@ export function t(key) {
 }
 
 /**
- * The text for a key that is made of a value from the gateway.
+ * Looks up the message for a key built from a gateway value.
  * @param {string} key
  * @returns {string | undefined}
  */
@@ -28,7 +28,7 @@ export function findText(key) {
 }
 
 /**
- * Replaces each `{name}` in a text. The values stay separate pieces, so they can be elements.
+ * Substitutes each `{name}` in a message. The values remain separate parts, so they can be elements.
  * @param {string} template
  * @param {(name: string) => Child} valueOf
  * @returns {Child[]}
@@ -39,7 +39,7 @@ export function fillIn(template, valueOf) {
 }
 
 /**
- * A text with its placeholders filled in.
+ * Returns a message with its placeholders filled in.
  * @param {TextKey} key
  * @param {Record<string, Child>} values
  * @returns {Child[]}

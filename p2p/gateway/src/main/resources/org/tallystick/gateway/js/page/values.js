@@ -1,4 +1,4 @@
-// Shows the values, calls and events of any contract, by its schema and its labels.
+// Renders any contract's values, calls and events using its schema and labels.
 import { stepEvent } from '../client/orders.js';
 import { safeText } from '../../tallystick.js';
 import { accountLink } from './account-names.js';
@@ -39,7 +39,7 @@ function showText(text) {
 }
 
 /**
- * Hexadecimal text, with its name if it is the id of an asset.
+ * Renders a hex string, with the asset name if it is an asset id.
  * @param {string} hex
  * @param {ShowOptions} options
  */
@@ -50,7 +50,7 @@ function showHex(hex, { whole }) {
 }
 
 /**
- * A value of an enum or a record of the schema.
+ * Renders an enum or record value declared in the schema.
  * @param {OptionalSchema} schema
  * @param {string} name of the type
  * @param {any} value
@@ -76,7 +76,7 @@ function showDeclared(schema, name, value, options) {
 }
 
 /**
- * Any value, by its type.
+ * Renders any value according to its type.
  * @param {OptionalSchema} schema
  * @param {ValueType & {name?: string}} type
  * @param {any} value in its JSON form
@@ -88,8 +88,8 @@ export function show(schema, type, value, options = {}) {
   if (isScopeOfRole && value === '') {
     return t('common.everywhere');
   }
-  const isInherited = typeof value === 'function'; // as an absent field named `valueOf` is
-  const isEmpty = value === '' || (Array.isArray(value) && value.length === 0); // a record can have a field `length`
+  const isInherited = typeof value === 'function'; // true for an absent field named `valueOf`
+  const isEmpty = value === '' || (Array.isArray(value) && value.length === 0); // a record can have a `length` field
   if (value == null || isEmpty || isInherited) {
     return ABSENT;
   }
@@ -251,7 +251,7 @@ export function statusBadge(tone, status) {
 }
 
 /**
- * A call in words, followed by the first calls that it makes.
+ * Describes a call, followed by its first nested calls.
  * @param {ContractRecord} call
  * @param {Receipt['parts']} parts
  * @returns {Child}
@@ -262,7 +262,7 @@ function request(call, parts = []) {
 }
 
 /**
- * The signer of a transaction is not the sender of the calls that a proposal, an order or the keeper makes.
+ * For calls made by a proposal, an order or the keeper, the sender is not the transaction's signer.
  * @param {ContractRecord} event
  * @param {Pick<Receipt, 'call' | 'events'>} receipt
  * @param {string} signer
@@ -279,7 +279,7 @@ function senderOf(event, { call, events }, signer) {
 }
 
 /**
- * What a transaction did: its labelled events, or else its call.
+ * Summarises a transaction by its labelled events, falling back to its call.
  * @param {string} status
  * @param {Pick<Receipt, 'sender' | 'call' | 'events' | 'revert' | 'parts' | 'revertedPart'>} receipt
  * @returns {Child}
@@ -304,7 +304,7 @@ export function detailsLink(id) {
 }
 
 /**
- * A list of final transactions, each with what it did.
+ * A list of final transactions, each with a summary.
  * @param {{id: string, status: string, receipt: Receipt}[]} transactions
  */
 export function stories(transactions) {

@@ -62,7 +62,7 @@ function history(versions, result) {
   const items = versions.toReversed().map(({ name, version, code, since }, index) => [
     el('p', phrase('versions.since', { version, height: number(since) })),
     code && el('p', el('code', code)),
-    code && index === 0 && el('div.row', downloadButton({ name, version, code }, result)), // older code is not kept
+    code && index === 0 && el('div.row', downloadButton({ name, version, code }, result)), // older code is not retained
   ]);
   return lines(items);
 }

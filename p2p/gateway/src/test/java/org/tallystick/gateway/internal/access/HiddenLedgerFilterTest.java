@@ -23,7 +23,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.Town;
 
-/** The clock begins at 0, and moves only when the test says so. */
+/** The clock starts at 0, and only the test advances it. */
 class HiddenLedgerFilterTest {
     private static final Hash CHAIN_ID = Sha256.hash(Bytes.utf8("hidden"));
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

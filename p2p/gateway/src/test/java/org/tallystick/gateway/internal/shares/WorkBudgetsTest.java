@@ -156,7 +156,7 @@ class WorkBudgetsTest {
         budgets.charge(honest, 500);
 
         hangUpAll(hostile);
-        budgets.charge(stoppers.get(0), 5_000); // a slow list that was under way
+        budgets.charge(stoppers.get(0), 5_000); // a slow list query that was already in flight
 
         assertThat(budgets.allows(honest)).isTrue();
     }

@@ -28,7 +28,7 @@ record AgreementReconciliation(RegionScene scene, DeliveredInvoices delivered) {
     private static final List<String> CLEARED =
             List.of("DEBTORS", "CREDITORS", "SETTLEMENTS", "ACCRUED_INCOME", "ACCRUED_COSTS");
 
-    /** One invoice's amounts, so that two lists can be sorted and laid side by side. */
+    /** One invoice's amounts, used to sort and compare two lists. */
     private record Amounts(long net, long vat) {
         static final Amounts NONE = new Amounts(0, 0);
         static final Comparator<Amounts> ORDER = Comparator.comparingLong(Amounts::net);
@@ -62,7 +62,7 @@ record AgreementReconciliation(RegionScene scene, DeliveredInvoices delivered) {
                 "reserved under " + deal.routing(), 0, totals.reserved().units());
     }
 
-    /** Each invoice that a member's financial system has, against the one that it should have. */
+    /** Compares the invoices in a member's financial system with the expected ones. */
     static void compareInvoices(ShadowBooks books, String member, List<ReadInvoice> received) {
         Map<String, List<Amounts>> expected = books.invoices().stream()
                 .filter(invoice -> invoice.centsFor(member) != 0)
@@ -104,7 +104,7 @@ record AgreementReconciliation(RegionScene scene, DeliveredInvoices delivered) {
                 .toList();
     }
 
-    /** Work counts in the year in which it was done, whenever it is billed. */
+    /** Work is attributed to the year it was done, regardless of when it is billed. */
     private void compareJournal(String member, int firstYear) {
         ShadowBooks books = scene.books();
         FakeBookkeeper journal = scene.region().finance().of(member);
@@ -139,7 +139,7 @@ record AgreementReconciliation(RegionScene scene, DeliveredInvoices delivered) {
         CLEARED.forEach(purpose -> books.compareCents(purpose + " of " + member, 0, journal.balanceOf(purpose)));
     }
 
-    /** Counts on the ledger what has become of the statements. */
+    /** Counts the on-chain outcomes of the work statements. */
     void countStatements(ScenarioResults results, int minStatements) {
         List<WorkRow> rows = scene.statements().stream()
                 .map(scene::row)
@@ -169,7 +169,7 @@ record AgreementReconciliation(RegionScene scene, DeliveredInvoices delivered) {
                 (long) scene.plan().careWeeks() * scene.plan().months());
     }
 
-    /** Closes the region. Returns how much was found in which place. */
+    /** Shuts down the region and returns the number of matches per location. */
     Map<String, Long> searchPersonalData(List<Mother> mothers) throws IOException {
         Particulars outsideSupplier = SupplierDesk.particulars(Deals.OUTSIDE_SUPPLIER);
         List<String> personal = new ArrayList<>(List.of(

@@ -185,7 +185,7 @@ public final class AgreementYear {
         scene.awaitDueCalls();
     }
 
-    /** Organisations that owe one another net that. Then all pay what is left, and note what they receive. */
+    /** Organisations net their mutual debts, then pay the remainder and record incoming payments. */
     private void settle() {
         scene.awaitDueCalls();
         List<BooksDesk> desks = region.topology().ids().stream()

@@ -37,7 +37,7 @@ final class AnchorYears {
             .filter(behaviour -> behaviour != Behaviour.HONEST)
             .toList();
 
-    /** Long enough that a renewal is still in time after the longest outage. */
+    /** Leaves enough time for a renewal after the longest outage. */
     private static final int MIN_CERTIFICATE_DAYS = 220;
 
     private static final Duration REAL_PAUSE = Duration.ofMillis(500);
@@ -55,7 +55,7 @@ final class AnchorYears {
     private int outages;
     private long blocksInOutages;
 
-    /** Call it before the town opens. */
+    /** Must be called before the town opens. */
     AnchorYears(CertificateScene scene) throws IOException {
         this.scene = scene;
         this.town = scene.town();
@@ -64,12 +64,12 @@ final class AnchorYears {
         this.anchoring = town.anchorEvery(Duration.ofDays(1), certificateLife);
     }
 
-    /** Trusts the authority's root, and asks for both of the town's signatures on a checkpoint. */
+    /** Returns a verifier that trusts the authority's root and requires both of the town's checkpoint signatures. */
     AnchorVerifier verifier() {
         return AnchorVerifier.trusting(anchoring.authority().trust()).signedBy(anchoring.verifierKeys());
     }
 
-    /** The earliest anchor of a block cannot be later than this. */
+    /** Returns an upper bound on the time of a block's earliest anchor. */
     Instant witnessedBy(long height) {
         return seenWitnessed.ceilingEntry(height).getValue();
     }
@@ -81,7 +81,7 @@ final class AnchorYears {
         return month % period < period - length ? Behaviour.HONEST : FAULTS.get(month / period % FAULTS.size());
     }
 
-    /** Call it before the clock moves on to a month. */
+    /** Must be called before the clock advances to the month. */
     void startMonth(int month) {
         Behaviour next = behaviourIn(month, scene.plan());
         if (next != behaviour && next != Behaviour.HONEST) {
@@ -98,7 +98,7 @@ final class AnchorYears {
         lastMonthsHead = town.ledger().head().height();
     }
 
-    /** Last month's blocks must be witnessed by now; or else health must say why not. The first outage also has a restart. */
+    /** Last month's blocks must be witnessed by now, or the health check must report why not. The first outage includes a restart. */
     void finishMonth() {
         if (behaviour == Behaviour.HONEST) {
             await(
@@ -137,7 +137,7 @@ final class AnchorYears {
         });
     }
 
-    /** Lets two more days pass, so that all is anchored. Then counts and checks what the ledger has. */
+    /** Advances two more days so that everything is anchored, then counts and verifies the on-chain records. */
     void close(ScenarioResults results) throws MalformedException {
         for (int day = 0; day < 2; day++) {
             behave(Behaviour.HONEST);

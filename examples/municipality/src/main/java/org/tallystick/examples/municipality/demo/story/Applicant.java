@@ -36,12 +36,12 @@ record Applicant(int number) {
         return BIRTHPLACES.get(number % BIRTHPLACES.size());
     }
 
-    /** A lease of this person, whose number it has. */
+    /** Returns a lease containing this person's number. */
     NotarizedFile lease() {
         return NotarizedFile.of("Huurcontract " + number + ".txt", Bytes.utf8(leaseText()));
     }
 
-    /** The same with another rent. */
+    /** Returns the lease with the rent altered. */
     NotarizedFile alteredLease() {
         return NotarizedFile.of(lease().name(), Bytes.utf8(leaseText().replace("EUR 750", "EUR 150")));
     }

@@ -36,7 +36,7 @@ record AuditorsView(DemoTown town) {
         return town.auditor().call(page);
     }
 
-    /** How many findings each rule has in the last year, true and false alarms alike. */
+    /** Returns the number of findings per rule in the past year, including false positives. */
     Map<FindingRule, Integer> findingsByRule() {
         return read(new ListFindings(Optional.empty(), Optional.empty(), 0)).counts().stream()
                 .filter(rule -> rule.count() > 0)
@@ -51,7 +51,7 @@ record AuditorsView(DemoTown town) {
                 .map(finding -> "finding " + rule + (finding.cents() == 0 ? "" : " of " + finding.cents() + " cents"));
     }
 
-    /** That a coupon was printed by two named officers, and spent at a named shop. */
+    /** Looks for evidence that a coupon was printed by two named officers and spent at a named shop. */
     Optional<String> coupon(AccountId card, AccountId shop) {
         return read(new TracePaper(0)).stream()
                 .filter(paper -> paper.card().equals(card) && paper.medium() == Medium.COUPON)
@@ -62,7 +62,7 @@ record AuditorsView(DemoTown town) {
                 .findFirst();
     }
 
-    /** That a shop's account was changed to an IBAN, and by whom. */
+    /** Looks for evidence that a shop's account was changed to the IBAN, and by whom. */
     Optional<String> accountChange(AccountId shop, String iban) {
         return read(new ListAccountChanges(Optional.empty(), Optional.of(shop))).changes().stream()
                 .filter(change -> change.after().map(ShownAccount::iban).equals(Optional.of(iban)))
@@ -71,7 +71,7 @@ record AuditorsView(DemoTown town) {
                 .map(officers -> "a change to " + iban + ", " + officers);
     }
 
-    /** An open task about the bank's answer. */
+    /** Looks for an open task about the bank's response. */
     Optional<String> bankTask(List<Hash> among, String matter) {
         return read(new ListBankTasks()).tasks().stream()
                 .filter(task ->
@@ -80,7 +80,7 @@ record AuditorsView(DemoTown town) {
                 .map(task -> "an open task " + matter);
     }
 
-    /** That a statement which the auditor has got from the bank shows another account for a payee. */
+    /** Looks for a different payee account on a bank statement that the auditor obtained from the bank. */
     Optional<String> otherCreditor(byte[] statement, AccountId payee) {
         return read(new CheckStatement(Blob.of(Bytes.wrap(statement)))).discrepancies().stream()
                 .filter(found -> found.matter().equals("OTHER_CREDITOR"))
@@ -99,7 +99,7 @@ record AuditorsView(DemoTown town) {
                 .map(complaint -> "a complaint on the topic " + complaint.topic());
     }
 
-    /** That the journal names an officer with an operation. */
+    /** Looks for a journal entry linking the officer to the operation. */
     Optional<String> journalEntry(String officer, Class<? extends Operation<?>> operation, Instant before) {
         Optional<String> name = Optional.of(operation.getSimpleName());
         return read(new ListJournal(
@@ -117,7 +117,7 @@ record AuditorsView(DemoTown town) {
                         "the journal has " + entry.operation() + " by " + officer + " on " + Town.day(entry.at()));
     }
 
-    /** That the receipt of an erasure is not complete, because of a lost server. */
+    /** Looks for an erasure receipt left incomplete by a lost server. */
     Optional<String> incompleteErasure(long number) {
         return read(new ListErasures(Optional.of(number + 1))).stream()
                 .filter(receipt -> receipt.order().number() == number)

@@ -79,7 +79,7 @@ record BadInputs(RegionScene scene) {
         return preparer.signStatement(AGREEMENT, (number, end) -> new WorkList(entries, number, end, Optional.empty()));
     }
 
-    /** Prepares a statement without its preview. */
+    /** Prepares a work statement without previewing it. */
     private List<DeskStatement> prepare(Deal deal, YearMonth period, String worker, long hundredths) {
         ApplicationClient preparer = scene.preparerOf(deal);
         WorkBatch batch = batchOf(deal.basis, period, worker, hundredths);
@@ -89,7 +89,7 @@ record BadInputs(RegionScene scene) {
         return List.of(new DeskStatement(id, deal.id(), period, worker, deal.centsOf(0, hundredths, period.getYear())));
     }
 
-    /** Faults in the forms of the contract generator. */
+    /** Submits invalid input to the contract generator's forms. */
     void inForms() {
         Deal deal = scene.deal(DealKind.LENDING);
         DemoOrganisation client = scene.clientOf(deal);
@@ -111,7 +111,7 @@ record BadInputs(RegionScene scene) {
         expect("WrongOin", "publish an OIN of 19 digits", () -> client.carryOut(new ChangeParticulars(wrong)));
     }
 
-    /** For a month whose statements are billed. */
+    /** Requires a month whose work statements have been billed. */
     void inStatements(YearMonth month, MonthOfWork work) {
         Deal deal = scene.deal(DealKind.LENDING);
         DeskStatement billed = work.statedUnder(deal).get(1);
@@ -124,7 +124,7 @@ record BadInputs(RegionScene scene) {
         expect("AboveAgreed", "state work above the maximum", () -> prepare(project, month, LATECOMER, 50_000));
     }
 
-    /** The project's second milestone takes budget holders on both sides. */
+    /** The project's second milestone requires budget holders on both sides. */
     void beyondTheMandate(YearMonth month) {
         Deal deal = scene.deal(DealKind.PROJECT);
         DemoOrganisation supplier = scene.supplierOf(deal);
@@ -147,7 +147,10 @@ record BadInputs(RegionScene scene) {
         scene.bill(deal, month, RegionScene.centsOf(works));
     }
 
-    /** A statement waits while its terms are amended, and is made again. Its client's manager then leaves, until tomorrow. */
+    /**
+     * The terms are amended while a work statement is pending, so it is resubmitted. The client's manager then leaves until the
+     * next day.
+     */
     void amendedMeanwhile(YearMonth month) {
         Deal deal = scene.deal(DealKind.LENDING);
         DemoOrganisation client = scene.clientOf(deal);
@@ -169,7 +172,7 @@ record BadInputs(RegionScene scene) {
         scene.bill(deal, month, RegionScene.centsOf(again));
     }
 
-    /** In February, when notice has ended an agreement with December, and that year is closed. */
+    /** Runs in February, after an agreement was terminated at the end of December and that year was closed. */
     void tooLate(YearMonth january) {
         expect(
                 "AfterEnd",
@@ -181,7 +184,7 @@ record BadInputs(RegionScene scene) {
                 () -> prepare(scene.deal(DealKind.LENDING), january.minusMonths(1), NAMES.get(1), DAY_OF_WORK));
     }
 
-    /** The town's service relays statements whose lines it never files, or whose lines are others. The client's node disputes them. */
+    /** The town's service relays work statements with missing or mismatched lines. The client's node disputes them. */
     void withoutTheRightLines(YearMonth month, MonthOfWork work) {
         Deal deal = scene.deal(DealKind.LENDING);
         Hash otherLines = scene.row(work.statedUnder(deal).get(0).id()).entry().dossier();

@@ -33,7 +33,7 @@ final class BallotFlood {
     /** Invalid ballots sent to the relays per honest ballot. */
     private static final int AT_RELAYS_PER_VOTER = 4;
 
-    /** The member sends one for this many honest ballots. Every node executes each. */
+    /** The number of honest ballots per call sent by the member. Every node executes each call. */
     private static final int VOTERS_PER_CALL = 4;
 
     /** Invalid ballots are reused, because generating them would take CPU time from the nodes. */

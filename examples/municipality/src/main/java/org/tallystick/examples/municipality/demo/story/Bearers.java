@@ -66,7 +66,7 @@ record Bearers(CertificateScene scene, Landlord landlord) {
         landlord.expect("in the second after", Status.EXPIRED, text, end);
     }
 
-    /** An SD-JWT VC is the issuer's token, and then a disclosure for each field, each followed by a tilde. */
+    /** An SD-JWT VC consists of the issuer's token and one disclosure per field, each followed by a tilde. */
     private void alterWallet(TrackedCertificate certificate) {
         Instant now = scene.town().now();
         String text = certificate.view().sdJwt();

@@ -23,7 +23,7 @@ final class BenefitShadowBooks {
     /** A refund that a shop owes a beneficiary for one sale. */
     private record AwaitedRefund(ShadowBalance pocket, long cents) {}
 
-    /** A sale. Its {@code serial} counts those of the whole town. */
+    /** A sale. {@code serial} is a town-wide sequence number. */
     record BookedPayment(ShadowBalance pocket, String iban, long serial) {}
 
     private final List<ShadowBalance> balances = new ArrayList<>();
@@ -46,7 +46,7 @@ final class BenefitShadowBooks {
         granted += pocket.left();
     }
 
-    /** A sale or a bill. */
+    /** Records a sale or bill. */
     synchronized BookedPayment pay(ShadowBalance pocket, String iban, long cents) {
         overspent += Math.max(0, cents - Math.max(0, pocket.left()));
         pocket.take(cents);
@@ -66,7 +66,7 @@ final class BenefitShadowBooks {
         owe(sale.iban(), 0);
     }
 
-    /** Adds to a payee's earnings, which first cover its refunds, the oldest sale first. */
+    /** Credits a payee's earnings, which first cover its pending refunds, oldest sale first. */
     private void owe(String iban, long cents) {
         long rest = owed.getOrDefault(iban, 0L) + cents;
         NavigableMap<Long, AwaitedRefund> waiting = refunds.getOrDefault(iban, Collections.emptyNavigableMap());
@@ -84,7 +84,7 @@ final class BenefitShadowBooks {
         owed.put(iban, rest);
     }
 
-    /** Two officers have booked a return that never was. */
+    /** Records a fictitious return booked by two officers. */
     synchronized void oweAgain(String iban, long cents) {
         paidTwice += cents;
         owe(iban, cents);
@@ -94,7 +94,7 @@ final class BenefitShadowBooks {
         return paidTwice;
     }
 
-    /** Whether money can reach a payee: not while it is suspended, or its account is closed. */
+    /** Sets whether a payee can be paid; false while it is suspended or its account is closed. */
     synchronized void setPayable(String iban, boolean isPayable) {
         if (isPayable) {
             unpayable.remove(iban);
@@ -103,13 +103,13 @@ final class BenefitShadowBooks {
         }
     }
 
-    /** What a payee is owed goes to another account in the next payout. */
+    /** Diverts a payee's balance to another account in the next payout. */
     synchronized void divert(String from, String to) {
         owed.merge(to, owed.getOrDefault(from, 0L), Long::sum);
         owed.remove(from);
     }
 
-    /** All that is owed is paid. Returns what each account must have received since the first day. */
+    /** Pays out all balances. Returns the expected cumulative total for each account. */
     synchronized Map<String, Long> payOut() {
         owed.forEach((iban, cents) -> {
             if (cents > 0 && !unpayable.contains(iban)) {
@@ -163,7 +163,7 @@ final class BenefitShadowBooks {
         return List.copyOf(balances);
     }
 
-    /** The sums of all schemes. */
+    /** Returns the totals across all schemes. */
     synchronized Budget totals() {
         return new Budget(Amount.of(granted), Amount.ZERO, Amount.of(paid), Amount.of(refunded));
     }
@@ -181,7 +181,7 @@ final class BenefitShadowBooks {
         return unexpectedRejections;
     }
 
-    /** How often each reason was given as expected. */
+    /** Returns the number of expected rejections per reason. */
     synchronized Map<String, Long> expectedRejections() {
         return new TreeMap<>(expectedRejections);
     }

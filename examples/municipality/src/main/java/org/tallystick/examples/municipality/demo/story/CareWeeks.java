@@ -36,7 +36,7 @@ final class CareWeeks {
         this.scene = scene;
     }
 
-    /** The cases of a month that is over, up to the insurer's acceptance. */
+    /** Runs the cases for a past month, through to the insurer's acceptance. */
     void runMonth(YearMonth month, int index) {
         List<Deal> deals = scene.deals().stream()
                 .filter(deal -> deal.kind == DealKind.CARE)
@@ -107,7 +107,7 @@ final class CareWeeks {
         scene.accept(deal, bill);
     }
 
-    /** All who have had care. */
+    /** Returns all mothers who received care. */
     List<Mother> mothers() {
         return List.copyOf(mothers);
     }

@@ -106,7 +106,7 @@ public final class CertificateDecade {
         return results;
     }
 
-    /** Also the plain hash of each document, since that lets a reader confirm a guess. */
+    /** Includes each document's unsalted hash, since it would let a reader confirm a guess. */
     private TextSearch personalData() {
         List<Applicant> all = IntStream.range(0, Math.max(plan.certificates(), plan.documents()))
                 .mapToObj(Applicant::new)

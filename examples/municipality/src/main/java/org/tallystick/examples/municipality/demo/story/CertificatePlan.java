@@ -17,7 +17,7 @@ public record CertificatePlan(int months, int certificates, int revoked, int doc
     /** Ten years. */
     public static final CertificatePlan FULL = new CertificatePlan(120, 5_000, 200, 10_000, 4);
 
-    /** The first validators, in the order in which they leave. */
+    /** The initial validators, in order of departure. */
     static final List<String> INITIAL_VALIDATORS =
             List.of(DemoTown.NEIGHBOUR, DemoTown.FOUNDATION, "archive", DemoTown.TOWN);
 
@@ -34,7 +34,7 @@ public record CertificatePlan(int months, int certificates, int revoked, int doc
                 FULL.successors);
     }
 
-    /** The town, which runs papers only, and plain nodes. */
+    /** The town, running only the {@code PAPERS} subject, plus plain nodes. */
     DemoTopology topology() {
         DemoMember town =
                 DemoMember.plain(DemoTown.TOWN, "Kerfstede", DemoTown.NEIGHBOUR).withPapers(DemoTown.OFFICERS);

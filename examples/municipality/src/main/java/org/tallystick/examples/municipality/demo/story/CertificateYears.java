@@ -55,7 +55,7 @@ final class CertificateYears {
     private KeyThief thief; // null before the theft
     private int applicantsSoFar;
     private int revokedSoFar;
-    private AdmittedKey key; // the one that signs; null before open
+    private AdmittedKey key; // the current signing key; null before open
     private String longestCode = "";
     private long acceptedForgeries;
 
@@ -73,7 +73,7 @@ final class CertificateYears {
         admitKey();
     }
 
-    /** Four fields, none of them a short answer. A second call makes a new version. */
+    /** Defines a kind with four fields, none of them a short answer. Calling it again creates a new version. */
     void defineResidence(String title) {
         List<Field> fields =
                 new ArrayList<>(CertificateDesk.extractKind(1).fields().subList(0, 3));
@@ -95,7 +95,7 @@ final class CertificateYears {
         scene.log().accept("the issuer's key " + old + " is retired, and key " + key.number() + " signs");
     }
 
-    /** Issues and revokes what is due. Then the landlord checks those, and some older ones. */
+    /** Issues and revokes this month's certificates. The landlord then verifies them and some older ones. */
     void runMonth(int month) throws MalformedException {
         List<TrackedCertificate> fresh =
                 issue(scene.plan().dueBy(month, scene.plan().certificates()));
@@ -129,7 +129,7 @@ final class CertificateYears {
                 .toList();
     }
 
-    /** A thief copies the present key, and forges. The town does not know yet. */
+    /** An attacker copies the current key and forges certificates, as yet undetected. */
     void stealKey() {
         Kind extract = landlord.knowledge().catalogue().kind(1).orElseThrow();
         thief = new KeyThief(landlord, desk.steal(key.number()), extract);
@@ -138,7 +138,10 @@ final class CertificateYears {
         scene.log().accept("key " + key.number() + " is stolen; " + acceptedForgeries + " forged codes pass for now");
     }
 
-    /** An officer reports the theft, and two admit a new key and vouch for the town's own. Phones then fetch new certificates. */
+    /**
+     * An officer reports the theft; two officers admit a new key and vouch for the genuine certificates. Phones then fetch
+     * replacements.
+     */
     void handleTheft() throws MalformedException {
         List<TrackedCertificate> honest = ofPresentKey();
         int stolen = key.number();
@@ -178,7 +181,7 @@ final class CertificateYears {
         return renewed.size();
     }
 
-    /** Counts on the ledger, and gives the landlord its last knowledge. */
+    /** Collects on-chain counts and gives the landlord a final registry snapshot. */
     void close(ScenarioResults results) throws MalformedException {
         landlord.update();
         landlord.checkAsAWallet(sample(issued));
@@ -200,7 +203,7 @@ final class CertificateYears {
         results.check("qr_version", qrVersion, qrVersion <= MAX_QR_VERSION);
     }
 
-    /** Checks every certificate once more. It needs no node. */
+    /** Verifies every certificate again, offline. */
     void checkOffline(ScenarioResults results) {
         landlord.check(issued);
         landlord.report(results);
@@ -265,7 +268,7 @@ final class CertificateYears {
         return chosen;
     }
 
-    /** All four fields, and on a phone the answer to a challenge. */
+    /** Discloses all four fields and, for a phone, includes a challenge response. */
     private String longestCodeOf(TrackedCertificate certificate) throws MalformedException {
         String text = certificate.view().paper();
         if (certificate.phone().isPresent()) {

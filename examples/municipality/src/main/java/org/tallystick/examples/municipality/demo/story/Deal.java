@@ -9,19 +9,19 @@ import org.tallystick.model.Hash;
 
 /** The scenario's independent model of an agreement. Prices are the values entered, never read from a node. Not thread-safe. */
 final class Deal {
-    /** What sets an agreement apart. */
+    /** The type of agreement. */
     enum DealKind {
-        /** Hours of lent staff, each month. */
+        /** Seconded staff hours, billed monthly. */
         LENDING,
-        /** The same; its client never answers. */
+        /** A secondment whose client never responds. */
         SILENT,
-        /** The same, each quarter. */
+        /** A secondment billed quarterly. */
         QUARTERLY,
-        /** The same, until its client gives notice. */
+        /** A secondment that ends when the client gives notice. */
         ENDING,
-        /** The same, until another supplier takes over. */
+        /** A secondment that is transferred to another supplier. */
         MOVING,
-        /** The hours of an outside supplier. */
+        /** An external supplier's hours. */
         OUTSIDE,
         /** Milestones, with a small budget for hours. */
         PROJECT,
@@ -39,18 +39,18 @@ final class Deal {
     final int vatPercent;
     final List<String> workers;
 
-    /** Cents for an hour in the first year. */
+    /** First-year hourly rates in cents. */
     final List<Long> prices;
 
-    /** The rise on 1 January, in hundredths of a percent. */
+    /** The increase on 1 January, in basis points. */
     final int indexing;
 
-    /** For an outside supplier, its host. */
+    /** For an external supplier, this is its host. */
     String supplier;
 
     LocalDate lastDay;
 
-    /** The newest version, for the desks. */
+    /** The latest version, passed to the desk helpers. */
     OfferedTerms offer;
 
     WorkBasis basis;
@@ -86,7 +86,7 @@ final class Deal {
         return "KS" + (100_000 + number);
     }
 
-    /** Hundredths of an hour at a rate: the price rises once a year, and the line is rounded once. */
+    /** Prices a duration in hundredths of an hour. The rate rises annually, and the line is rounded once. */
     long centsOf(int rate, long hundredths, int year) {
         long price = prices.get(rate);
         for (int passed = firstYear; passed < year; passed++) {

@@ -25,7 +25,7 @@ import org.tallystick.examples.municipality.demo.story.Deal.DealKind;
 final class Deals {
     static final String OUTSIDE_SUPPLIER = "Ivo Tuinstra Groenadvies";
 
-    /** The milestones of the project. The second is above the mandate of a manager. */
+    /** The project's milestones. The second exceeds a manager's signing limit. */
     static final List<Long> MILESTONES = List.of(480_000L, 1_275_050L);
 
     private static final long PROJECT_MAXIMUM = 1_800_000;
@@ -86,7 +86,7 @@ final class Deals {
         this.first = first;
     }
 
-    /** The agreements of a plan that begins on a day; none is proposed yet. */
+    /** Generates a plan's agreements from a start date, without proposing them. */
     static List<Deal> of(RegionPlan plan, LocalDate first) {
         return new Deals(plan, first).generate();
     }
@@ -109,7 +109,7 @@ final class Deals {
     }
 
     private void add(DealKind kind, String client, String supplier, int workers) {
-        // The last care is entered and billed in the month after.
+        // The final care is entered and billed in the following month.
         int months = plan.months() + (kind == DealKind.CARE ? 1 : 0);
         List<String> names = Stream.generate(this::nextName).limit(workers).toList();
         deals.add(new Deal(
@@ -127,7 +127,7 @@ final class Deals {
         return FIRST_NAMES.get(number % FIRST_NAMES.size()) + " " + LAST_NAMES.get(number / FIRST_NAMES.size());
     }
 
-    /** Each organisation publishes its particulars and sets its budgets, and the town admits an outside supplier. */
+    /** Each organisation publishes its details and sets its budgets, and the town admits an external supplier. */
     static HostedSupplier prepareParties(DemoTown region, int firstYear) {
         ConcurrentUsers.forEach(region.topology().ids(), id -> {
             DemoOrganisation party = region.organisation(id);
@@ -182,7 +182,7 @@ final class Deals {
         };
     }
 
-    /** Both sides sign a higher first rate. It counts for all that is stated from now on. */
+    /** Both sides sign an increase to the first rate, which applies to all subsequent work statements. */
     static void amend(RegionScene scene, Deal deal, long rise) {
         deal.prices.set(0, deal.prices.get(0) + rise);
         deal.offer = TermsBuilder.after(deal.offer).price(0, deal.prices.get(0)).build();
@@ -190,13 +190,13 @@ final class Deals {
         deal.basis = WorkDesk.basis(scene.preparerOf(deal), deal.id());
     }
 
-    /** The client ends the agreement with this month. */
+    /** The client terminates the agreement at the end of this month. */
     static void giveNotice(RegionScene scene, Deal deal) {
         deal.lastDay = YearMonth.from(scene.region().today()).atEndOfMonth();
         TermsDesk.giveNotice(scene.clientOf(deal), deal.id(), deal.lastDay);
     }
 
-    /** The client and both suppliers sign that another takes over. */
+    /** The client and both suppliers sign a transfer to the new supplier. */
     static void transfer(RegionScene scene, Deal deal, String successor) {
         DemoOrganisation leaving = scene.supplierOf(deal);
         deal.supplier = successor;

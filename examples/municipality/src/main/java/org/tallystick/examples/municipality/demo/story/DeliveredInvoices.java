@@ -61,7 +61,7 @@ final class DeliveredInvoices implements AutoCloseable {
                 .toList();
     }
 
-    /** Begins to check the files that are new. Both sides must get the same bytes, or else these count as two invoices. */
+    /** Starts validating new files. Both sides must receive identical bytes, or the files count as two invoices. */
     void checkNew() {
         for (String organisation : region.topology().ids()) {
             filesAt(organisation)
@@ -72,17 +72,17 @@ final class DeliveredInvoices implements AutoCloseable {
         }
     }
 
-    /** Each different file once. */
+    /** Returns all distinct files. */
     List<ReadInvoice> all() {
         return faults.keySet().stream().map(ReadInvoice::of).toList();
     }
 
-    /** Those that an organisation has received. */
+    /** Returns the invoices an organisation has received. */
     List<ReadInvoice> at(String organisation) {
         return filesAt(organisation).stream().map(ReadInvoice::of).toList();
     }
 
-    /** What is wrong with each invalid file. Waits for all checks. */
+    /** Waits for all checks and returns the errors for each invalid file. */
     List<List<String>> invalid() {
         return faults.values().stream()
                 .map(CompletableFuture::join)
@@ -90,7 +90,7 @@ final class DeliveredInvoices implements AutoCloseable {
                 .toList();
     }
 
-    /** Entries that arrived again under their key, and invoices that one system has booked under two keys. */
+    /** Counts entries redelivered under the same key and invoices that one system booked under two keys. */
     int deliveredTwice() {
         int underTwoKeys = region.topology().ids().stream()
                 .map(this::filesAt)
@@ -99,7 +99,7 @@ final class DeliveredInvoices implements AutoCloseable {
         return region.finance().receivedTwice() + underTwoKeys;
     }
 
-    /** The numbers below the highest of their series that no invoice has, and those that two have. */
+    /** Counts gaps and duplicates in each series of invoice numbers. */
     static int numberGaps(List<ReadInvoice> invoices) {
         Map<String, List<Integer>> bySeries = invoices.stream()
                 .collect(Collectors.groupingBy(

@@ -67,7 +67,7 @@ final class DishonestParent {
         spendsACouponTwice();
     }
 
-    /** A scheme that pays on request, without a bill and mostly without a person. Only this family has a right in it. */
+    /** Creates a scheme that pays on request, with no bill and usually no manual review. Only this family has a right in it. */
     private AccountId rightOnRequest() {
         Scheme scheme =
                 SchemeDesk.create(town, SchemeDesk.offer("Sportbijdrage", Form.ON_REQUEST, Quantity.cents(12_500)));

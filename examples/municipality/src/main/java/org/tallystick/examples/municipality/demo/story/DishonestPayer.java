@@ -53,7 +53,7 @@ final class DishonestPayer {
         editsFileAndStatement();
     }
 
-    /** So that the victim is owed something. */
+    /** Makes a sale so that the victim is owed money. */
     private void sell(long cents) {
         ScenarioFamily customer = scene.people().family(Part.CUSTOMER);
         scene.shopping().buy(victim, customer, customer.in(victim.scheme()).get(2), cents);
@@ -103,7 +103,7 @@ final class DishonestPayer {
                         file -> auditor.finding(FindingRule.PAID_AGAIN, own.account()));
     }
 
-    /** What a bank would report if the own shop's account were closed, without the debits. */
+    /** Forges the report a bank would send if the fraudster's shop account were closed, omitting the debits. */
     private byte[] returnOf(byte[] paidFile) {
         FakeBank imagined = new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS);
         imagined.close(own.iban());

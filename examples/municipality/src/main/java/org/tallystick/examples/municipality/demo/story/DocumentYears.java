@@ -60,7 +60,7 @@ final class DocumentYears {
         this.verifier = anchors.verifier();
     }
 
-    /** One document is the signed next version of last month's. The others go under one root. */
+    /** One document is a signed revision of last month's. The others share one root. */
     void runMonth(int month) {
         int due = scene.plan().dueBy(month, scene.plan().documents());
         List<Applicant> owners =
@@ -77,7 +77,7 @@ final class DocumentYears {
         return proof;
     }
 
-    /** The first owner adds the anchor early, and never comes back for its renewals. */
+    /** The first owner adds the anchor early and never fetches its renewals. */
     void anchorTheFirst() throws MalformedException {
         neverRenewed = anchored(archive.get(0).file(), town.ledger());
         scene.verdicts().expect("anchor added early", true, anchorIn(neverRenewed, verifier) instanceof Witnessed);
@@ -123,7 +123,7 @@ final class DocumentYears {
         return trusting.verify(proven(file).orElseThrow().ledger(), evidenceIn(file), town.now());
     }
 
-    /** Checks every document against its file, from the genesis and the authority's root. It needs no node. */
+    /** Verifies every document against its file offline, using the genesis and the authority's root. */
     void checkOffline(ScenarioResults results) throws MalformedException {
         long found = 0;
         Optional<Proven> earlier = Optional.empty();
@@ -163,7 +163,7 @@ final class DocumentYears {
         return found;
     }
 
-    /** A stamp has whole seconds, and may add its accuracy; a block's time is that of the validators. */
+    /** A time-stamp has one-second resolution and may add an accuracy margin; block times come from the validators. */
     private void checkTimes(Folder folder, Proven proven) throws MalformedException {
         scene.verdicts()
                 .expect(

@@ -39,7 +39,7 @@ final class Electorate {
         }
     }
 
-    /** Those who vote in one of some rounds, counted from 0. The first voter of each poll is in none. */
+    /** Returns the voters for a zero-based round. The first voter of each poll is excluded from all rounds. */
     static Queue<Elector> ofRound(List<ScenarioPoll> polls, int round, int rounds) {
         List<Elector> due = new ArrayList<>();
         for (ScenarioPoll poll : polls) {
@@ -51,7 +51,7 @@ final class Electorate {
         return new ConcurrentLinkedQueue<>(due);
     }
 
-    /** Empties the queue, and returns when each has her proof. */
+    /** Drains the queue and waits until every voter has a proof. */
     void vote(Queue<Elector> waiting) {
         try {
             ConcurrentUsers.runAll(Math.min(CONCURRENCY, waiting.size() / 4 + 1), lane -> {
@@ -79,7 +79,7 @@ final class Electorate {
         results.note("votes_sent_again", repeats.get());
     }
 
-    /** One voter at the page. If no relay gives a proof she presses the button again, which sends the same ballot. */
+    /** One voter's session. If no relay returns a proof, the voter retries, which resends the same ballot. */
     private final class Visit {
         private final Elector voter;
         private Optional<Bytes> ballot = Optional.empty();

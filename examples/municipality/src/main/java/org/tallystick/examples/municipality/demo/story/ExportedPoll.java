@@ -46,7 +46,7 @@ record ExportedPoll(ScenarioPoll poll, Path archive, Path proof) {
         return file;
     }
 
-    /** Works offline. It measures the whole process, so nothing else should run in that. */
+    /** Runs offline. Measurements cover the whole process, so it should otherwise be idle. */
     Checked check(LightClient ledger) throws IOException {
         OperatingSystemMXBean process = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         long before = process.getProcessCpuTime();

@@ -14,31 +14,31 @@ import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
 import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.model.Bytes;
 
-/** The kinds of ballots that must never count. */
+/** Kinds of ballot that must never be counted. */
 enum FalseBallot {
     /** Random bytes of the right length. */
     NOISE,
     /** A valid ballot without its last byte. */
     CUT,
-    /** A valid ballot of an invented code. */
+    /** A well-formed ballot for an unlisted code. */
     UNLISTED,
     /** A valid ballot with one bit of a ciphertext changed. */
     ALTERED,
-    /** Answers under the public credential of a resident who is yet to vote, in the hope of locking her out. */
+    /** Uses the public credential of a resident who has not voted yet, in an attempt to lock them out. */
     IMPERSONATING,
     /** Signed with a listed code, but with one choice more than the question allows. */
     TOO_MANY_CHOICES,
     /** Signed with a listed code, but encrypted for another key. */
     OTHER_KEY,
-    /** A valid ballot of the first voter, who has voted. */
+    /** A valid second ballot from the first voter. */
     SECOND;
 
     private static final int WORD = 32;
 
     /**
-     * Makes one for a poll with one question.
+     * Generates a ballot of this kind for a single-question poll.
      *
-     * @param number from 0; others give other codes
+     * @param number zero-based; different numbers use different codes
      */
     Bytes generate(ScenarioPoll poll, Overview rules, int number) {
         String unused = poll.unusedCode(number);
@@ -77,7 +77,7 @@ enum FalseBallot {
         return Bytes.wrap(bytes);
     }
 
-    /** Both limits move, so that the ballot keeps its length. */
+    /** Shifts both limits so that the ballot length is unchanged. */
     private static Overview withOneChoiceMore(Overview rules) {
         Terms terms = rules.terms();
         QuestionTerms asked = terms.questions().get(0);

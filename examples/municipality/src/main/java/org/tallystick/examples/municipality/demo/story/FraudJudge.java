@@ -13,7 +13,7 @@ final class FraudJudge {
     private final Supplier<Object> money;
     private final List<FraudAttempt> attempts = new ArrayList<>();
 
-    /** With a snapshot of where all money is; two are equal if none has moved. */
+    /** Takes a supplier of balance snapshots, which are equal if no money has moved. */
     FraudJudge(Supplier<Object> money) {
         this.money = money;
     }
@@ -28,7 +28,7 @@ final class FraudJudge {
         return List.copyOf(attempts);
     }
 
-    /** An attempt that has yet to be run, by one of these methods. */
+    /** An attempt to be run by calling one of its methods. */
     final class PendingAttempt {
         private final String name;
         private final String tried;
@@ -43,7 +43,7 @@ final class FraudJudge {
             mustBeRejected(reason, attempt, rejection -> Optional.empty());
         }
 
-        /** The same with a last check, which may name something else that the thief has gained. */
+        /** Expects a rejection, then runs a final check that can report anything else the attacker gained. */
         void mustBeRejected(
                 String reason, Runnable attempt, Function<OperationRejectedException, Optional<String>> gain) {
             Object before = money.get();

@@ -23,11 +23,11 @@ public final class InvoiceCheck {
     private static final String NLCIUS = "#urn:fdc:nen.nl:nlcius:v1.0";
 
     /**
-     * What a check has found. A finding of a rule begins with the rule's id.
+     * Validation results. Rule violations are prefixed with the rule id.
      *
-     * @param errors of the schema and the official rules
-     * @param warnings of the official rules
-     * @param overlooked wrong sums, numbers and references; the official rules let many of these through
+     * @param errors errors from the schema and the official rules
+     * @param warnings warnings from the official rules
+     * @param overlooked incorrect totals, numbers and references, many of which the official rules miss
      */
     public record Findings(List<String> errors, List<String> warnings, List<String> overlooked) {
         /** Whether a buyer can book the document. */
@@ -44,8 +44,8 @@ public final class InvoiceCheck {
     private InvoiceCheck() {}
 
     /**
-     * All that is wrong with a file that must pass as Peppol BIS 3 and also as NLCIUS, warnings included. The file declares one of
-     * them; it is checked a second time with the other's {@code CustomizationID}.
+     * Returns all errors and warnings for a file that must conform to both Peppol BIS 3 and NLCIUS. The file declares one
+     * profile and is validated a second time with the other's {@code CustomizationID}.
      */
     public static List<String> faults(byte[] file) {
         String text = new String(file, StandardCharsets.UTF_8);
@@ -59,7 +59,7 @@ public final class InvoiceCheck {
                 .toList();
     }
 
-    /** Checks a file against the rules that it declares; against EN 16931 if it declares none that are known here. */
+    /** Validates a file against the rules it declares, falling back to EN 16931 if they are absent or unknown. */
     public static Findings check(byte[] file) {
         UblElement root;
         try {
@@ -73,11 +73,11 @@ public final class InvoiceCheck {
         for (RuleSet rules : declaredRules(root.text("CustomizationID"))) {
             OfficialRules.run(rules, file, errors, warnings);
         }
-        // Only a file that fits the schema is sure to have numbers where numbers belong.
+        // Numeric fields are only guaranteed to parse if the file is schema-valid.
         return new Findings(errors, warnings, schemaErrors.isEmpty() ? InvoiceSums.faults(root) : List.of());
     }
 
-    /** The root of a file that is XML. */
+    /** Returns the root element of a well-formed XML file. */
     static UblElement rootOf(byte[] file) {
         try {
             return new UblElement(parse(file));

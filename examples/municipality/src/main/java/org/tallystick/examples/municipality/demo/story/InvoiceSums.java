@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Computes every sum of a UBL file again, to the cent, from its quantities and prices. The official rules tolerate VAT that is 99
- * cents off, and NLCIUS also a wrong line, an OIN of 19 digits and a credit note that names no invoice.
+ * Recomputes every total in a UBL file to the cent from its quantities and prices. The official rules tolerate VAT that is 99
+ * cents off, and NLCIUS also accepts an incorrect line, a 19-digit OIN and a credit note with no invoice reference.
  */
 final class InvoiceSums {
     private static final String OIN_SCHEME = "0190";
@@ -37,7 +37,7 @@ final class InvoiceSums {
         this.isCreditNote = root.element().getLocalName().equals("CreditNote");
     }
 
-    /** What is wrong in a file that fits the schema. */
+    /** Returns the errors in a schema-valid file. */
     static List<String> faults(UblElement root) {
         InvoiceSums sums = new InvoiceSums(root);
         sums.checkTotals();
@@ -68,7 +68,7 @@ final class InvoiceSums {
         expect("the amount to pay", root.number("LegalMonetaryTotal/PayableAmount"), payable);
     }
 
-    /** Returns the amount that the line states, so that one wrong line is one fault. */
+    /** Returns the line's stated amount, so that an incorrect line causes only one error. */
     private BigDecimal checkLine(UblElement line) {
         BigDecimal base = line.optionalNumber("Price/BaseQuantity")
                 .filter(quantity -> quantity.signum() != 0)
@@ -85,7 +85,7 @@ final class InvoiceSums {
         return stated;
     }
 
-    /** Returns the VAT as it should be. */
+    /** Returns the expected VAT. */
     private BigDecimal checkVat() {
         Map<TaxGroup, BigDecimal> statedBases = new TreeMap<>();
         Map<TaxGroup, BigDecimal> statedVat = new TreeMap<>();
@@ -106,7 +106,7 @@ final class InvoiceSums {
             total = total.add(vat);
         }
         for (UblElement tax : root.all("TaxTotal")) {
-            if (!tax.all("TaxSubtotal").isEmpty()) { // a total without them is in another currency
+            if (!tax.all("TaxSubtotal").isEmpty()) { // a total without subtotals is in another currency
                 expect("the VAT", tax.number("TaxAmount"), total);
             }
         }

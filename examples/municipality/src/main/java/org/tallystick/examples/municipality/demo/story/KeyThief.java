@@ -26,9 +26,9 @@ final class KeyThief {
     }
 
     /**
-     * Signs one of today, and for each of some honest certificates a twin with its date and with an index that the town has used.
+     * Forges a certificate dated today, plus one per genuine certificate with the same date and an index the town has used.
      *
-     * @param honest of the stolen key
+     * @param honest genuine certificates signed with the stolen key
      */
     void forge(Map<String, String> values, List<TrackedCertificate> honest, Instant now) {
         sign(CertificateRecords.LIST_SIZE - 1, values, now);
@@ -45,7 +45,7 @@ final class KeyThief {
         forgeries.addAll(List.of(forged.paper(), forged.sdJwt()));
     }
 
-    /** How many of its codes the landlord's present knowledge accepts. Until the theft is reported, nothing tells them apart. */
+    /** Counts the forgeries that the landlord's current snapshot accepts. They are undetectable until the theft is reported. */
     long accepted(Instant now) {
         return forgeries.stream()
                 .filter(text -> landlord.knowledge().check(text, now).isValid())

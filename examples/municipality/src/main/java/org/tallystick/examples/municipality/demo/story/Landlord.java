@@ -61,7 +61,7 @@ final class Landlord {
         }
     }
 
-    /** The knowledge in a file, if that proves any. */
+    /** Reads a registry snapshot from a file, if its proof is valid. */
     Optional<CertificateRegistrySnapshot> read(Bytes file) {
         try {
             return Optional.of(CertificateRegistrySnapshot.verify(client, file));
@@ -70,12 +70,12 @@ final class Landlord {
         }
     }
 
-    /** Checks a text, and counts whether the verdict is the expected one. */
+    /** Verifies a certificate text and records whether the verdict is as expected. */
     CertificateVerdict expect(String name, Status expected, String text, Instant now) {
         return counted(name, expected, () -> knowledge.check(text, now));
     }
 
-    /** The same with a challenge that the bearer must have answered. */
+    /** Variant that also requires the bearer's response to a challenge. */
     CertificateVerdict expect(String name, Status expected, String text, Instant now, Challenge challenge) {
         return counted(name, expected, () -> knowledge.check(text, now, challenge));
     }
@@ -86,7 +86,7 @@ final class Landlord {
         return verdict;
     }
 
-    /** Checks both forms of each. A valid one must also say exactly what the applicant's record has. */
+    /** Verifies both formats of each certificate. A valid one must also match the applicant's record exactly. */
     void check(List<TrackedCertificate> certificates) {
         Instant now = scene.town().now();
         for (TrackedCertificate certificate : certificates) {
@@ -101,7 +101,7 @@ final class Landlord {
         }
     }
 
-    /** Reads the status list of each, as a wallet does. */
+    /** Reads each certificate's status list, as a wallet would. */
     void checkAsAWallet(List<TrackedCertificate> certificates) throws MalformedException {
         Map<Integer, String> lists = new HashMap<>();
         for (TrackedCertificate certificate : certificates) {

@@ -92,7 +92,7 @@ final class LimitedIssuer {
         town.decide(calls.toArray(Call<?>[]::new));
     }
 
-    /** Throws the reason for which the order's one step has failed. */
+    /** Throws the failure reason of the order's only step. */
     private void orderAllMoves() {
         List<ApprovalsContract.Step> steps =
                 List.of(ApprovalsContract.Step.of(moves, town.ledger().state()::codec));

@@ -21,7 +21,7 @@ import org.tallystick.model.Amount;
  * @param bank what the bank has paid
  */
 record MoneySnapshot(List<Budget> plans, List<RightMoney> rights, List<Balance> balances, long bank) {
-    /** What a right has, and how much of it is on paper. */
+    /** A right's budget and the amount issued on paper. */
     record RightMoney(Budget budget, Amount onPaper) {}
 
     static MoneySnapshot now(Scene scene) {

@@ -19,8 +19,8 @@ import org.tallystick.examples.municipality.demo.story.Deal.DealKind;
 import org.tallystick.examples.municipality.statements.WorkOperations.TypedLine;
 
 /**
- * The statements of one month under all agreements with workers. All suppliers take each step at the same time, and so do all
- * clients, so their transactions share blocks.
+ * One month's work statements for all agreements with workers. All suppliers perform each step concurrently, as do all clients,
+ * so their transactions share blocks.
  */
 final class MonthOfWork {
     private static final long CORRECTION = 400;
@@ -33,7 +33,7 @@ final class MonthOfWork {
     private final List<Deal> working;
     private final Map<Deal, List<DeskStatement>> stated = new ConcurrentHashMap<>();
 
-    /** @param index of the month in the year, from 0 */
+    /** @param index the zero-based index of the month in the year */
     MonthOfWork(RegionScene scene, YearMonth month, int index) {
         this.scene = scene;
         this.month = month;
@@ -84,7 +84,7 @@ final class MonthOfWork {
                 .toList();
     }
 
-    /** The clients accept, dispute or keep silent. */
+    /** The clients accept, dispute or do not respond. */
     void respond() {
         Map<Deal, Boolean> disputes = disputes();
         ConcurrentUsers.forEach(working, deal -> respond(deal, disputes.containsKey(deal)));
@@ -145,7 +145,7 @@ final class MonthOfWork {
         }
     }
 
-    /** The second worker has one rate, of which two and a half hours were billed in error. */
+    /** The second worker has a single rate and was overbilled by two and a half hours. */
     private void credit(Deal deal) {
         long cents = deal.centsOf(0, CREDITED, month.getYear());
         DeskStatement billed = stated.get(deal).get(1);
@@ -159,7 +159,7 @@ final class MonthOfWork {
         scene.bill(deal, month, -cents);
     }
 
-    /** What was stated under an agreement, in the order of its workers. */
+    /** Returns an agreement's work statements, in worker order. */
     List<DeskStatement> statedUnder(Deal deal) {
         return stated.get(deal);
     }

@@ -28,12 +28,12 @@ record NodeReader(DemoTown town, String organisation) {
                 .allMatch(block -> block.contains(head.stateRoot().toHex()));
     }
 
-    /** Returns when the node has the block that is now the foundation's last. */
+    /** Waits until the node has the foundation's current head block. */
     void catchUp() {
         get("/v1/blocks/" + town.ledger().head().height());
     }
 
-    /** The text at a path, as soon as the node has it. */
+    /** Fetches a path, waiting until the node can serve it. */
     String get(String path) {
         AtomicReference<String> text = new AtomicReference<>();
         DemoWait.await(path + " at the node of " + organisation, () -> {

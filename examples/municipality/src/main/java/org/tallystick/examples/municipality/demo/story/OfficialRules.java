@@ -22,7 +22,7 @@ import org.xml.sax.Attributes;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** Runs the schemas of OASIS and the style sheets of CEN, OpenPeppol and the Dutch Peppol authority. Each is compiled once. */
+/** Runs the OASIS schemas and the stylesheets from CEN, OpenPeppol and the Dutch Peppol authority. Each is compiled once. */
 final class OfficialRules {
     private static final String SAXON = "net.sf.saxon.TransformerFactoryImpl";
     private static final Map<RuleSet, Templates> COMPILED = new ConcurrentHashMap<>();
@@ -62,7 +62,7 @@ final class OfficialRules {
 
     private OfficialRules() {}
 
-    /** The first violation of the schema, if there is one. Only the schema sees the order of elements. */
+    /** Returns the first schema violation, if any. Only the schema checks element order. */
     static List<String> schemaErrors(byte[] file) {
         try {
             UBL.newValidator().validate(new StreamSource(new ByteArrayInputStream(file)));
@@ -72,7 +72,7 @@ final class OfficialRules {
         }
     }
 
-    /** Adds the id and the place of each assertion that fails. A file on which the rules break down is invalid. */
+    /** Adds the id and location of each failed assertion. A file that crashes the rules is invalid. */
     static void run(RuleSet rules, byte[] file, List<String> errors, List<String> warnings) {
         DefaultHandler report = new DefaultHandler() {
             @Override

@@ -15,7 +15,7 @@ import org.tallystick.examples.municipality.demo.story.Population.Part;
 import org.tallystick.examples.municipality.families.FamilyOperations.FindFamilies;
 import org.tallystick.examples.municipality.families.FamilyOperations.FoundFamily;
 
-/** Nodes are killed, restarted and lost. Each method returns the seconds until the town serves again. */
+/** Kills, restarts and destroys nodes. Each method returns the town's recovery time in seconds. */
 record Outages(Scene scene) {
     private static final long EURO = 100;
 
@@ -34,7 +34,7 @@ record Outages(Scene scene) {
         return seconds;
     }
 
-    /** From the start of the town's killed node until a till has been paid, and an officer has lists of orders and families. */
+    /** Measures from restarting the town's killed node until a shop payment succeeds and an officer can list orders and families. */
     double restart() {
         DemoTown town = scene.town();
         ScenarioFamily family = scene.people().family(Part.UNLUCKY);
@@ -61,7 +61,7 @@ record Outages(Scene scene) {
         return seconds;
     }
 
-    /** The town's server is lost. What it had just printed must work at its successor. */
+    /** The town's server is lost. Anything it had just printed must still work on the replacement. */
     double takeOver() throws IOException {
         ScenarioFamily family = scene.people().family(Part.UNLUCKY);
         ScenarioShop pool = scene.people().pool();

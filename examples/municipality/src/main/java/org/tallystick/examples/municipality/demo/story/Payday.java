@@ -33,7 +33,7 @@ final class Payday {
         this.treasury = new Treasury(town);
     }
 
-    /** From now on transfers to an account come back. */
+    /** Closes an account, so subsequent transfers to it are returned. */
     void closeAccount(String iban) {
         bank.close(iban);
         books.setPayable(iban, false);
@@ -44,7 +44,7 @@ final class Payday {
         books.setPayable(iban, true);
     }
 
-    /** Every step twice, and each period in other formats. Returns the payment file. */
+    /** Runs every step twice, varying the formats per period. Returns the payment file. */
     byte[] payOut() {
         long period = closePeriod();
         books.mustFail("NothingDue", 0, treasury::closePeriod);
@@ -59,7 +59,7 @@ final class Payday {
         return file;
     }
 
-    /** An officer changes the payment file on its way to the bank. Returns what the town makes of the bank's statement. */
+    /** An officer tampers with the payment file on its way to the bank. Returns the town's report on the resulting bank statement. */
     UploadReport payOutChanged(UnaryOperator<String> change) {
         String file = new String(treasury.download(closePeriod()), StandardCharsets.UTF_8);
         bank.submit(change.apply(file).getBytes(StandardCharsets.UTF_8));
@@ -90,7 +90,7 @@ final class Payday {
         return town.carryOut(new PreparePeriod(List.of(), List.of(), returned)).period();
     }
 
-    /** The sum shows money that has gone to an account which the books do not know. */
+    /** The total reveals money sent to an account that is not in the books. */
     private void compareBalances() {
         Map<String, Long> expected = books.payOut();
         expected.forEach((iban, cents) -> books.compare("the balance of " + iban, cents, bank.balanceOf(iban)));
@@ -100,7 +100,7 @@ final class Payday {
                 paid());
     }
 
-    /** The cents that have left the town's account and have not come back. */
+    /** Returns the net outflow from the town's account, in cents. */
     long paid() {
         return FakeBank.OPENING_CENTS - bank.balanceOf(DemoTown.IBAN);
     }

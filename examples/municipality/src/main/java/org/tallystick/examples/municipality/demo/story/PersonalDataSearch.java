@@ -29,7 +29,7 @@ final class PersonalDataSearch {
     private static final String DATABASE_ENDING = ".mv.db";
     private static final long MAX_MAPPED = 1L << 30;
 
-    /** Parts of a large file overlap by more than any text is long. */
+    /** Chunks of a large file overlap by more than the longest search term. */
     private static final long OVERLAP = 1_024;
 
     private final TextSearch texts;
@@ -43,7 +43,7 @@ final class PersonalDataSearch {
         this.texts = texts;
     }
 
-    /** How much has been found so far in each place. */
+    /** Returns the number of matches so far per location. */
     Map<String, Long> findings() {
         return new TreeMap<>(findings);
     }
@@ -54,17 +54,17 @@ final class PersonalDataSearch {
         }
     }
 
-    /** Anything else, such as a request. */
+    /** Searches arbitrary data, such as a request. */
     void inBytes(String place, Bytes data) {
         note(place, texts.count(data));
     }
 
-    /** One file, wherever it lies. */
+    /** Searches a single file in any location. */
     void inFile(String place, Path file) throws IOException {
         note(place, countInFile(file));
     }
 
-    /** All calls, receipts, events and state, and the metrics of each node. */
+    /** Searches all calls, receipts, events and state, and each node's metrics. */
     void inLedger(DemoTown town) {
         Ledger ledger = town.ledger();
         long head = ledger.head().height();
@@ -74,7 +74,7 @@ final class PersonalDataSearch {
         inStateAndMetrics(town);
     }
 
-    /** Its calls, receipts and events. */
+    /** Searches a block's calls, receipts and events. */
     void inBlock(FinalBlock block) {
         block.block()
                 .transactions()
@@ -82,7 +82,7 @@ final class PersonalDataSearch {
         block.receipts().forEach(this::inReceipt);
     }
 
-    /** The present state, and the metrics of each running node. */
+    /** Searches the current state and each running node's metrics. */
     void inStateAndMetrics(DemoTown town) {
         try (LedgerState.StateScan state = town.ledger().state().scan()) {
             state.forEach(entry -> {
@@ -102,7 +102,10 @@ final class PersonalDataSearch {
         }
     }
 
-    /** Every file under a directory, logs included; a database also through SQL, since its file may be compressed. No node may run. */
+    /**
+     * Searches every file under a directory, including logs. Databases may be compressed, so they are also searched via SQL.
+     * All nodes must be stopped.
+     */
     void inFiles(Path directory) throws IOException {
         List<Path> files;
         try (Stream<Path> all = Files.walk(directory)) {

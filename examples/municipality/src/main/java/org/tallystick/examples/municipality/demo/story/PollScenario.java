@@ -96,7 +96,7 @@ public final class PollScenario {
 
     private ScenarioResults runAndCollectResults(PollPlan plan, Path base) throws IOException {
         Path genesis = Path.of(base + ".genesis.json");
-        Files.deleteIfExists(genesis); // that of an earlier run, whose records are replaced too
+        Files.deleteIfExists(genesis); // left by an earlier run, whose records are also replaced
         GenesisFile.save(genesis, town.ledger().genesis());
         TillTraffic till = new TillTraffic(town);
         log.accept("families can pay in the shops");
@@ -184,7 +184,7 @@ public final class PollScenario {
                 polls.stream().mapToInt(ScenarioPoll::cast).sum());
     }
 
-    /** Moves the clock to the end of each poll at once. Returns the seconds from each poll's end to its result. */
+    /** Advances the clock straight to the end of each poll. Returns the seconds from each poll's end to its result. */
     private Map<ScenarioPoll, Double> close(List<ScenarioPoll> polls) {
         Map<ScenarioPoll, Instant> ends = new LinkedHashMap<>();
         polls.forEach(poll -> ends.put(poll, desk.head(poll.id()).deadline().at()));

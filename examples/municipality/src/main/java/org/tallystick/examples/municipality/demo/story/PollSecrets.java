@@ -14,13 +14,13 @@ final class PollSecrets {
     /** The folder of a trustee's seeds, in its node's directory. */
     static final String OF_TRUSTEE = "seeds";
 
-    /** The folder of the seeds from which the codes follow, in the town's. */
+    /** The folder in the town's directory that holds the seeds from which codes are derived. */
     static final String OF_REGISTRAR = "poll-seeds";
 
     private final TextSearch sought;
     private int seeds;
 
-    /** @param names beside those on the letters */
+    /** @param names names to search for in addition to those on the letters */
     PollSecrets(List<String> names, List<PollLetter> letters) {
         this.sought =
                 new TextSearch(Stream.concat(names.stream(), letters.stream().flatMap(PollSecrets::textsOf))
@@ -33,7 +33,7 @@ final class PollSecrets {
                 letter.code(), letter.code().replace("-", ""), letter.voter().name(), street);
     }
 
-    /** Reads the seeds that a node has now, to look for each as it is stored and in hexadecimal. */
+    /** Reads a node's current seeds, to search for them in both stored and hexadecimal form. */
     void readSeeds(Path home) throws IOException {
         for (Path file : filesOfSeeds(home)) {
             if (file.toString().endsWith(".seed")) {
@@ -45,12 +45,12 @@ final class PollSecrets {
         }
     }
 
-    /** How many have been read. */
+    /** Returns the number of seeds read. */
     int seeds() {
         return seeds;
     }
 
-    /** A new search for all of it. */
+    /** Creates a search for all collected secrets. */
     PersonalDataSearch search() {
         return new PersonalDataSearch(sought);
     }

@@ -41,7 +41,7 @@ record Population(
         DISHONEST
     }
 
-    /** The number of families for each one that has cards instead of a phone. */
+    /** One in this many families uses cards instead of a phone. */
     private static final int FAMILIES_PER_CARD = 25;
 
     /** Two officers start three schemes, admit the shops, import the list and post the letters. */
@@ -84,7 +84,7 @@ record Population(
         return families.get(part.ordinal());
     }
 
-    /** Those without a part. */
+    /** Returns the families with no scripted role. */
     List<ScenarioFamily> shoppers() {
         return families.subList(Part.values().length, families.size());
     }
@@ -114,7 +114,7 @@ record Population(
         return DemoPeople.list(families.stream().map(ScenarioFamily::home).toList());
     }
 
-    /** Each family activates its phone or gets cards, and the books get what it was promised. */
+    /** Each family activates its phone or receives cards, and its entitlements are recorded in the shadow books. */
     void equip(DemoTown town, BenefitShadowBooks books) {
         ConcurrentUsers.forEach(IntStream.range(0, families.size()).boxed().toList(), number -> {
             ScenarioFamily family = families.get(number);
@@ -145,7 +145,7 @@ record Population(
         }
     }
 
-    /** Works out the amount without the town's code. */
+    /** Computes the amount independently of the application code. */
     private void addPocket(ScenarioFamily family, String name, Scheme scheme, AccountId right) {
         DemoChild child = family.home().children().stream()
                 .filter(any -> any.name().equals(name))

@@ -17,18 +17,18 @@ import org.tallystick.model.AccountId;
 final class RawCalls {
     private RawCalls() {}
 
-    /** Makes any call in a transaction of the client's own, through the town's gateway. */
+    /** Submits an arbitrary call through the town's gateway, in a transaction signed by the client. */
     static void send(DemoTown town, ApplicationClient sender, Call<?> call) {
         sender.transact(town.ledger().state().codec(call.getClass()), call);
     }
 
-    /** Signs a statement of the contract that has a call. */
+    /** Signs a statement for the contract that declares the given call. */
     static <S extends Statement> Signed<S> sign(DemoTown town, Class<? extends Call<?>> call, S statement, Signer key) {
         Ledger ledger = town.ledger();
         return ledger.state().codec(call).sign(ledger.chainId(), statement, AccountCodec.idOf(key.publicKey()), key);
     }
 
-    /** The same statement and signatures, with another account as the signer. */
+    /** Returns a copy with the same statement and signatures but a different signer account. */
     static <S extends Statement> Signed<S> inTheNameOf(AccountId account, Signed<S> signed) {
         return new Signed<>(signed.ledger(), signed.contract(), signed.statement(), account, signed.signatures());
     }

@@ -56,12 +56,12 @@ public record RegionPlan(
     static final RegionPlan SMALL =
             new RegionPlan(DemoTopology.SMALL_REGION, Set.of(), Month.NOVEMBER, 3, 9, 2, 4, 3, 30, 20);
 
-    /** The organisations that give care. */
+    /** Returns the care providers. */
     List<String> careOrganisations() {
         return among(DemoTown.FOUNDATION, SECOND_CARE);
     }
 
-    /** Those that lend one another staff. */
+    /** Returns the organisations that second staff to each other. */
     List<String> lenders() {
         return among(DemoTown.TOWN, DemoTown.NEIGHBOUR, THIRD_TOWN, JOINT_SERVICE);
     }

@@ -78,7 +78,7 @@ record RegionScene(
         }
     }
 
-    /** The client's manager accepts statements of one period, which make one invoice. */
+    /** The client's manager accepts one period's work statements, which produce one invoice. */
     void accept(Deal deal, List<DeskStatement> works) {
         retry(() -> WorkDesk.accept(clientOf(deal).manager(), works));
         bill(deal, works.get(0).period(), centsOf(works));
@@ -103,12 +103,12 @@ record RegionScene(
         });
     }
 
-    /** A statement as the foundation's node has it. */
+    /** Reads a work statement from the foundation's node. */
     WorkRow row(Hash statement) {
         return region.ledger().query(new WorkOf(statement)).join().orElseThrow();
     }
 
-    /** Returns when the services have made all calls that are due, such as for invoices. */
+    /** Waits until the services have submitted all due calls, such as invoicing. */
     void awaitDueCalls() {
         region.catchUp();
         DemoWait.await(
@@ -121,7 +121,7 @@ record RegionScene(
         region.catchUp();
     }
 
-    /** Moves all clocks to nine o'clock on a later day. */
+    /** Advances all clocks to 09:00 on a later day. */
     void goTo(LocalDate day) {
         region.advance(Duration.between(
                 region.now(), day.atTime(9, 0).atZone(Town.ZONE).toInstant()));

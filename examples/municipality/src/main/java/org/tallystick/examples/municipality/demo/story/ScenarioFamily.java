@@ -31,7 +31,7 @@ final class ScenarioFamily {
     private PrintedCode letter;
     private Optional<Phone> phone = Optional.empty();
 
-    /** A family that has got its letter. */
+    /** Creates a family that has received its letter. */
     ScenarioFamily(DemoTown town, DemoFamily home, DecisionLetter letter) {
         this.town = town;
         this.home = home;
@@ -56,7 +56,7 @@ final class ScenarioFamily {
         pockets.add(pocket);
     }
 
-    /** One for each child, in the order of the list. */
+    /** Returns one balance per child, in list order. */
     List<ShadowBalance> in(Scheme scheme) {
         return pockets.stream().filter(pocket -> pocket.scheme().equals(scheme)).toList();
     }
@@ -71,7 +71,7 @@ final class ScenarioFamily {
         letter = Postroom.replace(town, id, Parent.FIRST);
     }
 
-    /** Uses the last letter on a new phone. */
+    /** Activates the latest letter on a new phone. */
     void activate() {
         phone = Optional.of(Phone.activate(town, letter));
         screens.clear();
@@ -85,12 +85,12 @@ final class ScenarioFamily {
         return phone.orElseThrow();
     }
 
-    /** The phone's paying screen for a right. */
+    /** Returns the phone's payment screen for a right. */
     PayingPhone screen(ShadowBalance pocket) {
         return screens.computeIfAbsent(pocket, any -> new PayingPhone(town, phone().keyOf(pocket.right())));
     }
 
-    /** Gets one PIN card for all that is left of some rights of one child. */
+    /** Issues one PIN card for the remaining balance of a child's given rights. */
     void getCard(List<ShadowBalance> ofChild) {
         PrintedCode code = PrintedCode.random(PaperOperations.CARD_KIND);
         List<CardShare> shares = ofChild.stream()

@@ -46,7 +46,7 @@ final class ScenarioIncidents {
         this.books = scene.books();
     }
 
-    /** What happens to some families every six weeks. */
+    /** Runs the incidents that affect some families every six weeks. */
     void ofFamilies(int week) {
         List<ScenarioFamily> shoppers = people.shoppers();
         List<ScenarioFamily> some = shoppers.stream()
@@ -93,7 +93,7 @@ final class ScenarioIncidents {
         family.activate();
     }
 
-    /** The pool keeps its sales for half an hour, then sends each twice. The theatre was shown the same codes. */
+    /** The pool queues its sales for half an hour, then submits each twice. The same codes were shown at the theatre. */
     private void offlineTill(List<ScenarioFamily> swimmers) {
         ScenarioShop pool = people.pool();
         Quantity visit = Quantity.uses(1);

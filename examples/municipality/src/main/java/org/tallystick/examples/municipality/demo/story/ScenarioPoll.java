@@ -54,7 +54,7 @@ final class ScenarioPoll {
         return letters.get(voter).code();
     }
 
-    /** The code of a resident who stays away; any number from 0 on gives one. */
+    /** Returns the code of a resident who does not vote. Accepts any non-negative number. */
     String unusedCode(int number) {
         return codeOf(voters + number % (letters.size() - voters));
     }
@@ -68,7 +68,7 @@ final class ScenarioPoll {
         return List.copyOf(options.subList(0, random.nextInt(question.min(), question.max() + 1)));
     }
 
-    /** Notes that a voter has the proof of her ballot. */
+    /** Records that a voter has received a ballot proof. */
     void count(int voter) {
         choiceOf(voter).forEach(votes::incrementAndGet);
         cast.incrementAndGet();

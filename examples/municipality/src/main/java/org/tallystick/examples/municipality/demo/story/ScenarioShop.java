@@ -12,7 +12,7 @@ import org.tallystick.model.AccountId;
 
 /** A simulated shop with one point of sale. */
 record ScenarioShop(ShopDetails details, Scheme scheme, Till till) {
-    /** Registers a shop. That gives it no rights. */
+    /** Registers a shop, without granting it any rights. */
     static ScenarioShop register(DemoTown town, ShopDetails details, Scheme scheme) {
         PrivateKey key = PrintedCode.random(ShopOperations.CODE_KIND).key("");
         Shopkeepers.register(town, key, details);

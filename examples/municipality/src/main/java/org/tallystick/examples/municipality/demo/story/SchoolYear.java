@@ -26,7 +26,7 @@ public final class SchoolYear {
     private static final int WEEKS_PER_PAYOUT = 5;
     private static final List<Integer> WEEKS_WITH_KILLS = List.of(7, 21, 35);
 
-    /** The tills are at work by then. */
+    /** Shop payments are in progress by then. */
     private static final Executor SOON =
             CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, task -> new Thread(task, "kill").start());
 

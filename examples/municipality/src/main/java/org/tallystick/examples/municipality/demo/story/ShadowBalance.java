@@ -17,7 +17,7 @@ final class ShadowBalance {
     private final AtomicLong left;
     private final AtomicLong awaited = new AtomicLong();
 
-    /** With all that was promised, in cents or visits. */
+    /** Starts with the full entitlement, in cents or visits. */
     ShadowBalance(Scheme scheme, AccountId right, Quantity promised) {
         this.scheme = scheme;
         this.right = right;
@@ -38,12 +38,12 @@ final class ShadowBalance {
         return rules.quantity(Amount.of(cents));
     }
 
-    /** In cents, also for visits. */
+    /** Returns the balance in cents, even for visits. */
     long left() {
         return left.get();
     }
 
-    /** Whether a shop has yet to cover a refund, so that the family does not know what is left. */
+    /** Whether a shop has yet to cover a refund, leaving the family's balance uncertain. */
     boolean awaitsRefund() {
         return awaited.get() > 0;
     }

@@ -16,19 +16,19 @@ final class ShadowBooks {
     private final List<String> differences = new ArrayList<>();
     private long differingCents;
 
-    /** An invoice as it must be, with the last month of its period. The amounts of a credit note are negative. */
+    /** An expected invoice, with the last month of its period. Credit notes have negative amounts. */
     record ShadowInvoice(String routing, String client, Party supplier, YearMonth month, long net, long vat) {
         long gross() {
             return net + vat;
         }
 
-        /** What it brings a member; negative for what that owes. */
+        /** Returns the amount a member receives; negative if the member owes it. */
         long centsFor(String member) {
             return (supplier.name().equals(member) ? gross() : 0) - (client.equals(member) ? gross() : 0);
         }
     }
 
-    /** Statements that are accepted together make one invoice. A credit has negative cents. */
+    /** Work statements accepted together produce one invoice. Credits are negative. */
     synchronized void bill(Deal deal, Party supplier, YearMonth month, long cents) {
         long vat = Long.signum(cents) * deal.vatOn(Math.abs(cents));
         invoices.add(new ShadowInvoice(deal.routing(), deal.client, supplier, month, cents, vat));
@@ -42,13 +42,13 @@ final class ShadowBooks {
         return invoices().stream().filter(which).mapToLong(cents).sum();
     }
 
-    /** Notes by how much an amount differs from that of these books. */
+    /** Records the difference between an actual and an expected amount. */
     synchronized void compareCents(String what, long expected, long found) {
         differingCents += Math.abs(expected - found);
         compare(what, expected, found);
     }
 
-    /** Notes any other difference. */
+    /** Records any other mismatch. */
     synchronized void compare(String what, Object expected, Object found) {
         if (!expected.equals(found)) {
             differences.add(what + ": expected " + expected + ", found " + found);

@@ -37,7 +37,7 @@ final class Shopping {
     /** Maximum attempts per payment in a week, so that a worker stops when its families run out of credit. */
     private static final int MAX_TRIES = 10;
 
-    /** A sale that the ledger and the books have. */
+    /** A sale recorded both on the ledger and in the shadow books. */
     record Purchase(ScenarioShop shop, PaymentId payment, BookedPayment booked, long cents) {}
 
     private final DemoTown town;
@@ -101,7 +101,7 @@ final class Shopping {
         return book(shop, pocket, sale, cents);
     }
 
-    /** Sends a sale that a till has. */
+    /** Submits a sale from a point of sale. */
     Purchase book(ScenarioShop shop, ShadowBalance pocket, Pay sale, long cents) {
         PaymentId payment = shop.till().book(sale).payment();
         return new Purchase(shop, payment, books.pay(pocket, shop.iban(), cents), cents);
@@ -136,7 +136,7 @@ final class Shopping {
         return PaperDesk.couponSale(town, coupon, shop.account(), shop.details().trade(), amount);
     }
 
-    /** The shops give back half of each regretted purchase, or the whole visit. */
+    /** The shops refund half of each returned purchase, or the whole visit. */
     void refundRegretted() {
         Map<ScenarioShop, List<Purchase>> byShop = regretted.stream().collect(Collectors.groupingBy(Purchase::shop));
         regretted.clear();
@@ -155,7 +155,7 @@ final class Shopping {
         books.refund(purchase.booked(), cents);
     }
 
-    /** Percentiles of the time of a daily payment. */
+    /** Returns latency percentiles for everyday payments. */
     Map<String, Long> tillMillis() {
         long[] times = tillNanos.stream()
                 .mapToLong(TimeUnit.NANOSECONDS::toMillis)

@@ -142,7 +142,7 @@ final class StolenServiceKey {
                 .mustBeRejected("PinNeeded", () -> friend.till().book(sale));
     }
 
-    /** No code follows from this key, so it takes the officer who has printed one. */
+    /** Codes cannot be derived from this key, so the attack needs the officer who printed one. */
     private void opensALetter() {
         ShadowBalance pocket = victim.first(scheme);
         victim.replaceLetter();

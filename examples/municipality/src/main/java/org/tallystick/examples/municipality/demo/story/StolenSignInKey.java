@@ -63,7 +63,7 @@ final class StolenSignInKey {
     }
 
     private void approvesAsAColleague() {
-        town.officer(0); // signs in, if that is due
+        town.officer(0); // signs in if necessary
         Hash colleague =
                 town.officer(1).call(new AboutKit()).staff().orElseThrow().person();
         PrivateKey disguise = signIn("a login as the colleague", colleague);
@@ -90,7 +90,7 @@ final class StolenSignInKey {
         return key;
     }
 
-    /** The contract sees only a hash of the steps, so any stands for a theft. */
+    /** The contract sees only a hash of the steps, so any hash can represent a theft. */
     private Hash prepare(PrivateKey key) {
         Instant end = RawCalls.soon(town);
         PrepareOrder order = new PrepareOrder(OFFICE, "payout", Hash.ZERO, 1, end, number(), end, Optional.empty());

@@ -23,7 +23,7 @@ final class TextSearch {
     /** 2^64 divided by the golden ratio. Multiplying by it spreads similar numbers over the highest bits. */
     private static final long FIBONACCI_MULTIPLIER = 0x9e3779b97f4a7c15L;
 
-    /** Among millions of hashes and times in text, some contain the nine digits of a BSN by chance. */
+    /** Among millions of hashes and timestamps in text, some will contain a BSN's nine digits by coincidence. */
     private static final int DIGITS_OF_A_LONGER_NUMBER = 13;
 
     private final Map<Long, List<ByteBuffer>> byEnding = new HashMap<>();
@@ -33,7 +33,7 @@ final class TextSearch {
         Set.copyOf(texts).forEach(text -> add(Bytes.utf8(text)));
     }
 
-    /** Also looks for these bytes from now on. */
+    /** Adds a byte pattern to the search. */
     void add(Bytes sought) {
         ByteBuffer bytes = ByteBuffer.wrap(sought.toArray());
         long ending = bytes.getLong(bytes.limit() - Long.BYTES);
@@ -53,7 +53,7 @@ final class TextSearch {
         return count(ByteBuffer.wrap(data.toArray()));
     }
 
-    /** From the buffer's beginning to its limit. */
+    /** Counts matches from the start of the buffer to its limit. */
     long count(ByteBuffer data) {
         long found = 0;
         long window = 0;

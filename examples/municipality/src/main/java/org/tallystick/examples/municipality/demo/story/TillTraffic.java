@@ -21,7 +21,7 @@ final class TillTraffic {
     private final Timings times = new Timings();
     private int customers;
 
-    /** Gives an open town its schemes, shops and families. */
+    /** Populates an open town with schemes, shops and families. */
     TillTraffic(DemoTown town) {
         this.town = town;
         this.people = Population.settle(town, FAMILIES, SHOPS);
@@ -29,7 +29,7 @@ final class TillTraffic {
         people.equip(town, books);
     }
 
-    /** Serves one customer after another, at least one. */
+    /** Serves customers sequentially, always at least one. */
     void sellUntil(BooleanSupplier isOver) {
         do {
             ScenarioFamily family = people.families().get(customers++ % FAMILIES);
@@ -43,7 +43,7 @@ final class TillTraffic {
         return people.personalData();
     }
 
-    /** Compares what each family has left with the ledger. */
+    /** Compares each family's balance with the ledger. */
     void report(ScenarioResults results) {
         town.catchUp();
         for (ShadowBalance pocket : books.pockets()) {

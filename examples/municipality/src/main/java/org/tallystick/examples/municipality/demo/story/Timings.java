@@ -22,14 +22,14 @@ final class Timings {
         nanos.add(taken.toNanos());
     }
 
-    /** The milliseconds, to a hundredth, within which a percentage of the runs ended; by nearest rank. */
+    /** Returns the nearest-rank percentile in milliseconds, to two decimal places. */
     synchronized double percentile(int percent) {
         List<Long> sorted = nanos.stream().sorted().toList();
         int rank = (sorted.size() * percent + 99) / 100;
         return Math.round(sorted.get(rank - 1) / 1e4) / 100.0;
     }
 
-    /** The usual percentiles and the longest run, in whole milliseconds. */
+    /** Returns the standard percentiles and the maximum, in whole milliseconds. */
     Map<String, Long> summary() {
         Map<String, Long> millis = new LinkedHashMap<>();
         for (int percent : List.of(50, 95, 99)) {

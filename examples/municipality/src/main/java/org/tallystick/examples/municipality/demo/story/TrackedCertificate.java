@@ -27,9 +27,9 @@ final class TrackedCertificate {
     }
 
     /**
-     * One that has just been issued.
+     * Tracks a newly issued certificate.
      *
-     * @param values what it must say, with the derived answers
+     * @param values the expected content, including derived values
      */
     TrackedCertificate(
             Applicant applicant,
@@ -64,7 +64,7 @@ final class TrackedCertificate {
         return form == CodeForm.PAPER ? view.paper() : view.sdJwt();
     }
 
-    /** Its place in the status list, as a wallet reads it from the token's payload. */
+    /** Returns the status list index, read from the token payload as a wallet would. */
     int index() {
         byte[] payload = Base64.getUrlDecoder().decode(view.sdJwt().split("\\.", 3)[1]);
         return JsonMapper.shared()
@@ -73,7 +73,7 @@ final class TrackedCertificate {
                 .intValue();
     }
 
-    /** Wallets know no vouchers, and their list has all of an expired key revoked. */
+    /** Wallets do not support vouching, and their status list marks all certificates of an expired key as revoked. */
     boolean isRevokedForWallets(Instant now) {
         return isRevoked || isKeyStolen || !now.isBefore(keyExpires);
     }
@@ -86,12 +86,12 @@ final class TrackedCertificate {
         isKeyStolen = true;
     }
 
-    /** The issuer vouches only for what would else be valid. */
+    /** The issuer vouches only for otherwise valid certificates. */
     void vouchIfGood(Instant now) {
         isVouched = !isRevoked && now.isBefore(view.line().validUntil());
     }
 
-    /** Whether both forms are valid. */
+    /** Whether both formats are valid. */
     boolean isGood(Instant now) {
         return expected(CodeForm.WALLET, now) == Status.VALID;
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
-/** An element of a UBL file. A path has local names with slashes between them. */
+/** An element of a UBL file. Paths are slash-separated local names. */
 record UblElement(Element element) {
     /** All elements at a path below this one. */
     List<UblElement> all(String path) {
@@ -26,7 +26,7 @@ record UblElement(Element element) {
         return element.getTextContent().strip();
     }
 
-    /** The text of the first element at a path, or an empty one. */
+    /** Returns the text of the first element at a path, or an empty string. */
     String text(String path) {
         return all(path).stream().findFirst().map(UblElement::text).orElse("");
     }

@@ -14,14 +14,14 @@ final class Verdicts {
     private final List<String> described = new ArrayList<>();
     private long wrong;
 
-    /** The same bytes with one bit changed. */
+    /** Returns a copy with one bit flipped. */
     static Bytes corrupted(Bytes file, int place) {
         byte[] bytes = file.toArray();
         bytes[place] ^= 1;
         return Bytes.wrap(bytes);
     }
 
-    /** Counts one verdict of a case. */
+    /** Records one verdict for a test case. */
     synchronized void expect(String name, Object expected, Object found) {
         cases.merge(name, 1L, Long::sum);
         if (!expected.equals(found)) {
@@ -32,7 +32,7 @@ final class Verdicts {
         }
     }
 
-    /** Adds how many there were, of which cases, and which were wrong. */
+    /** Reports the number of verdicts, their test cases and any mismatches. */
     synchronized void report(ScenarioResults results) {
         results.note(
                 "verdicts", cases.values().stream().mapToLong(Long::longValue).sum());

@@ -16,15 +16,16 @@ import org.tallystick.examples.municipality.demo.story.Electorate.Elector;
 
 /** The voting phase. In each round residents vote, invalid ballots flood in, payments continue, and a node is killed. */
 record VotingRounds(DemoTown town, Electorate electorate, BallotFlood flood, TillTraffic till, Consumer<String> log) {
-    /** Its trustee's seeds are deleted, so that the result needs each of the other three. */
+    /** This trustee's seeds are deleted, so the tally requires all three others. */
     static final String LOSES_SEEDS = DemoTown.NEIGHBOUR;
 
-    /** One for each round. Each is a validator, a relay and a trustee, and has a process of its own. */
+    /** One per round. Each is a validator, relay and trustee running in its own process. */
     static final List<String> VICTIMS = List.of(LOSES_SEEDS, DemoTown.TOWN, DemoTown.AUDITOR);
 
-    /** Returns when all have voted, and all nodes run again. */
+    /** Blocks until everyone has voted and all nodes are running again. */
     void run(List<ScenarioPoll> polls, ScenarioResults results) {
-        polls.forEach(poll -> electorate.vote(new Elector(poll, 0))); // the flood has second ballots of these
+        // the flood includes second ballots from these voters
+        polls.forEach(poll -> electorate.vote(new Elector(poll, 0)));
         List<Double> restarts = new ArrayList<>();
         for (int round = 0; round < VICTIMS.size(); round++) {
             String victim = VICTIMS.get(round);
@@ -47,7 +48,10 @@ record VotingRounds(DemoTown town, Electorate electorate, BallotFlood flood, Til
         till.report(results);
     }
 
-    /** Kills a node when a third of the voters have begun, and starts it at half. Returns the seconds until it has caught up. */
+    /**
+     * Kills a node once a third of the voters have started, and restarts it at the halfway point. Returns its catch-up time in
+     * seconds.
+     */
     private double killAndRestart(String victim, Queue<Elector> waiting, int voters) {
         DemoWait.await("a third of the voters", () -> waiting.size() <= voters * 2 / 3);
         town.stop(victim);

@@ -38,12 +38,12 @@ final class Wiretap implements AutoCloseable {
         threads.execute(this::acceptAll);
     }
 
-    /** What clients use in the place of the server's address. */
+    /** Returns the address that clients use instead of the server's. */
     URI address() {
         return URI.create("http://" + server.getHost() + ":" + listener.getLocalPort());
     }
 
-    /** For each connection so far, all that the client has sent. */
+    /** Returns the bytes sent by the client on each connection so far. */
     List<Bytes> sent() {
         return connections.stream().map(sent -> Bytes.wrap(sent.toByteArray())).toList();
     }
@@ -55,7 +55,7 @@ final class Wiretap implements AutoCloseable {
                 threads.execute(() -> connect(client));
             }
         } catch (IOException | RejectedExecutionException closed) {
-            // The tap has ended.
+            // The tap has been closed.
         }
     }
 
@@ -93,7 +93,7 @@ final class Wiretap implements AutoCloseable {
                 .getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Takes no more connections. */
+    /** Stops accepting connections. */
     @Override
     public void close() throws IOException {
         listener.close();

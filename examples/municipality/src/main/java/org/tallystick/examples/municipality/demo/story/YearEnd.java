@@ -76,7 +76,7 @@ record YearEnd(Scene scene) {
         return budgets.stream().map(part).reduce(Amount.ZERO, Amount::plus);
     }
 
-    /** Returns the number of the erasure, when all nodes that hold dossiers now have confirmed it. */
+    /** Waits until all nodes currently storing dossiers confirm the erasure, then returns its number. */
     long eraseAFamily() {
         DemoTown town = scene.town();
         ScenarioFamily family = scene.people().family(Part.UNLUCKY);
@@ -106,7 +106,7 @@ record YearEnd(Scene scene) {
         return number;
     }
 
-    /** Closes the town. Returns how much was found in which place. */
+    /** Shuts down the town and returns the number of matches per location. */
     Map<String, Long> searchPersonalData() throws IOException {
         List<String> personal = scene.people().personalData();
         long planted = new TextSearch(personal).count(personal.toString());

@@ -1,4 +1,4 @@
-// Three systems of Dutch municipalities, put to the five questions.
+// Three Dutch municipal systems, assessed against the five questions.
 /** @import { Example } from './rules.js' */
 import { card, el, linkButton, pathTo } from '../kit/kit.js';
 import { answerList } from './outcome.js';

@@ -24,7 +24,7 @@ function bullets(sentences) {
 }
 
 /**
- * The five answers, each with a sentence.
+ * Lists the five answers, each with an explanation.
  * @param {Answers} answers
  * @param {(id: Question, answer: 'yes' | 'no') => string} reasonFor
  * @returns {HTMLElement}
@@ -58,7 +58,7 @@ export function verdictNote(answers) {
 
 /**
  * @param {Answers} answers
- * @returns {Child} nothing while a question is open
+ * @returns {Child} nothing until all questions are answered
  */
 export function reasonsCard(answers) {
   const verdict = verdictOf(answers);

@@ -1,4 +1,4 @@
-// For those who decide whether to build on a ledger. It needs no key.
+// The role for people deciding whether to build on a ledger. Requires no key.
 /** @import { Screen } from '../kit/router.js' */
 import { drawExamples } from './examples.js';
 import { drawQuestions } from './questions.js';

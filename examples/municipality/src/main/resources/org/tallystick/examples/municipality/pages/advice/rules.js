@@ -1,6 +1,6 @@
 // Derives the advice from the answers. Uses neither the DOM nor the network.
 
-/** @typedef {Record<string, boolean | undefined>} Answers by the id of the question; undefined while it is open */
+/** @typedef {Record<string, boolean | undefined>} Answers keyed by question id; undefined if unanswered */
 /** @typedef {'DATABASE' | 'LEDGER_OR_DATABASE' | 'LEDGER'} Verdict */
 /** @typedef {'CLOSED' | 'HYBRID' | 'OPEN'} Network */
 /** @typedef {(typeof QUESTIONS)[number]} Question */
@@ -11,7 +11,7 @@
 /** The five questions that decide whether a ledger helps. */
 export const QUESTIONS = /** @type {const} */ (['parties', 'owner', 'truth', 'order', 'rules']);
 
-/** The two that decide on the kind of network. */
+/** The two questions that determine the network type. */
 export const NETWORK_QUESTIONS = /** @type {const} */ (['strangersWrite', 'strangersVerify']);
 
 /** Concerns that should be handled off-chain. */
@@ -32,7 +32,7 @@ export const EXAMPLES = {
 
 /**
  * @param {Answers} answers
- * @returns {number} how many of the five questions have the answer yes
+ * @returns {number} how many of the five questions are answered yes
  */
 export function score(answers) {
   return QUESTIONS.filter((id) => answers[id]).length;
@@ -40,16 +40,16 @@ export function score(answers) {
 
 /**
  * @param {Answers} answers
- * @returns {number} how many of the five questions are open
+ * @returns {number} how many of the five questions are unanswered
  */
 export function openQuestions(answers) {
   return QUESTIONS.filter((id) => answers[id] === undefined).length;
 }
 
 /**
- * A party that all accept as the operator can do with a database what a ledger does, whatever the score.
+ * If all parties accept one operator, a database can do the job of a ledger, regardless of the score.
  * @param {Answers} answers
- * @returns {Verdict | undefined} nothing while one of the five questions is open
+ * @returns {Verdict | undefined} undefined until all five questions are answered
  */
 export function verdictOf(answers) {
   if (openQuestions(answers) > 0) {
@@ -63,7 +63,7 @@ export function verdictOf(answers) {
 
 /**
  * @param {Answers} answers
- * @returns {Question[]} the questions with the answer yes, whose needs a database must then meet in another way
+ * @returns {Question[]} the questions answered yes, whose requirements a database must meet in some other way
  */
 export function needsBesideDatabase(answers) {
   return QUESTIONS.filter((id) => answers[id]);
@@ -71,7 +71,7 @@ export function needsBesideDatabase(answers) {
 
 /**
  * @param {Answers} answers
- * @returns {Network | undefined} nothing while an answer that matters is open
+ * @returns {Network | undefined} undefined while a relevant question is unanswered
  */
 export function networkOf({ strangersWrite, strangersVerify }) {
   if (strangersWrite) {
@@ -102,7 +102,7 @@ export function isExposed(answers) {
 }
 
 /**
- * @param {Record<string, string>} values of a form or of an address; what is not `yes` or `no` counts as open
+ * @param {Record<string, string>} values from a form or a URL; anything but `yes` or `no` counts as unanswered
  * @returns {Answers}
  */
 export function parseAnswers(values) {
@@ -112,7 +112,7 @@ export function parseAnswers(values) {
 
 /**
  * @param {Answers} answers
- * @returns {Record<string, string>} as {@link parseAnswers} reads them
+ * @returns {Record<string, string>} in the format that {@link parseAnswers} accepts
  */
 export function formatAnswers(answers) {
   const given = Object.entries(answers).filter(([, answer]) => answer !== undefined);

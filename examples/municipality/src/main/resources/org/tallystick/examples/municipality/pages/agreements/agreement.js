@@ -1,4 +1,4 @@
-// One agreement: its text, who must act next, its versions, and the ways to change or end it.
+// The agreement screen: its text, who must act next, its versions, and actions to amend or terminate it.
 /** @import { Child } from '../../parts.js' */
 /** @import { AgreementView } from './types.js' */
 import {
@@ -71,7 +71,7 @@ async function follow(first, wanted, signal) {
 }
 
 /**
- * Is printed too, since the text alone says only that it was signed.
+ * Included in printouts, because the text itself only says that it was signed.
  * @param {AgreementView} view
  */
 function replacedNote({ row: agreed, shown }) {
@@ -80,7 +80,7 @@ function replacedNote({ row: agreed, shown }) {
 }
 
 /**
- * Is printed too, since the text alone would name a later end.
+ * Included in printouts, because the text itself states a later end date.
  * @param {AgreementView} view
  */
 function noticeNote({ row: agreed, shown }) {

@@ -20,7 +20,7 @@
 const BASIS_POINTS = 10_000n;
 
 /**
- * @param {string} decimal with at most two places
+ * @param {string} decimal a number with at most two decimal places
  * @returns {number}
  */
 export function hundredths(decimal) {
@@ -37,7 +37,7 @@ export function nameOf({ party, particulars }) {
 }
 
 /**
- * The price of a rate in a year, as the contract computes it: each rise is rounded to whole cents.
+ * Computes a rate's price in a given year as the contract does: each increase is rounded to whole cents.
  * @param {string} rate
  * @param {Terms['indexing']} indexing
  * @param {number} year

@@ -1,4 +1,4 @@
-// An agreement as a document for screen and A4, and what an amendment changes. Only checked terms are shown.
+// Renders an agreement for screen and A4, along with an amendment's changes. Only verified terms are shown.
 /** @import { Child } from '../../parts.js' */
 /** @import { Article, Clause } from './articles.js' */
 /** @import { CheckedTerms, SigningParty, TermsChange, TermsView } from './types.js' */
@@ -21,7 +21,7 @@ export async function checked(view, hash) {
 }
 
 /**
- * The difference from the version before, if there is one, and the whole text.
+ * Renders the changes from the previous version, if any, and the full text.
  * @param {string} agreement its id
  * @param {TermsChange} change
  * @param {string} [hash] that is to be signed

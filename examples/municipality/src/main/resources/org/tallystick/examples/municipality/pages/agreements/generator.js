@@ -1,4 +1,4 @@
-// The contract generator: a form, then the text that follows from it, then the order that proposes exactly that text.
+// The contract generator: a form, then the text generated from it, then the order that proposes exactly that text.
 /** @import { Child } from '../../parts.js' */
 /** @import { Particulars } from '../parties/particulars.js' */
 /** @import { Values } from './typed-terms.js' */
@@ -153,7 +153,7 @@ function partyField(label, parties) {
 }
 
 /**
- * The form stays in the page while its text is read, so that nothing typed is lost.
+ * The form stays in the DOM while the user reviews the text, so that no input is lost.
  * @param {Child} above
  * @param {Purpose} purpose
  * @param {Child} [below]

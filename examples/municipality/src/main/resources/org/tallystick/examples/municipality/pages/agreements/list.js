@@ -18,7 +18,7 @@ import {
 import { t } from './texts.js';
 
 /**
- * As `AgreementOperations.ListedAgreement`.
+ * Mirrors `AgreementOperations.ListedAgreement`.
  * @typedef {object} Listed
  * @property {string} id
  * @property {string} [title]

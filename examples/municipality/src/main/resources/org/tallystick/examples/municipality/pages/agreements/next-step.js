@@ -170,7 +170,7 @@ async function approval(view, order, isReadable) {
 }
 
 /**
- * Whether an order does nothing but propose or sign the text on this screen.
+ * Whether an order only proposes or signs the text shown on this screen.
  * @param {ContractRecord[]} calls that this browser has decoded
  * @param {AgreementView} view
  */
@@ -184,7 +184,7 @@ async function signsWhatIsShown(calls, { id, shown: { after } }) {
 }
 
 /**
- * Waits a while for the service to carry out an order.
+ * Waits a limited time for the service to execute an order.
  * @param {Summary} approved
  */
 async function succeeds({ order }) {

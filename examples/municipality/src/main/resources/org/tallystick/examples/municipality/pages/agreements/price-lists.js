@@ -1,4 +1,4 @@
-// The rates and milestones of the form. A field's name ends with its position, so a list is drawn again when it changes.
+// The form's rate and milestone lists. Field names end in their index, so a list is re-rendered when it changes.
 /** @import { Child } from '../../parts.js' */
 /** @import { Values } from './typed-terms.js' */
 import { el, fill, find, inputField, readForm, row, selectField } from '../kit/kit.js';

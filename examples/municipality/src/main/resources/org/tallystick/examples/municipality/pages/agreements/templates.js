@@ -1,4 +1,4 @@
-// Templates fill in the form: three are built in, and an organisation saves its own.
+// Templates prefill the form: three are built in, and an organisation can save its own.
 /** @import { Child } from '../../parts.js' */
 /** @import { Values } from './typed-terms.js' */
 import { buttons, card, disclosure, el, linkButton, note, pathInRole, row, saveAndRedraw, write } from '../kit/kit.js';
@@ -9,7 +9,7 @@ import { cleanLine } from './typed-terms.js';
 
 /** @typedef {{id: string, name: string, values: Values, isOwn?: boolean}} Template */
 
-/** These belong to one agreement, and to no template. */
+/** Fields that are specific to one agreement and are not saved in templates. */
 const NOT_SAVED = ['other', 'firstDay', 'lastDay'];
 
 /** @type {Template[]} */

@@ -234,7 +234,7 @@ export async function readTerms(values, parties, secret) {
 }
 
 /**
- * The form of a version, for its amendment.
+ * Converts a version to form values, for drafting an amendment.
  * @param {Terms} terms
  * @param {Wording} wording
  * @param {string} point the reader's sign before decimals

@@ -12,7 +12,7 @@
 /** @typedef {'NONE' | 'OWN_PARTY' | 'COLLEAGUE' | 'OTHER_PARTY'} Turn */
 
 /**
- * As `Agreement.AgreementTerms`. Rates, in euros, and percentages are decimals in strings.
+ * Mirrors `Agreement.AgreementTerms`. Rates (in euros) and percentages are decimal strings.
  * @typedef {object} Terms
  * @property {Party} client
  * @property {Party} supplier
@@ -36,7 +36,7 @@
  */
 
 /**
- * As the Java record.
+ * Mirrors the Java record.
  * @typedef {object} Wording
  * @property {string} salt
  * @property {string} secret
@@ -75,7 +75,7 @@
 /** @typedef {{before?: TermsView, after: TermsView}} TermsChange */
 
 /**
- * What the pages need of `Agreement.AgreementRow`.
+ * The subset of `Agreement.AgreementRow` that the web UI uses.
  * @typedef {object} Row
  * @property {number} version
  * @property {string} firstDay
@@ -85,7 +85,7 @@
  */
 
 /**
- * As `AgreementOperations.AgreementView`.
+ * Mirrors `AgreementOperations.AgreementView`.
  * @typedef {object} AgreementView
  * @property {string} id
  * @property {Party} me

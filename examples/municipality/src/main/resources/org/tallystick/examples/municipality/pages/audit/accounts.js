@@ -1,4 +1,4 @@
-// The changes of bank accounts, and all that the auditor has on one shop.
+// Bank account changes, and the auditor's full view of one shop.
 /** @import { Child } from '../../parts.js' */
 /** @import { Summary } from '../kit/orders.js' */
 /** @import { Account, Party } from './names.js' */

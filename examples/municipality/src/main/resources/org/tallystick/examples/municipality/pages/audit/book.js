@@ -123,7 +123,7 @@ export function linesOf({ scheme, proof }, posting, wanted) {
 }
 
 /**
- * All pages of some lines.
+ * Yields every page of the lines that match a filter.
  * @param {Book} book
  * @param {Posting} posting
  * @param {Filter} filter

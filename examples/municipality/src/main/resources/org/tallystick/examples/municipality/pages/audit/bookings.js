@@ -1,11 +1,11 @@
-// Finds what a proven transaction has booked. It may have several calls, and so several bookings.
+// Extracts the bookings from a proven transaction, which can have several calls and therefore several bookings.
 /** @import { ProvenTransaction } from '../../tallystick.js' */
 /** @import { Line, Posting } from './book.js' */
 
 /** @typedef {Pick<ProvenTransaction, 'call' | 'parts' | 'events'>} Content */
 
 /**
- * The fields of the records that have a name.
+ * Returns the fields of the records with the given name.
  * @param {Content['events']} records
  * @param {string} name
  * @param {string} [contract]
@@ -24,7 +24,7 @@ function isSamePayment(first, second) {
 }
 
 /**
- * How many events of a transaction book exactly what a line says.
+ * Counts the events of a transaction whose booking exactly matches a line.
  * @param {{scheme: {name: string}, price: number}} book
  * @param {Posting} posting
  * @param {Pick<Line, 'cents' | 'right' | 'payment'>} line
@@ -52,7 +52,7 @@ export function countBookings({ scheme, price }, posting, line, { events }) {
 }
 
 /**
- * The signed statement with which a transaction began a payment: a `Pass`, or an `Instruction` with a claim.
+ * The signed statement that initiated a payment in a transaction: a `Pass`, or an `Instruction` with a claim.
  * @param {Pick<Line, 'payment' | 'basis'>} line
  * @param {Content} opening
  * @returns {{name: string, signed: any, units: number} | undefined} with the units that it allows
@@ -66,7 +66,7 @@ export function consentIn({ payment, basis }, { call, parts, events }) {
       ) ?? {};
     return pass && { name: 'Pass', signed: pass, units: Number(pass.statement.amount.units) };
   }
-  // A claim does not name its payment, but the claims of a transaction are booked in the order of their calls.
+  // A claim does not reference its payment, but a transaction's claims are booked in call order.
   const booked = named(events, 'Booked').filter(({ booking }) => booking === 'CLAIMED');
   const claims = named(calls, 'Relay').filter(({ instruction }) => instruction.statement.deed.request);
   const signed = claims[booked.findIndex((event) => isSamePayment(event.payment, payment))]?.instruction;

@@ -1,4 +1,4 @@
-// One total of a scheme, divided by month, by the way of consent and by shop.
+// Breaks down a scheme total by month, consent method and shop.
 /** @import { Child } from '../../parts.js' */
 /** @import { Book, Part, Posting } from './book.js' */
 import { card, dataTable, el, formatMoney, formatMonth, link, moneyColumn, pathTo, sum } from '../kit/kit.js';

@@ -1,4 +1,4 @@
-// The auditor's first screen: what the rules have found, each with links to its evidence.
+// The auditor's home screen: the findings of the audit rules, each linked to its evidence.
 /** @import { Child } from '../../parts.js' */
 /** @import { Staff, Summary } from '../kit/orders.js' */
 /** @import { Party } from './names.js' */
@@ -27,7 +27,7 @@ import { t } from './texts.js';
  * @returns {Promise<Child>}
  */
 export async function drawFindings({ until, rule, skip = '0' }) {
-  forgetBooks(); // the evidence of a finding may be newer than their proofs
+  forgetBooks(); // a finding's evidence may be newer than the cached proofs
   /** @type {{from: string, until: string, counts: Counted[], findings: Shown[], next?: number}} */
   const page = await read('ListFindings', { until, rule, skip: Number(skip) });
   const found = page.counts.filter((counted) => counted.count > 0 && (!rule || counted.rule === rule));

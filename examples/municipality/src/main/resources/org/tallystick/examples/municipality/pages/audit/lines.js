@@ -1,4 +1,4 @@
-// The lines of one month, shop, way of consent or right. The auditor can have one of them proven, or all.
+// The lines for one month, shop, consent method or entitlement. The auditor can request proof of one line or all.
 /** @import { Child } from '../../parts.js' */
 /** @import { Book, Filter, Line, LinePage, Posting } from './book.js' */
 import { button, buttons, card, dataTable, el, formatIsoDay, formatMoney, linkButton } from '../kit/kit.js';

@@ -1,4 +1,4 @@
-// Links to shops, rights, orders and officers, with their names.
+// Named links to shops, entitlements, orders and officers.
 /** @import { Child } from '../../parts.js' */
 /** @import { Staff, Summary } from '../kit/orders.js' */
 import { el, formatDay, link, linkButton, pathTo, row } from '../kit/kit.js';
@@ -87,7 +87,7 @@ export function orderFinder(orders) {
 }
 
 /**
- * Says which year a screen shows, and leads to the one before.
+ * Shows the selected year, with a link to the previous one.
  * @param {string} screen
  * @param {{from: string, until: string}} year
  * @returns {Child}

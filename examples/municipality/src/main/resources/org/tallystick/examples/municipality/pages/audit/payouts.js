@@ -1,4 +1,4 @@
-// The periods of payouts, and each payout with its account, its officers and what the bank is said to have done.
+// Payout periods, and each payout with its account, its officers and its reported bank status.
 /** @import { Child } from '../../parts.js' */
 /** @import { Summary } from '../kit/orders.js' */
 /** @import { Account, Party } from './names.js' */

@@ -1,4 +1,4 @@
-// The proven totals of each scheme, and where its money is.
+// Each scheme's proven totals, and where its funds currently are.
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme } from '../common/town.js' */
 /** @import { Book } from './book.js' */

@@ -9,7 +9,7 @@ import { t } from './texts.js';
 /** @typedef {keyof typeof import('./en.js').default} Key */
 
 /**
- * The names of the server that have a text after a prefix.
+ * The server-side names that have a translation under a given key prefix.
  * @template {string} Prefix
  * @template [Each=Key]
  * @typedef {Each extends `${Prefix}.${infer Name}` ? Name : never} Named
@@ -39,7 +39,7 @@ import { t } from './texts.js';
  * @property {Named<'stage'>} stage
  */
 
-/** The stages in which the next step is this organisation's. */
+/** The stages in which this organisation must act next. */
 export const OWN_TURN = ['TO_SIGN', 'OVERTAKEN', 'TO_FETCH', 'HELD'];
 
 /**
@@ -55,7 +55,7 @@ export function stageBadge(stage) {
 }
 
 /**
- * Who pays, in words.
+ * Describes who has to pay.
  * @param {number} cents negative if this organisation does
  * @returns {string}
  */

@@ -117,7 +117,7 @@ function fileForm(settlement, again) {
 }
 
 /**
- * A payer can repeat a transfer that has not arrived, and a payee can take back what it has noted.
+ * A payer can retry a transfer that has not arrived, and a payee can retract what it recorded.
  * @param {Details} details
  * @returns {Child}
  */

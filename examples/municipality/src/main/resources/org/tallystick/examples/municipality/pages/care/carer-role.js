@@ -37,7 +37,7 @@ async function sendWaiting() {
   if (!navigator.onLine || !/^#\/carer\b/.test(location.hash) || !(await staffSignIn())) {
     return;
   }
-  await gateOfStaff(); // takes the key of a sign-in that was renewed in another tab
+  await gateOfStaff(); // picks up the key if the sign-in was renewed in another tab
   const before = JSON.stringify(outbox().entries());
   await outbox().sendWaiting();
   if (JSON.stringify(outbox().entries()) !== before) {
@@ -54,5 +54,5 @@ export const screens = {
 
 setInterval(() => sendWaiting().catch((error) => isUnreachable(error) || console.error(error)), SEND_INTERVAL);
 installForOfflineUse().catch(() => {
-  // The outbox works without the copies, as long as the page stays open.
+  // The outbox works without the offline cache as long as the page stays open.
 });

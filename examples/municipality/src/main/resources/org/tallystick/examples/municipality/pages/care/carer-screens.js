@@ -26,7 +26,7 @@ import { randomHash } from './hashes.js';
 import { formatHours, formatVisit, visitTimes } from './hours.js';
 import { t } from './texts.js';
 
-/** How long a carer waits for the server. After that the visit is sent in the background. */
+/** Timeout for the server's response, after which the visit is sent in the background. */
 const SEND_TIMEOUT = 5 * SECOND;
 
 /** @returns {Promise<void>} does nothing on another screen, where the carer may be typing */

@@ -1,4 +1,4 @@
-// The forms that office, carer and midwife share.
+// Forms shared by the office, carer and midwife roles.
 /** @import { Child } from '../../parts.js' */
 /** @import { Assessment, CaseView, VisitView } from './types.js' */
 import { disclosure, el, form, inputField, saveAndRedraw, selectField } from '../kit/kit.js';
@@ -25,7 +25,7 @@ export function step(type, fields = {}) {
 }
 
 /**
- * Takes a step, and draws the screen again.
+ * Executes a step and re-renders the screen.
  * @param {{id: string}} care
  * @param {string} type
  * @param {object} [fields]
@@ -37,7 +37,7 @@ export function takeStep({ id }, type, fields, message) {
 }
 
 /**
- * Fields for `assessmentOf`. Another way of feeding changes the hours by the difference of the basic hours.
+ * Fields for `assessmentOf`. Changing the feeding method adjusts the hours by the difference in basic hours.
  * @param {Assessment} [assessment]
  * @returns {Child}
  */
@@ -109,7 +109,7 @@ export function visitFields({ day, from, until } = { day: today() }) {
 }
 
 /**
- * The form under the last line of a visit.
+ * The correction form below a visit's last line.
  * @param {CaseView} care
  * @param {VisitView} visit
  * @returns {Child}

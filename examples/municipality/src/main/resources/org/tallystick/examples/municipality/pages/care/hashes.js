@@ -4,7 +4,7 @@
 
 /** @typedef {{line: string, isAccepted: boolean}} VisitAnswer */
 
-/** The same for all, so that it tells nothing of the day of signing. */
+/** A fixed value, so that it does not reveal the signing date. */
 const CONSENT_END = '2200-01-01T00:00:00Z';
 const NUMBER_DIGITS = 15;
 const ID_BYTES = 32;
@@ -35,7 +35,7 @@ export function wordHash(salt, careCase, quarters) {
 }
 
 /**
- * The fields of a `CareConsent` for the log as it is after some answers.
+ * Builds the `CareConsent` fields for the log with the given answers applied.
  * @param {MotherView} view
  * @param {VisitAnswer[]} answers
  * @param {string} recipient the insurer, or the next care organisation

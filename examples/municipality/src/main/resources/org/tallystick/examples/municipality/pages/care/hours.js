@@ -1,4 +1,4 @@
-// Quarters of an hour, and the times of visits, as people type and read them.
+// Parses and formats quarter-hour durations and visit times.
 import { DAY, MINUTE, ensure, formatIsoDay, formatIsoMoment, language, session, settings } from '../kit/kit.js';
 import { t } from './texts.js';
 
@@ -8,7 +8,7 @@ const QUARTER = 15 * MINUTE;
 const QUARTERS_AN_HOUR = 4;
 
 /**
- * Such as "5 hours 30 minutes".
+ * Formats a duration, for example "5 hours 30 minutes".
  * @param {number} quarters
  * @param {Language} [chosen]
  * @returns {string}
@@ -59,7 +59,7 @@ function momentOf(wallClock) {
 }
 
 /**
- * The start and length of a visit. An end before the start is on the next day; a change of the clocks counts.
+ * A visit's start and duration. An end before the start means the next day; DST changes are taken into account.
  * @param {Record<string, string>} typed `day`, `from` and `until`
  * @returns {{start: string, quarters: number}}
  * @throws NotQuarterHours, BadVisitLength
@@ -73,7 +73,7 @@ export function visitTimes({ day, from, until }) {
 }
 
 /**
- * The reverse of `visitTimes`.
+ * The inverse of `visitTimes`.
  * @param {{start: string, quarters: number}} visit
  * @returns {{day: string, from: string, until: string}}
  */
@@ -85,7 +85,7 @@ export function typedTimes({ start, quarters }) {
 }
 
 /**
- * Such as "Monday 1 March" and "08:00 to 12:00". A visit that is struck out has no times.
+ * Formats a visit, for example "Monday 1 March" and "08:00 to 12:00". A struck-out visit has no times.
  * @param {{start: string, quarters: number}} visit
  * @param {Language} [chosen]
  * @returns {{day: string, times?: string}}
@@ -103,7 +103,7 @@ export function visitWords(visit, chosen = language) {
 }
 
 /**
- * Both on one line.
+ * Formats the date and times on one line.
  * @param {{start: string, quarters: number}} visit
  * @param {Language} [chosen]
  * @returns {string}

@@ -48,7 +48,7 @@ export function sharedFacts({ insurer, insured }) {
 }
 
 /**
- * She sees her log also without consent.
+ * A mother can view her log even without giving consent.
  * @param {MotherView} view
  * @returns {Child}
  */

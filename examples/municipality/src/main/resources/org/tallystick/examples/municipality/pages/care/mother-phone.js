@@ -1,4 +1,4 @@
-// The key of a mother's phone, and what she signs with it. The phone keeps nothing but that key.
+// The key on a mother's phone, and the statements she signs with it. The phone stores only that key.
 /** @import { VisitAnswer } from './hashes.js' */
 /** @import { MotherView } from './types.js' */
 import { Key, signStatement } from '../../tallystick.js';
@@ -16,7 +16,7 @@ import {
 } from '../kit/kit.js';
 import { consentFields } from './hashes.js';
 
-/** Each letter gets a key of its own, so a wrong code never costs the key that works. */
+/** Each letter has its own key, so a wrong code never overwrites a working key. */
 const keyName = (/** @type {string} */ letter) => `mother ${letter}`;
 const lastLetterKey = () => storageKey('mother letter');
 
@@ -27,7 +27,7 @@ export async function connectPhone() {
 }
 
 /**
- * Moves a letter to this phone.
+ * Binds a letter to this phone.
  * @param {string} code
  * @returns {Promise<void>}
  */
@@ -53,7 +53,7 @@ export async function requireCare() {
 }
 
 /**
- * Signs the log as the screen shows it, with some answers.
+ * Signs the log as displayed, with the given answers.
  * @param {MotherView} view
  * @param {VisitAnswer[]} answers
  * @param {string} [recipient] the insurer by default

@@ -26,7 +26,7 @@ export async function start(code) {
 }
 
 /**
- * First the letter, and then her consent.
+ * Asks for the letter first, then for the mother's consent.
  * @returns {Promise<Screen | undefined>}
  */
 export async function gate() {

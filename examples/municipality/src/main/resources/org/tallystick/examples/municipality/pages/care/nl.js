@@ -1,4 +1,4 @@
-// The Dutch texts of the care log. Those for mothers are plain (level B1).
+// Dutch messages for the care log. Those for mothers use plain language (level B1).
 
 export default {
   'office.name': 'Kantoor kraamzorg',

@@ -1,4 +1,4 @@
-// One case at the office.
+// The office's case detail screen.
 /** @import { Child } from '../../parts.js' */
 /** @import { CareOptions, OfficeCase } from './types.js' */
 import {

@@ -1,4 +1,4 @@
-// The office's list of cases, each with what it waits for.
+// The office's case list, showing what each case is waiting for.
 /** @import { Child } from '../../parts.js' */
 /** @import { OfficeCase } from './types.js' */
 import {

@@ -1,4 +1,4 @@
-// What the office prints. The code of a letter exists only in this browser and on paper; the server gets its account.
+// The office's printouts. A letter's code exists only in this browser and on paper; the server receives its account.
 /** @import { Child } from '../../parts.js' */
 /** @import { Language } from '../kit/language.js' */
 /** @import { OfficeCase, VisitView } from './types.js' */
@@ -92,7 +92,7 @@ export async function printLetter(chosen, file) {
 }
 
 /**
- * Shows the notice that open visits will count without an answer.
+ * Shows the reminder that pending visits will count even if the mother does not respond.
  * @param {OfficeCase} care
  * @param {string} chosen the language
  */

@@ -92,7 +92,7 @@ function valueField({ name, label, type }) {
 }
 
 /**
- * Nothing is filled in from a request: the values come from the town's registers.
+ * Nothing is prefilled from a request: the values come from the town's registers.
  * @param {Kind} kind
  */
 function valueFields({ fields, days }) {

@@ -2,10 +2,10 @@
 /** @import { Field, Wording } from './parts.js' */
 import { refuse } from '../kit/errors.js';
 
-/** Claims of JWT and SD-JWT VC, as the contract has them. */
+/** Reserved JWT and SD-JWT VC claims, as defined in the contract. */
 const RESERVED = ['iss', 'sub', 'aud', 'exp', 'nbf', 'iat', 'jti', 'cnf', 'vct', 'status'];
 
-/** Leaves room for a number within the 32 characters of a name. */
+/** Leaves space for a number within the 32-character name limit. */
 const MAX_STEM = 28;
 
 /**

@@ -89,7 +89,7 @@ export function certificateFacts({ line, kind, values }, names = Object.keys(val
 }
 
 /**
- * A box for each field, to be read with `chosenFields`.
+ * One checkbox per field; read them with `chosenFields`.
  * @param {Certificate} certificate
  * @param {string} legend
  * @param {boolean} checked whether all are ticked at first, or none

@@ -1,4 +1,4 @@
-// The certificates that the town has issued: finding, printing, revoking and erasing.
+// Search, print, revoke and erase the certificates that the town has issued.
 /** @import { Child } from '../../parts.js' */
 /** @import { Certificate, Line } from './parts.js' */
 import {

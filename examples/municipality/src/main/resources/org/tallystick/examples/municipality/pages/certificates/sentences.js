@@ -15,7 +15,7 @@ function inBothLanguages({ nl, en }) {
 }
 
 /**
- * A field's type in words.
+ * Describes a field's type.
  * @param {Field} field
  * @param {Field[]} fields all of its kind
  * @returns {string}

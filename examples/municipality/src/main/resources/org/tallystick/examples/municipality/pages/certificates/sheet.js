@@ -1,4 +1,4 @@
-// A certificate on paper. The QR code has only the chosen fields, and so has the text beside it.
+// A printed certificate. Both the QR code and the text next to it contain only the selected fields.
 /** @import { Child } from '../../parts.js' */
 /** @import { Certificate } from './parts.js' */
 import { readCertificate } from '../check/format/certificate.js';
@@ -38,7 +38,7 @@ export async function printCertificate(certificate, names, recipient = []) {
 }
 
 /**
- * The officer's choice of what to print.
+ * The form in which the officer selects what to print.
  * @param {Certificate} certificate
  * @returns {Child}
  */

@@ -4,7 +4,7 @@ import { clientFor, installForOfflineUse, ownKey, read, refuse, storageKey, writ
 import { latestKinds } from './parts.js';
 
 /**
- * A request, and later its certificate.
+ * A request and, once issued, its certificate.
  * @typedef {object} Entry
  * @property {string} id of the request
  * @property {Wording} title
@@ -69,7 +69,7 @@ export function forget({ id }) {
   return inStore('readwrite', (store) => store.delete(id));
 }
 
-/** The page connects only to ask and to fetch, so the town does not learn when a certificate is shown. */
+/** Connects only to request and fetch certificates, so the town does not learn when one is presented. */
 async function townClient() {
   return clientFor(await ownKey('papers'));
 }
@@ -99,7 +99,7 @@ export async function update(entry) {
   }
   const updated = await keep({ ...entry, outcome, certificate: certificate ?? undefined });
   if (certificate) {
-    installForOfflineUse().catch(() => undefined); // without it the page only needs a connection to open
+    installForOfflineUse().catch(() => undefined); // if this fails, the page just needs a connection to load
   }
   if (certificate?.line.standing !== 'VOUCHED') {
     return updated;

@@ -15,9 +15,9 @@ export function newChallenge() {
 }
 
 /**
- * @param {string} code as the holder has scanned or typed it
+ * @param {string} code as scanned or typed by the certificate holder
  * @returns {Challenge}
- * @throws MistypedCode, or NoChallenge for a code of another kind
+ * @throws MistypedCode, or NoChallenge for a different kind of code
  */
 export function challengeOf(code) {
   const nonce = parseCode(code);

@@ -28,7 +28,7 @@ function withoutLineBreaks(text) {
   return text.replace(/[\r\n]/g, '');
 }
 
-/** One checker's screen. It shows one result at a time, and has at most one open challenge. */
+/** A checker's screen. Shows one result at a time and has at most one pending challenge. */
 class Checker {
   #knowledge;
   #result = output();

@@ -7,7 +7,7 @@ import { t } from './texts.js';
 /** @import { Renewal } from './store.js' */
 
 /**
- * Why the lists could not be replaced.
+ * Explains why the lists could not be refreshed.
  * @param {unknown} error
  * @returns {HTMLElement}
  */
@@ -30,7 +30,7 @@ export function explainOrAsk(error) {
 }
 
 /**
- * The age of the lists. It follows the clock, and `show` replaces the lists.
+ * Displays the age of the lists, updated as time passes. `show` replaces the lists.
  * @param {Renewal} first
  * @param {AbortSignal} [signal] ends the following
  */

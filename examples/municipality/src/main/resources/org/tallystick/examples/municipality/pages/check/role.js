@@ -58,7 +58,7 @@ async function drawCheck(_, signal) {
   const renew = () => renewKnowledge(genesis, knowledge().file).then(show, () => redraw()); // no lists are trusted any more
   const timer = setInterval(() => renew().catch(console.warn), RENEWAL_INTERVAL);
   signal.addEventListener('abort', () => clearInterval(timer));
-  installForOfflineUse().catch(() => undefined); // fails without connection; the earlier copy stays
+  installForOfflineUse().catch(() => undefined); // fails when offline; the previously cached copy remains
 
   const actions = buttons(
     { label: t('lists.renew'), run: renew },

@@ -36,7 +36,7 @@ export function valueInWords({ field, value }) {
   if (field.type === 'YES_NO') {
     return t(value === 'true' ? 'value.yes' : 'value.no');
   }
-  // A register can have 1960-00-00 for a birthday that is not known.
+  // A register may contain 1960-00-00 for an unknown birthday.
   return field.type === 'DATE' && DATE.toNumber(value) !== undefined ? formatDay(value) : contained(value);
 }
 
@@ -73,7 +73,7 @@ function forWhom(statement) {
 }
 
 /**
- * The one sentence: valid or not, for whom, and as of when. Its first colon follows the gist.
+ * The verdict as one sentence: valid or not, for whom, and as of when. The summary precedes the first colon.
  * @param {Verdict} verdict
  * @param {number} asOf the time of the knowledge, in Unix milliseconds
  * @returns {string}
@@ -89,7 +89,7 @@ export function verdictInWords({ outcome, statement }, asOf) {
     asOf,
     certificate,
     title: contained(title[language]),
-    // An issuer chooses its own name. Only the one in brackets is given by the ledger's governors.
+    // An issuer chooses its own display name. Only the name in brackets is assigned by the ledger's governors.
     issuer: `${contained(issuerName[language])} (${contained(issuer)})`,
     whom: forWhom(statement),
     from: statement.issuedAt * SECOND,

@@ -83,7 +83,8 @@ export async function renewKnowledge(genesis, inUse) {
       // accept any other.
       const knowledge = await readKnowledge(genesis, file, trust);
       const cache = await caches.open(CACHE);
-      await cache.put(genesis.chainId, new Response(file.slice())).catch(() => undefined); // a full disk stops no check
+      // a full disk must not block checks
+      await cache.put(genesis.chainId, new Response(file.slice())).catch(() => undefined);
       return { knowledge };
     } catch (problem) {
       return kept ? { knowledge: kept, problem } : Promise.reject(problem);

@@ -1,4 +1,4 @@
-// A verdict on the screen.
+// Renders a verdict.
 import { el, facts, note } from '../kit/kit.js';
 import { ageInWords, factsInWords, isStale, toneOf, verdictInWords } from './sentence.js';
 import { t } from './texts.js';
@@ -7,7 +7,7 @@ import { t } from './texts.js';
 /** @import { Verdict } from './format/verdict.js' */
 
 /**
- * Turns the isolates of `sentence.js` into elements. As characters, `el` would spell them out.
+ * Converts the Unicode isolates from `sentence.js` to elements; `el` would escape the raw characters.
  * @param {string} words
  * @returns {Child}
  */

@@ -1,4 +1,4 @@
-// A field for files, on which they can also be dropped.
+// A file input with drag-and-drop support.
 import { el, fill, formatList } from '../kit/kit.js';
 import { t } from './texts.js';
 
@@ -14,7 +14,7 @@ function namesOf(files) {
 }
 
 /**
- * A field on which files can be dropped. The browser's own field covers all of it, so keyboard and dropping are its own.
+ * A file drop zone. The native file input covers it entirely, so the browser handles keyboard input and drops.
  * @param {string} label
  * @param {string} name
  * @param {{multiple?: boolean, required?: boolean}} [attributes]

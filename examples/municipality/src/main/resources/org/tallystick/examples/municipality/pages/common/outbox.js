@@ -13,7 +13,7 @@
 const MAX_BATCH = 10;
 
 /**
- * The entries of one sender that the server has not booked.
+ * One sender's entries that the server has not recorded yet.
  * @template {OutboxEntry} Entry
  * @template {Delivery} Outcome
  */

@@ -1,5 +1,5 @@
-// Computes a QR code in the browser (ISO/IEC 18004), so that a phone needs no connection for it and no server sees it.
-// It knows only what the town needs: four sizes for bytes, all sizes at level M, and one mask.
+// Generates a QR code (ISO/IEC 18004) in the browser, so that it works offline and no server sees the code. Supports
+// only what the town needs: four sizes in byte mode, all sizes at level M, and one mask.
 
 /**
  * @typedef {object} Version
@@ -134,7 +134,7 @@ function encode(message, dataBytes, { blocks, checkBytes }) {
 }
 
 /**
- * Draws concentric squares, as far as they lie in the grid.
+ * Draws concentric squares, clipped to the grid.
  * @param {(boolean | undefined)[][]} grid
  * @param {number} row
  * @param {number} column
@@ -198,7 +198,7 @@ export function qrPattern(text) {
 }
 
 /**
- * The smallest code at level M for any text, such as a long address on a letter.
+ * The smallest level M code for arbitrary text, such as a long URL on a letter.
  * @param {string} text at most 2,331 bytes
  * @returns {boolean[][]} as `qrPattern`
  */
@@ -212,7 +212,7 @@ export function sturdyQrPattern(text) {
 }
 
 /**
- * The smallest code at level M for a text in Base45, whose characters take 5.5 bits each.
+ * The smallest level M code for Base45 text, at 5.5 bits per character.
  * @param {string} text at most 3,391 characters
  * @returns {boolean[][]} as `qrPattern`
  */

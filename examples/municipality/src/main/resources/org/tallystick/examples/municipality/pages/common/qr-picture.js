@@ -1,4 +1,4 @@
-// Draws QR codes without the server, which must not learn what they hold.
+// Renders QR codes client-side, because the server must not learn their content.
 import { svg } from '../kit/kit.js';
 import { alphanumericQrPattern, qrPattern, sturdyQrPattern } from './qr-pattern.js';
 import { t } from './texts.js';

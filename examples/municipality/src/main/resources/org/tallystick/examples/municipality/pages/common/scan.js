@@ -1,17 +1,17 @@
-// Reads QR codes from the camera or a photo. All of it happens in the browser: no server sees the picture or its text.
+// Scans QR codes from the camera or a photo, entirely in the browser: no server sees the image or its text.
 import { browserQrDecoder, ensure, pause, refuse, scanWithCamera } from '../kit/kit.js';
 import './texts.js';
 import './zxing.js'; // CheckPart serves it from a WebJar; it defines the global ZXing
 
 /** @typedef {HTMLVideoElement | ImageBitmap} Picture */
 
-/** The longer side of a picture as ZXing gets it, in pixels. A code may fill the photo, or a corner of a page. */
+/** The longer side of the image passed to ZXing, in pixels. A code may fill the photo or just a corner of a page. */
 const PHOTO_SIDES = [1_000, 1_700, 650, 2_600];
 const FRAME_SIDE = 1_280;
 
 /**
- * In a dense code ZXing often takes data for a corner mark: of clean codes of version 15 it misses one in four.
- * Which ones it misses depends on how the picture is turned, so each attempt has another angle.
+ * In dense codes ZXing often mistakes data for a finder pattern: it misses one in four clean version 15 codes. Which
+ * ones it misses depends on the image's rotation, so each attempt uses a different angle.
  */
 const DEGREES = [5, 95, 185, 275];
 
@@ -19,7 +19,7 @@ const BYTES_PER_PIXEL = 4;
 const GREEN_BYTE = 1;
 
 /**
- * A picture, scaled and turned, with one byte for each pixel. Green stands in for brightness.
+ * Scales and rotates an image, returning one byte per pixel. The green channel approximates luminance.
  * @param {Picture} picture
  * @param {number} side
  * @param {number} degrees
@@ -65,7 +65,7 @@ function decode({ shades, width, height }) {
 }
 
 /**
- * Shows the camera's picture until it has a QR code.
+ * Shows the camera preview until a QR code is detected.
  * @param {HTMLElement} place for the picture
  * @returns {Promise<string>} the text of the code, exactly
  * @throws NoCamera or NoQrCode

@@ -22,7 +22,7 @@ import { clientFor, isUnreachable, read, storageKey } from '../kit/kit.js';
  */
 
 /**
- * As `SchemesPart.ListedScheme`; amounts are cents.
+ * Mirrors `SchemesPart.ListedScheme`; amounts are in cents.
  * @typedef {object} ListedScheme
  * @property {SchemeName} scheme
  * @property {Offer} offer
@@ -41,7 +41,7 @@ import { clientFor, isUnreachable, read, storageKey } from '../kit/kit.js';
  * @property {number} writtenOff
  */
 
-/** As `TownApplication.TownFacts`. It is filled before a screen is drawn. */
+/** Mirrors `TownApplication.TownFacts`. Populated before any screen is rendered. */
 export const town = {
   name: '',
   address: '',

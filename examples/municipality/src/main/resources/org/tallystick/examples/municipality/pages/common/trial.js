@@ -5,7 +5,7 @@ import { listDemoUsers, demoSignInLink } from '../kit/sign-in/demo-users.js';
 import { t } from './texts.js';
 import { town } from './town.js';
 
-/** The pages of each role of staff. */
+/** The pages for each staff role. */
 const PAGES = {
   officer: 'office',
   'budget-holder': 'contracts',
@@ -16,7 +16,7 @@ const PAGES = {
   midwife: 'midwife',
 };
 
-/** Officers have three desks. */
+/** Officers have three sets of pages. */
 const OFFICERS_PAGES = ['office', 'desk', 'polls'];
 
 const WIDE_SCREEN = '(min-width: 40rem)';
@@ -25,7 +25,7 @@ const WIDE_SCREEN = '(min-width: 40rem)';
 let persons;
 
 /**
- * The next person sees the same screen, if it is one of theirs.
+ * The next user stays on the same screen if it is available to them.
  * @param {string} pages
  * @param {string} roleId
  */
@@ -34,7 +34,7 @@ function nextAddress(pages, roleId) {
 }
 
 /**
- * The officers have no part in agreements, so only their own pages name them.
+ * Officers are not involved in agreements, so they are listed only on their own pages.
  * @param {HTMLElement} line
  * @param {string} roleId
  */
@@ -54,7 +54,7 @@ async function addColleagues(line, roleId) {
 
 /** @param {string} roleId */
 function otherOrganisations(roleId) {
-  // Orders and their like belong to one organisation; only an agreement and its periods are the same at both.
+  // Orders and similar items belong to one organisation; only an agreement and its periods are shared by both.
   const back = /^#\/contracts\/(agreement|period)\?/.test(location.hash)
     ? nextAddress('contracts', roleId)
     : '#/contracts';

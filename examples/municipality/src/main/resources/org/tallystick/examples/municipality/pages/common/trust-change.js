@@ -8,8 +8,8 @@ function describeTrust() {
 }
 
 /**
- * Draws the present screen again when the checkpoint, the accepted recoveries or the authorities change. Call it before
- * the screen reads them.
+ * Re-renders the current screen when the checkpoint, the accepted recoveries or the authorities change. Call this
+ * before the screen reads them.
  * @param {AbortSignal} signal aborts when the reader leaves the screen
  * @param {() => unknown} [drawAgain]
  */

@@ -1,4 +1,4 @@
-// The part of a family's screen that erases its personal data, or says why that must wait.
+// The section of the family screen that erases personal data, or explains why erasure is not possible yet.
 /** @import { Child } from '../../parts.js' */
 /** @import { Family } from './places.js' */
 import { buttons, confirmation, el, form, note, read, saveAndRedraw, wordsFor } from '../kit/kit.js';

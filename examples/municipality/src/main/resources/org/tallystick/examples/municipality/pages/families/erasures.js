@@ -90,7 +90,7 @@ export function confirmationBadge(confirmation) {
 }
 
 /**
- * After a takeover the successor confirms for its own disk, and not for that of the old server. That must not read as "erased".
+ * After a takeover the successor confirms only for its own disk, not the old server's. Do not show that as "erased".
  * @param {Confirmation} confirmation
  * @returns {{tone: 'good' | 'warn' | 'bad', text: string}}
  */

@@ -1,4 +1,4 @@
-// The form for a new family, or for the next version of one.
+// The form for creating or updating a family.
 /** @import { Child } from '../../parts.js' */
 /** @import { Family, Member } from './places.js' */
 import { listSchemes } from '../common/town.js';

@@ -1,4 +1,4 @@
-// One family: its details, its members with their rights, and its history.
+// The family screen: details, members with their entitlements, and history.
 /** @import { Child } from '../../parts.js' */
 /** @import { Family } from './places.js' */
 import { listSchemes } from '../common/town.js';

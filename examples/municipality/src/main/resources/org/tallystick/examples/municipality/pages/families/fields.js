@@ -1,4 +1,4 @@
-// How the fields of a family's dossier are shown in before and after, and a grant among the steps of an order.
+// Formats family dossier fields for the before/after view, and grants for an order's step list.
 import { quantityText } from '../common/words.js';
 import { defineFieldFormats, formatDay, short } from '../kit/kit.js';
 import { defineCallSentences } from '../kit/oversight.js';

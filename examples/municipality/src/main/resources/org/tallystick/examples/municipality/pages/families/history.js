@@ -1,4 +1,4 @@
-// The versions of a family's dossier, with who made and who approved each.
+// The version history of a family's dossier, with each version's author and approver.
 /** @import { Child } from '../../parts.js' */
 /** @import { Summary } from '../kit/orders.js' */
 /** @import { Family } from './places.js' */

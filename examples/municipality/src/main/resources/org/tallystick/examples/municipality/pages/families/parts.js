@@ -15,7 +15,7 @@ import {
 import { t } from './texts.js';
 
 /**
- * A part that is read from the server when the reader first opens it.
+ * A collapsible section that loads from the server when the user first expands it.
  * @param {Child} summary
  * @param {() => Promise<Child>} load
  * @returns {HTMLElement}
@@ -28,7 +28,7 @@ export function lazyDisclosure(summary, load) {
 }
 
 /**
- * A box for each scheme that runs.
+ * One checkbox per active scheme.
  * @param {ListedScheme[]} schemes
  * @param {string} [ticked] the name of one
  * @returns {HTMLElement}
@@ -59,7 +59,7 @@ export function titleOf(schemes, { name }) {
 }
 
 /**
- * The field `amount`, for money or visits.
+ * The `amount` field, for money or visits.
  * @param {Quantity} quantity is filled in
  * @returns {HTMLElement}
  */

@@ -28,7 +28,7 @@ import { t } from './texts.js';
 /** @typedef {AboutLine & {finding: 'BAD_BSN', detail: string, isLeftOut: boolean}} Remark or any other `Finding` */
 
 /**
- * As `ListOperations.ListPreview`.
+ * Mirrors `ListOperations.ListPreview`.
  * @typedef {object} Preview
  * @property {number} newFamilies
  * @property {number} changedFamilies

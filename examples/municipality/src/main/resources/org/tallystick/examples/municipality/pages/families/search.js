@@ -1,4 +1,4 @@
-// Finds families, and leads to lists, to a new family and to what has been erased.
+// Family search, with links to lists, the new-family form and past erasures.
 /** @import { Child } from '../../parts.js' */
 /** @import { Address } from '../common/town.js' */
 import { addressText } from '../common/words.js';

@@ -1,4 +1,4 @@
-// The charts of one scheme: the forecast of its budget, its use by week, and its activations.
+// Charts for one scheme: budget forecast, weekly usage and activations.
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme, Plan } from '../common/town.js' */
 import { listSchemes } from '../common/town.js';

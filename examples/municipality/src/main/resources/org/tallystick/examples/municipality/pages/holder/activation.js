@@ -1,4 +1,4 @@
-// The first screen of a phone: the code of a letter, a recovery code or a passkey ties it to a family.
+// The activation screen: links a phone to a family using a letter code, a recovery code or a passkey.
 /** @import { Child } from '../../parts.js' */
 import {
   buttons,
@@ -29,14 +29,14 @@ const LETTER = 'A';
 const RECOVERY = 'R';
 
 /**
- * Keeps the code from the address in this tab, so that it is still filled in after a reload.
+ * Stores the code from the URL for this tab, so that it is still prefilled after a reload.
  * @param {string} code
  */
 export function rememberCode(code) {
   sessionStorage.setItem(storageKey('letter'), code);
 }
 
-/** Drops the code that `rememberCode` kept. */
+/** Discards the code stored by `rememberCode`. */
 export function forgetCode() {
   sessionStorage.removeItem(storageKey('letter'));
 }
@@ -129,7 +129,7 @@ async function letterOf(recoveryCode) {
 }
 
 /**
- * Gives this phone a new recovery code, and the rights that another code has.
+ * Gives this phone a new recovery code and transfers another code's entitlements to it.
  * @param {'UseLetter' | 'MovePhone'} operation
  * @param {string} via
  * @param {BufferSource} [passkey]
@@ -149,7 +149,7 @@ async function takeOver(operation, via, passkey) {
 }
 
 /**
- * Says that another phone has the credit, and offers to block that.
+ * Reports that the credit is on another phone, and offers to block it.
  * @param {string} code
  * @param {CodeStanding} standing
  */

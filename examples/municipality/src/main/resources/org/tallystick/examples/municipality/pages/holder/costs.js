@@ -1,4 +1,4 @@
-// Asks the town to pay back school costs.
+// Requests reimbursement of school costs from the town.
 /** @import { Child } from '../../parts.js' */
 /** @import { OwnMember, OwnRight } from './phone.js' */
 import { card, el, ensure, redraw, write } from '../kit/kit.js';

@@ -1,4 +1,4 @@
-// What each member has left, with the ways to use it.
+// Each member's remaining balance, and the ways to spend it.
 /** @import { Child } from '../../parts.js' */
 /** @import { OwnMember, OwnRight } from './phone.js' */
 import { quantityText, tradeName } from '../common/words.js';

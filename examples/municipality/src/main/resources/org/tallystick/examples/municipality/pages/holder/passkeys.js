@@ -29,7 +29,7 @@ function secretOf(credential) {
 }
 
 /**
- * Asks for a passkey of this town. Nobody checks its signature, so the challenge need not come from the server.
+ * Prompts for a passkey for this town. Its signature is never verified, so the challenge need not come from the server.
  * @param {BufferSource} [id] any by default
  * @returns {Promise<BufferSource>} its secret
  * @throws NoPasskey

@@ -48,7 +48,7 @@ import { openLetter } from './sealed-letter.js';
  * @property {boolean} [isNoted] whether the parent has said that the code is written down
  */
 
-/** The service sends at most 30 calls together, and one is its own. */
+/** The service batches at most 30 calls, including one of its own. */
 const DEEDS_IN_A_REQUEST = 25;
 
 /** @type {OwnFamily | null} */
@@ -65,7 +65,7 @@ export function keepPhone(phone) {
 }
 
 /**
- * Connects the page with this phone's key, or with one that the town does not know.
+ * Connects using this phone's key, or else a key unknown to the town.
  * @returns {Promise<void>}
  */
 export async function connectAsPhone() {
@@ -90,7 +90,7 @@ export async function loadFamily() {
   }
   for (const right of family?.members.flatMap((member) => member.rights) ?? []) {
     if (right.card && right.card !== (await keyOfRight(right)).account) {
-      delete right.card; // an earlier phone still has it
+      delete right.card; // still held by a previous phone
     }
   }
   return family;
@@ -102,7 +102,7 @@ function askFamily() {
 }
 
 /**
- * Links the rights that are new, and moves those that the old phone still has.
+ * Links new entitlements and transfers those still held by the old phone.
  * @param {OwnRight[]} rights
  * @returns {Promise<boolean>} whether there were any
  */
@@ -131,7 +131,7 @@ async function takeRights(rights) {
 }
 
 /**
- * Has the letter's key hand rights over to this phone's keys.
+ * Uses the letter's key to transfer entitlements to this phone's keys.
  * @param {SignedStatement[]} possessions
  * @param {string} recoveryCode
  */
@@ -161,7 +161,7 @@ export function memberAt(index) {
 }
 
 /**
- * The key with which this phone pays from a right. Needs no connection.
+ * The key that this phone uses to spend an entitlement. Works offline.
  * @param {OwnRight} right
  * @returns {Promise<Key>}
  */
@@ -170,7 +170,7 @@ export function keyOfRight(right) {
 }
 
 /**
- * Signs a statement of the contract with the key of a right, valid for five minutes.
+ * Creates a signed statement for the contract with an entitlement's key, valid for five minutes.
  * @param {OwnRight} right
  * @param {string} name of the record
  * @param {object} fields

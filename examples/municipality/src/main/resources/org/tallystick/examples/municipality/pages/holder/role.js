@@ -34,7 +34,7 @@ export async function start(code) {
 }
 
 /**
- * A phone must be activated first, and its recovery code seen.
+ * Requires that the phone is activated and that the user has seen its recovery code.
  * @returns {Promise<Screen | undefined>}
  */
 export async function gate() {
@@ -62,5 +62,5 @@ export const screens = {
 };
 
 installForOfflineUse().catch(() => {
-  // Without the copies, only a page that is open can make an offline code.
+  // Without the offline cache, only a page that is already open can generate an offline code.
 });

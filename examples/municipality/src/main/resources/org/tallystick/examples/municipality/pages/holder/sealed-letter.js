@@ -1,5 +1,5 @@
-// The town keeps a letter's code for the phone, encrypted under its recovery code, as `SealedLetter.java` has it.
-// With it the phone opens the rights that are granted later.
+// The town stores a letter's code for the phone, encrypted under the recovery code; see `SealedLetter.java`. The phone
+// uses it to unlock entitlements that are granted later.
 import { fromHex, toHex } from '../../tallystick.js';
 import { ensure } from '../kit/errors.js';
 

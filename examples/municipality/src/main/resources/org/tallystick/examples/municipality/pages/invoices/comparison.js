@@ -24,7 +24,7 @@ function isSameParty(shown, profile) {
 }
 
 /**
- * Whether number, dates, parties, bank accounts, every line and all totals are those of the ledger.
+ * Whether the number, dates, parties, bank accounts, lines and totals all match the ledger.
  * @param {InvoiceId} id
  * @param {InvoiceDocument} shown
  * @param {(table: string, key: unknown) => any} provenRow gives nothing for a row that is not proven

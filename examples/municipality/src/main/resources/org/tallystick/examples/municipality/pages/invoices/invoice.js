@@ -1,4 +1,4 @@
-// One invoice or credit note: the sheet, its files, and how both sides have accepted it.
+// One invoice or credit note: the printable document, its files, and how each party accepted it.
 /** @import { Child } from '../../parts.js' */
 /** @import { Progress } from './parts.js' */
 /** @import { InvoiceId } from './paths.js' */

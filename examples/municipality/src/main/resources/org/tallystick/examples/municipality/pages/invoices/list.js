@@ -1,4 +1,4 @@
-// The invoices and credit notes of one year: those that the reader's party has got, and those that it has sent.
+// The invoices and credit notes that the user's party received and sent in one year.
 /** @import { Child } from '../../parts.js' */
 /** @import { Column } from '../kit/kit.js' */
 /** @import { Progress } from './parts.js' */

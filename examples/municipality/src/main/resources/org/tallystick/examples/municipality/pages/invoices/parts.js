@@ -26,7 +26,7 @@ export function progressBadge(progress, isCreditNote) {
 }
 
 /**
- * Such as "Mar 2027", or "Jan 2027 – Mar 2027".
+ * Formats a month range, for example "Mar 2027" or "Jan 2027 – Mar 2027".
  * @param {string} firstDay
  * @param {string} lastDay
  * @returns {string}
@@ -51,7 +51,7 @@ export function yearLinks(screen, { year, years }, parameters = {}) {
 }
 
 /**
- * The parameter `year` of an address, as an operation takes it.
+ * Converts the `year` URL parameter to an operation argument.
  * @param {string | undefined} parameter
  * @returns {number | undefined}
  */

@@ -3,7 +3,7 @@ import { pathInRole } from '../kit/kit.js';
 /** @typedef {{supplier: {name: string}, year: number, number: number}} InvoiceId */
 
 /**
- * The path of an invoice or a credit note in the present role.
+ * The path of an invoice or credit note in the current role.
  * @param {InvoiceId} id
  * @returns {string}
  */

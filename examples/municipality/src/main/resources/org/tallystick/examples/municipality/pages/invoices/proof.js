@@ -10,7 +10,7 @@ import { agreesWithLedger } from './comparison.js';
 const CONTRACT = 'agreement';
 
 /**
- * Fetches the proof, and checks it from the genesis or from the checkpoint that this browser trusts.
+ * Fetches the proof and verifies it against the genesis or this browser's trusted checkpoint.
  * @param {InvoiceId} id
  * @param {InvoiceDocument} shown
  * @returns {Promise<Proof>}

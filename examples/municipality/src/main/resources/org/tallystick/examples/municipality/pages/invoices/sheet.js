@@ -1,4 +1,4 @@
-// An invoice or a credit note as a sheet of A4. It shows the same document from which the XML is written.
+// Renders an invoice or credit note as an A4 page, from the same document that the XML is generated from.
 /** @import { Child } from '../../parts.js' */
 import { el, formatDay, formatMoney, formatNumber, letter } from '../kit/kit.js';
 import { t } from './texts.js';

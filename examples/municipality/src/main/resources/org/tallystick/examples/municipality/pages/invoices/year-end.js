@@ -1,4 +1,4 @@
-// The cut-off of a year: for each agreement, which work of that year its invoices do not cover.
+// Year-end cut-off: for each agreement, the year's work that its invoices do not cover.
 /** @import { Child } from '../../parts.js' */
 /** @import { Column } from '../kit/kit.js' */
 import {

@@ -1,4 +1,4 @@
-// How the fields of a run of letters are shown to its approver. Nobody can compare its ids, so they are cut short.
+// Formats the fields of a letter print run for its approver. Ids are truncated, because nobody can compare them.
 import { defineFieldFormats, short } from '../kit/kit.js';
 
 defineFieldFormats({

@@ -44,7 +44,7 @@ export function drawLetters(parameters) {
   return Promise.all([dueCard(), drawRuns(parameters)]);
 }
 
-/** Offers the first pile of letters that are due. */
+/** Offers the first batch of letters that are due. */
 async function dueCard() {
   let due = await read('FindDueLetters', { after: 0 });
   while (due.letters.length === 0 && due.next) {

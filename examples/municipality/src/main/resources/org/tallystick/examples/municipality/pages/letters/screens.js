@@ -1,4 +1,4 @@
-// The screens that this folder adds to a role, and its part of an officer's screen of a family.
+// The screens that this feature contributes to a role, and its section of the officer's family screen.
 /** @import { Child } from '../../parts.js' */
 /** @import { Screen } from '../kit/router.js' */
 import { badge, card, confirmation, el, form, formatList, lines, read, saveAndRedraw, write } from '../kit/kit.js';

@@ -1,4 +1,4 @@
-// The decision with its code, and the notice that another officer sends after it.
+// The decision letter with its code, and the follow-up notice sent by a different officer.
 /** @import { Address, Offer, Quantity } from '../common/town.js' */
 /** @import { Language } from '../kit/language.js' */
 import { qrPicture } from '../common/qr-picture.js';

@@ -1,4 +1,4 @@
-// Lets the user say which columns of a list give which field. Several columns can be joined into one field.
+// Lets the user map the columns of a list to fields. Several columns can be joined into one field.
 /** @import { Child } from '../../parts.js' */
 import { el, fill, note, selectField } from '../kit/kit.js';
 import { t } from './texts.js';
@@ -56,7 +56,7 @@ function columnNames(lines, headingLine) {
 }
 
 /**
- * The columns of one field, and what they give in the first line. It changes the mapping.
+ * The column selection for one field, with a preview of the first row. Mutates the mapping.
  * @param {Field} wanted
  * @param {boolean} isRequired
  * @param {Line[]} lines
@@ -100,7 +100,7 @@ function fieldPart({ key, label: field, isJoinable }, isRequired, lines, mapping
 }
 
 /**
- * The choice of a sheet, if the file has several.
+ * A sheet selector, if the file has several sheets.
  * @param {Layout} layout
  * @param {(sheet: number) => void} choose
  * @returns {Child}

@@ -1,4 +1,4 @@
-// The English texts for uploaded lists.
+// English messages for uploaded lists.
 
 export default {
   'columns.sheet': 'Sheet',

@@ -1,4 +1,4 @@
-// The Dutch texts for uploaded lists.
+// Dutch messages for uploaded lists.
 
 export default {
   'columns.sheet': 'Werkblad',

@@ -7,7 +7,7 @@ import { sheetField } from './columns.js';
 /** Larger lists are compressed, so that 100,000 lines of CSV fit one request. */
 const MAX_UNPACKED_BYTES = 1_000_000;
 
-/** Each try lasts about a minute, and a signed write is valid for five. */
+/** Each attempt takes about a minute, and a signed write is valid for five minutes. */
 const MAX_TRIES = 5;
 
 /**

@@ -1,4 +1,4 @@
-// The reader's screen, on the town's page and in a saved copy. Checking sends nothing.
+// The verification screen, on the town's site and in a saved copy. Verification sends no data.
 /** @import { Child } from '../../parts.js' */
 /** @import { Anchor, Genesis, LedgerError, Trust } from '../../tallystick.js' */
 /** @import { NotarizedFile, NotaryProof } from './proof-file.js' */

@@ -1,4 +1,4 @@
-// How files get into the notary's pages, and how proofs get out.
+// File input and proof download for the notary UI.
 /** @import { NotarizedFile, NotaryProof } from './proof-file.js' */
 import { download, ensure, progressBar, refuse } from '../kit/kit.js';
 import { hashFiles } from './hashing.js';
@@ -35,7 +35,7 @@ export async function openProof(file) {
 }
 
 /**
- * Lets the browser save a proof.
+ * Downloads a proof.
  * @param {NotaryProof} proof
  * @param {string} name of a file that it shows
  */

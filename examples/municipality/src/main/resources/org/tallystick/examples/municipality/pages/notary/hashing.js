@@ -1,9 +1,11 @@
-// Hashes the reader's files in this browser, in bounded memory.
+// Hashes the user's files in the browser, in bounded memory.
 /** @import { NotarizedFile } from './proof-file.js' */
 import { toHex } from '../../tallystick.js';
 import { StreamHash } from './sha256.js';
 
-/** A file up to this size is read at once, and hashed by Web Crypto. A larger one is read in pieces of this size. */
+/**
+ * Files up to this size are read in one go and hashed with Web Crypto. Larger files are read in chunks of this size.
+ */
 const PIECE_BYTES = 8 << 20;
 
 /**

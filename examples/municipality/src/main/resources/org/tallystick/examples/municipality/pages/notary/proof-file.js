@@ -1,4 +1,4 @@
-// The notary's proof file, as docs/reference/notary.md specifies it and `NotaryProof` has it in Java.
+// The notary's proof file format, specified in docs/reference/notary.md and implemented in Java by `NotaryProof`.
 /** @import { BytePart } from '../../js/client/bytes.js' */
 import {
   ByteReader,
@@ -35,7 +35,7 @@ const VERSION = 1;
 const MAX_DEPTH = 16;
 const MAX_NAME_BYTES = 1_024;
 
-/** The first byte of a node in the file. RFC 6962 hashes a leaf and a branch after the same bytes. */
+/** The tag byte of a node in the file. RFC 6962 uses the same bytes as leaf and branch hash prefixes. */
 const Kind = { LEAF: 0, BRANCH: 1, HIDDEN: 2 };
 
 /**
@@ -159,7 +159,7 @@ function readTree(input, depth) {
 }
 
 /**
- * Reads a file, and verifies nothing.
+ * Parses a proof file without verifying it.
  * @param {Uint8Array} bytes
  * @returns {Promise<NotaryProof>}
  * @throws {LedgerError} MALFORMED, or a TypeError for a name that is not UTF-8

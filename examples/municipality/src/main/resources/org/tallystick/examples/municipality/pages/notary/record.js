@@ -1,4 +1,4 @@
-// The owner's screen. Only a root and a signature leave the browser, and the browser keeps nothing.
+// The owner's screen. Only a root and a signature leave the browser, and nothing is stored locally.
 /** @import { Child } from '../../parts.js' */
 /** @import { Key } from '../../tallystick.js' */
 /** @import { NotaryProof } from './proof-file.js' */
@@ -34,7 +34,7 @@ import { t } from './texts.js';
 import { verifyNotarized } from './verdict.js';
 
 /**
- * Who signs a root, and what it follows.
+ * The signer of a root, and the root's predecessor.
  * @typedef {{key: Key, follows: string | null}} Owner
  */
 
@@ -42,7 +42,7 @@ const CODE_KIND = 'N';
 const CODE_PURPOSE = 'notary';
 
 /**
- * The same files with the ledger's proof as of its last block, verified.
+ * Returns the same files with a verified ledger proof as of the latest block.
  * @param {NotaryProof} proof
  * @returns {Promise<Proven>}
  */
@@ -103,7 +103,7 @@ function recorded({ proof, entry, files }, name, code) {
 }
 
 /**
- * A form that records files. After a failure it sends the same salts again, so a root that has arrived is not lost.
+ * A form that notarises files. A retry reuses the same salts, so a root that was already received is not lost.
  * @param {HTMLElement} region is replaced by the result
  * @param {Child} fields besides the files
  * @param {(values: Record<string, string>) => Promise<{owner: Owner | null, code: string | null}>} signing

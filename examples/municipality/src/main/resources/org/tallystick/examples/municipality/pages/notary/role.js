@@ -1,4 +1,4 @@
-// The notary's pages at the town. A visitor has a new key each time, so the town cannot link two visits by it.
+// The town's notary UI. Each visit uses a fresh key, so the town cannot link visits by key.
 /** @import { Screen } from '../kit/router.js' */
 /** @import { NotaryProof } from './proof-file.js' */
 /** @import { BuiltInTrust } from './trust.js' */

@@ -1,4 +1,4 @@
-// The entry of a saved copy of the checking page.
+// Entry point for a saved copy of the verification page.
 /** @import { BuiltInTrust } from './trust.js' */
 import { fromHex, readGenesis } from '../../tallystick.js';
 import { showSavedPage } from '../kit/saved-page.js';

@@ -1,4 +1,4 @@
-// SHA-256 (FIPS 180-4) of a stream. Web Crypto hashes only what is in memory as a whole.
+// Streaming SHA-256 (FIPS 180-4). Web Crypto can only hash data that is entirely in memory.
 import { toHex } from '../../tallystick.js';
 
 const BLOCK_BYTES = 64;
@@ -8,7 +8,7 @@ const ROUNDS = 64;
 /** The first 32 bits of the fractional parts of the square roots of the first 8 primes. */
 const INITIAL_STATE = [0x6a09e667, 0xbb67ae85, 0x3c6ef372, 0xa54ff53a, 0x510e527f, 0x9b05688c, 0x1f83d9ab, 0x5be0cd19];
 
-/** The same of the cube roots of the first 64 primes. */
+/** Likewise for the cube roots of the first 64 primes. */
 const ROUND_CONSTANTS = Int32Array.from([
   0x428a2f98, 0x71374491, 0xb5c0fbcf, 0xe9b5dba5, 0x3956c25b, 0x59f111f1, 0x923f82a4, 0xab1c5ed5, 0xd807aa98,
   0x12835b01, 0x243185be, 0x550c7dc3, 0x72be5d74, 0x80deb1fe, 0x9bdc06a7, 0xc19bf174, 0xe49b69c1, 0xefbe4786,
@@ -48,7 +48,7 @@ function expand(schedule, input, offset) {
 }
 
 /**
- * Section 6.2.2, steps 2 to 4, with its names for the working variables.
+ * Section 6.2.2, steps 2 to 4, using the standard's names for the working variables.
  * @param {Int32Array} state
  * @param {Int32Array} schedule
  */
@@ -85,7 +85,7 @@ function compress(state, schedule) {
   state[7] += h;
 }
 
-/** Hashes pieces of any size, one after another. */
+/** Incrementally hashes chunks of any size. */
 export class StreamHash {
   #state = Int32Array.from(INITIAL_STATE);
   #schedule = new Int32Array(ROUNDS);

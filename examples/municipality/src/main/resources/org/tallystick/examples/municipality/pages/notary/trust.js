@@ -7,7 +7,7 @@ import { disclosure, el, facts, form, inputField, refuse, storedTrust } from '..
 import { t } from './texts.js';
 
 /**
- * What a saved copy has built in besides the genesis, as JSON.
+ * The JSON data embedded in a saved copy in addition to the genesis.
  * @typedef {object} BuiltInTrust
  * @property {string} authorities root certificates in PEM
  * @property {string} [checkpoint] in hexadecimal

@@ -17,7 +17,7 @@ import { filesIn } from './proof-file.js';
 
 /** @typedef {{proof: NotaryProof, entry: Entry, files: NotarizedFile[], ledger: Proof}} Proven */
 
-// A released record never changes, so a saved page reads entries without a schema: also where the genesis has none.
+// Released records never change, so a saved page decodes entries without a schema, even if the genesis has none.
 const CONTRACT = 'notary';
 const TABLE_OF_ENTRIES = 1;
 const RECORD_NAME = join(utf8('Notarization'), 0);
@@ -50,8 +50,8 @@ export async function verifyNotarized(proof, genesis, trust) {
 }
 
 /**
- * The time by which the files existed, rounded up to the minute that a page shows. With a witness it is the witness's: members
- * who date an entry back can have it stamped today.
+ * The time by which the files existed, rounded up to the minute for display. If there is a witness, its time is used,
+ * because members who backdate an entry can still have it time-stamped today.
  * @param {Proven} proven
  * @returns {number} Unix milliseconds
  */
@@ -61,7 +61,7 @@ export function existedBy({ entry, ledger }) {
 }
 
 /**
- * Compares by content, so a file may have been renamed.
+ * Compares by content, so renamed files still match.
  * @param {NotarizedFile[]} proven
  * @param {NotarizedFile[]} given
  * @returns {{name: string, provenAs: string | null}[]} for each given file its name in the proof; null if a byte differs

@@ -32,7 +32,7 @@ export function runningTotals(agreements, name, lastMonth) {
 }
 
 /**
- * How far each stage reaches, in per cent of what is agreed. None reaches beyond the one before it.
+ * The progress of each stage as a percentage of the agreed amount. No stage exceeds the previous one.
  * @param {Record<FigureName, number>} figures
  * @returns {{done: number, billed: number, paid: number}}
  */

@@ -1,10 +1,10 @@
-// Leads a newcomer from nothing to a first invoice.
+// Onboarding: guides a new user to their first invoice.
 import { badge, card, el, linkButton, pathInRole } from '../kit/kit.js';
 import { t } from './texts.js';
 
 /** @typedef {{step: keyof typeof SCREENS, isYours: boolean, order?: string}} NextStep */
 
-/** The steps in their order, each with the screen on which it is taken or followed. */
+/** The steps in order, each with the screen where it is performed or tracked. */
 const SCREENS = {
   PARTICULARS: 'organisation',
   PROPOSE: 'new-agreement',
@@ -33,7 +33,7 @@ export function firstStepsCard(next) {
 }
 
 /**
- * Every reader can follow a proposal and a statement. The other steps are for one role or side.
+ * Any user can track a proposal or a work statement. The other steps are specific to one role or party.
  * @param {NextStep} next
  */
 function instructions({ step, isYours, order }) {

@@ -1,4 +1,4 @@
-// For each agreement: what is agreed, done, disputed, billed, paid and left.
+// The agreed, completed, disputed, billed, paid and remaining amounts of each agreement.
 /** @import { Column } from '../kit/kit.js' */
 /** @import { AgreementFigures, FigureName } from './figures.js' */
 import { badge, dataTable, el, formatMoney, link, moneyColumn, pathInRole, svg } from '../kit/kit.js';
@@ -52,7 +52,7 @@ function agreementCell({ id, title, counterpart, phase, isTransferred, figures }
 }
 
 /**
- * The figures beside it say the same, so screen readers skip it.
+ * Hidden from screen readers, because the adjacent numbers give the same information.
  * @param {Record<FigureName, number>} figures
  */
 function meter(figures) {

@@ -1,4 +1,4 @@
-// The work of one year as a chart, for all agreements of one side or for one, with the client's budget.
+// Charts one year's work with the client's budget, for a single agreement or for all agreements on one side.
 /** @import { Child } from '../../parts.js' */
 /** @import { AgreementFigures } from './figures.js' */
 /** @import { Overview } from './overview.js' */

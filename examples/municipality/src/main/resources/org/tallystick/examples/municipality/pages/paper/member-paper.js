@@ -25,7 +25,7 @@ import { t } from './texts.js';
 /** @typedef {{name: string, rights: Right[]}} Member */
 
 /**
- * The link from a family's screen. The address names the person by a right.
+ * The link on the family screen. The URL identifies the person by an entitlement.
  * @param {{id: string}} family
  * @param {Member} member
  * @returns {Child}

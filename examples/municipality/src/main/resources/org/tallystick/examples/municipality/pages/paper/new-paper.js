@@ -38,13 +38,13 @@ const CARD_KIND = 'P';
 /** The limit of `IssueCoupons`. */
 const MAX_COUPONS = 20;
 
-/** A day longer than the order can wait. */
+/** One day longer than the order can remain pending. */
 const POSSESSION_TERM = 15 * DAY;
 
 const SUGGESTED = { coupons: 3, couponCents: 2_500, cardCents: 15_000, dailyCents: 10_000, dailyUses: 1 };
 
 /**
- * A field for money or visits, to be read with `typedQuantity`.
+ * An input for money or visits; read it with `typedQuantity`.
  * @param {string} label
  * @param {string} name
  * @param {Quantity} suggested
@@ -94,9 +94,9 @@ export function couponForm(right) {
 }
 
 /**
- * One card pays from all rights of a person that get an amount.
+ * A single card covers all of a person's entitlements for which an amount is entered.
  * @param {string} holder the person's name
- * @param {TillRight[]} rights whose `free` includes what an earlier card holds
+ * @param {TillRight[]} rights the entitlements; `free` includes the balance of any earlier card
  * @returns {Child}
  */
 export function cardForm(holder, rights) {

@@ -1,4 +1,4 @@
-// Coupons and PIN cards in a list, as family, officer and auditor see them.
+// The list of coupons and PIN cards shown to families, officers and auditors.
 /** @import { Child } from '../../parts.js' */
 /** @import { Quantity } from '../common/town.js' */
 /** @import { SignedBy } from '../shops/details.js' */
@@ -27,7 +27,7 @@ const TONES = { WORKS: 'good', AWAITS_PIN: 'warn', LOCKED: 'bad', BLOCKED: 'bad'
 const MARK_LENGTH = 4;
 
 /**
- * Tells a coupon from others of the same value. It is printed on the coupon, and is no secret.
+ * Distinguishes a coupon from others of the same value. Printed on the coupon; not secret.
  * @param {string} account
  * @returns {string}
  */

@@ -1,4 +1,4 @@
-// PIN letters. Each is shown once, and never to the officer who made the card.
+// PIN letters. Each is shown once, and never to the officer who created the card.
 /** @import { Child } from '../../parts.js' */
 /** @import { Address } from '../common/town.js' */
 import { town } from '../common/town.js';

@@ -1,4 +1,4 @@
-// The screens that this folder adds to a role.
+// The screens that this feature contributes to a role.
 /** @import { Child } from '../../parts.js' */
 /** @import { Screen } from '../kit/router.js' */
 /** @import { Paper } from './paper-list.js' */
@@ -10,7 +10,7 @@ import { t } from './texts.js';
 
 export { memberPart } from './member-paper.js';
 
-/** The size of a page of `TracePaper`. */
+/** The page size of `TracePaper`. */
 const PAGE = 50;
 
 /** @type {Record<string, Screen>} */

@@ -10,7 +10,7 @@ import { t } from './texts.js';
  */
 
 /**
- * A label with a line of explanation.
+ * A label with a one-line hint.
  * @param {string} label
  * @param {string} hint
  * @returns {Child}

@@ -1,4 +1,4 @@
-// The organisation's own particulars and year budgets.
+// The organisation's own details and annual budgets.
 /** @import { Child } from '../../parts.js' */
 /** @import { Summary } from '../kit/orders.js' */
 /** @import { Particulars } from './particulars.js' */

@@ -1,4 +1,4 @@
-// What an invoice says of a party: as facts, and as the fields of a form.
+// A party's invoicing details, as a read-only view and as form fields.
 /** @import { Child } from '../../parts.js' */
 import { el, facts, inputField, selectField } from '../kit/kit.js';
 import { withHint } from './fields.js';

@@ -1,4 +1,4 @@
-// The screens that this folder adds to a role, and what an approver reads for its calls.
+// The screens that this feature contributes to a role, and the call descriptions shown to approvers.
 /** @import { Screen } from '../kit/router.js' */
 import { el } from '../kit/kit.js';
 import { defineCallSentences } from '../kit/oversight.js';

@@ -1,4 +1,4 @@
-// The officer's first screen for payouts: tasks, what is owed, the bank's files, and the closed periods.
+// The officer's payout overview: tasks, amounts owed, bank files and closed periods.
 /** @import { Child } from '../../parts.js' */
 /** @import { Owed } from './rows.js' */
 import { card, dataTable, el, form, link, note, pathInRole, read, saveAndRedraw } from '../kit/kit.js';
@@ -29,7 +29,7 @@ export async function drawPayouts({ before }) {
 }
 
 /**
- * The same for the auditor, who only reads.
+ * The read-only version for the auditor.
  * @param {Record<string, string>} parameters
  * @returns {Promise<Child>}
  */

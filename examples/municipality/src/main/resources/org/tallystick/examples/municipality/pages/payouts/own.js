@@ -1,4 +1,4 @@
-// What a shop or a parent sees: the account, what is still to come, and each transfer.
+// The payout view for a shop or parent: the account, outstanding amounts and each transfer.
 /** @import { Child } from '../../parts.js' */
 /** @import { Creditor, Owed, Payout } from './rows.js' */
 import { town } from '../common/town.js';

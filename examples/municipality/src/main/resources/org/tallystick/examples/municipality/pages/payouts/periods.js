@@ -1,4 +1,4 @@
-// The closed periods, and one of them with its payouts, its payment file, and settling by hand.
+// The list of closed periods, and a period's detail screen with payouts, payment file and manual settlement.
 /** @import { Child } from '../../parts.js' */
 /** @import { Column } from '../kit/kit.js' */
 /** @import { SignedBy, Summary } from '../kit/orders.js' */

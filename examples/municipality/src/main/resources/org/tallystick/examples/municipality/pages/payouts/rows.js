@@ -83,7 +83,7 @@ function account({ iban, holder, name }) {
 }
 
 /**
- * Lets the browser save a `PayoutOperations.Download`.
+ * Saves a `PayoutOperations.Download` as a file.
  * @param {{name: string, content: string}} file
  * @returns {Child}
  */

@@ -1,4 +1,4 @@
-// The screens that this folder adds to a role.
+// The screens that this feature contributes to a role.
 /** @import { Child } from '../../parts.js' */
 /** @import { Family } from '../families/places.js' */
 /** @import { Screen } from '../kit/router.js' */
@@ -26,7 +26,7 @@ export const till = { payouts: { tab: t('own.tab'), title: t('own.title'), draw:
 export const holder = { bank: { tab: t('own.tab'), title: t('own.title'), draw: drawOwnPayouts } };
 
 /**
- * The form on a family's screen that changes its account.
+ * The form on the family screen for changing the bank account.
  * @param {Family} family
  * @returns {Child}
  */

@@ -1,4 +1,4 @@
-// The auditor compares a statement from the bank itself with the approved payouts.
+// Lets the auditor reconcile the approved payouts with a bank statement obtained directly from the bank.
 /** @import { Child } from '../../parts.js' */
 /** @import { Payout } from './rows.js' */
 import {

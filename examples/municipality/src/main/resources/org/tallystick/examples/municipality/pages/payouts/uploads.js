@@ -1,4 +1,4 @@
-// Reading the bank's files, and the list of those that were read.
+// Imports bank files and lists past imports.
 /** @import { Child } from '../../parts.js' */
 /** @import { Column } from '../kit/kit.js' */
 /** @import { SignedBy } from '../kit/orders.js' */

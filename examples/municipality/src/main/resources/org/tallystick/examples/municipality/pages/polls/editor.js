@@ -25,13 +25,13 @@ import {
 import { t } from './texts.js';
 import { readQuestions, typedQuestions } from './typed-questions.js';
 
-/** As in the contract `Poll`. */
+/** Matches the `Poll` contract. */
 const MAX_QUESTIONS = 20;
 const MAX_OPTIONS = 100;
 const DEFAULT_MIN_TURNOUT = 20;
 const MAX_BYTES = { name: 200, description: 2_000, question: 300, option: 200 };
 
-/** Time for the trustees and the post, and then for the voters. */
+/** Lead time for the trustees and postal delivery, followed by the voting period. */
 const DAYS_BEFORE = 14;
 const DAYS_OPEN = 14;
 

@@ -1,4 +1,4 @@
-// Prints the letters of an open poll, in parts, and a lost one again. Each print needs a colleague's approval first.
+// Prints an open poll's letters in batches, and reprints lost ones. Each print job first needs a colleague's approval.
 /** @import { Child } from '../../parts.js' */
 /** @import { Letter, Progress, Terms, Voter } from './types.js' */
 import {
@@ -62,7 +62,7 @@ function partsCard(poll, { parts, maxPrints }, show) {
     actionFor(part),
   ]);
   const due = parts.filter(({ prints, isPermitted }) => prints.length === 0 && !isPermitted).map(({ part }) => part);
-  // The first unbroken run of them, so that the order covers no part that is printed.
+  // Take the first contiguous range, so that the order covers no batch that is already printed.
   const next = due.filter((part, place) => part === due[0] + place);
   const done = parts.filter(({ prints }) => prints.length > 0).length;
   return card(

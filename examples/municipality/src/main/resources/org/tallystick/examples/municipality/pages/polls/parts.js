@@ -75,7 +75,7 @@ export function outlineText(outline, ...further) {
 }
 
 /**
- * A form that looks for voters on the list of a poll.
+ * A form for searching a poll's voter list.
  * @param {string} poll
  * @param {(voter: Voter) => Child} [actionFor]
  * @returns {HTMLElement}

@@ -1,4 +1,4 @@
-// One poll: the steps from a draft to its approval, or else its progress.
+// The poll screen: the steps from draft to approval, or otherwise the poll's progress.
 /** @import { Child } from '../../parts.js' */
 /** @import { PollView, Roll } from './types.js' */
 import {

@@ -1,4 +1,4 @@
-// A proposed poll: its trustees, its turnout as a number, and what has become of its list.
+// A proposed poll: its trustees, its turnout count and the status of its voter list.
 /** @import { Child } from '../../parts.js' */
 /** @import { Progress, Trustee } from './types.js' */
 import { confirmationBadge } from '../families/erasures.js';

@@ -1,4 +1,4 @@
-// The desk at which officers organise polls.
+// The officers' UI for organising polls.
 /** @import { Screen } from '../kit/router.js' */
 import { t as common } from '../common/texts.js';
 import { card } from '../kit/kit.js';

@@ -1,4 +1,4 @@
-// The ballot of a draft as a voter will see it. Nothing is sent.
+// Previews a draft's ballot as a voter will see it. Nothing is submitted.
 /** @import { Child } from '../../parts.js' */
 /** @import { PollView } from './types.js' */
 import { buttons, el, note, read } from '../kit/kit.js';

@@ -1,4 +1,4 @@
-// Shows an approver all that a proposal says, from the bytes of the call.
+// Shows an approver the full content of a proposal, decoded from the call data.
 /** @import { Terms } from './types.js' */
 import { defineFieldFormats, disclosure, el, formatList, formatNumber, link, pathTo, short } from '../kit/kit.js';
 import { defineCallSentences, omitTotalsOf } from '../kit/oversight.js';

@@ -1,4 +1,4 @@
-// The letter with which a resident votes.
+// A resident's voting letter.
 /** @import { Language } from '../kit/language.js' */
 /** @import { Letter, Terms } from './types.js' */
 import { sturdyPicture } from '../common/qr-picture.js';

@@ -1,4 +1,4 @@
-// Chooses who may vote: upload a list of residents, check its columns, and tick districts.
+// Selects eligible voters: upload a list of residents, check its columns, and choose districts.
 /** @import { Child } from '../../parts.js' */
 /** @import { Layout } from '../lists/columns.js' */
 /** @import { PollView, Roll } from './types.js' */

@@ -28,7 +28,8 @@ const JPEG_QUALITY = 0.7;
  * @returns {HTMLElement}
  */
 export function billForm(needsPhoto, send) {
-  const salt = toHex(crypto.getRandomValues(new Uint8Array(SALT_SIZE))); // fixed, so pressing twice makes one request
+  // fixed, so a double submit creates one request
+  const salt = toHex(crypto.getRandomValues(new Uint8Array(SALT_SIZE)));
   const fields = [
     selectField(t('bill.expense'), 'expense', Object.fromEntries(EXPENSES.map((kind) => [kind, t(`expense.${kind}`)]))),
     moneyField(t('bill.amount'), 'amount'),
@@ -57,7 +58,7 @@ export async function requestHash({ salt, expense, date, cents }, right, photo) 
 }
 
 /**
- * Draws a photo again as a small JPEG. That also removes its metadata, such as the place where it was taken.
+ * Re-encodes a photo as a small JPEG. This also strips its metadata, such as the location.
  * @param {File} photo
  */
 async function shrink(photo) {

@@ -1,4 +1,4 @@
-// All complaints, for the auditor: what each is about, who was involved, and how it has ended.
+// The auditor's list of all complaints: subject, people involved and outcome.
 /** @import { Child } from '../../parts.js' */
 /** @import { Column } from '../kit/tables.js' */
 /** @import { ComplaintView } from './lines.js' */

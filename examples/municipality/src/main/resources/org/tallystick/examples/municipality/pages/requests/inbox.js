@@ -1,4 +1,4 @@
-// The requests for school costs, the questions and the complaints that wait for an officer.
+// The officer's inbox: pending school cost requests, questions and complaints.
 /** @import { Child } from '../../parts.js' */
 /** @import { FormAction } from '../kit/forms.js' */
 /** @import { ClaimView, ComplaintView, QuestionView } from './lines.js' */
@@ -49,7 +49,7 @@ function claimCard(claim) {
 }
 
 /**
- * The advised decision comes first. The other one needs a reason in the officer's own words.
+ * The recommended decision comes first. The alternative requires a reason written by the officer.
  * @param {string} id of the request
  * @param {boolean} advisesApproval
  * @param {string} advisedReason

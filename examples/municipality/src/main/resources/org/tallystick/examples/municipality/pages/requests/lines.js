@@ -1,4 +1,4 @@
-// Requests, questions and complaints, as both a family and an officer see them.
+// Renders requests, questions and complaints for both families and officers.
 /** @import { Child } from '../../parts.js' */
 /** @import { Expense } from './bill-form.js' */
 import { town } from '../common/town.js';
@@ -36,7 +36,7 @@ import { t } from './texts.js';
  */
 
 /**
- * As `RequestOperations.QuestionView`.
+ * Mirrors `RequestOperations.QuestionView`.
  * @typedef {object} QuestionView
  * @property {string} id
  * @property {string} name
@@ -46,7 +46,7 @@ import { t } from './texts.js';
  */
 
 /**
- * What was asked, how far the request is, and why it was decided so.
+ * Shows a request, its status and the reason for the decision.
  * @param {ClaimView} claim
  * @returns {Child}
  */

@@ -1,4 +1,4 @@
-// How a family or a shop reaches a person at the office.
+// Lets a family or shop contact a person at the office.
 import { town } from '../common/town.js';
 import { card, el, form, lines, read, saveAndRedraw, textArea } from '../kit/kit.js';
 import { questionLine } from './lines.js';

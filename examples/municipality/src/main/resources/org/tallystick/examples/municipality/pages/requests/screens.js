@@ -1,4 +1,4 @@
-// The screens that this folder adds to a role, and its part of an officer's screen of a family.
+// The screens that this feature contributes to a role, and its section of the officer's family screen.
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme, SchemeName } from '../common/town.js' */
 /** @import { Screen } from '../kit/router.js' */
@@ -23,7 +23,7 @@ export const till = { help: { tab: t('question.tab'), title: t('question.tab'), 
 export const audit = { complaints: { tab: t('complaints.title'), title: t('complaints.title'), draw: drawComplaints } };
 
 /**
- * A family's requests and questions, and what an officer enters for a family without a phone.
+ * A family's requests and questions, and the forms that an officer fills in for a family without a phone.
  * @param {{id: string, members: Member[]}} family
  * @returns {Promise<Child>}
  */

@@ -1,4 +1,4 @@
-// The rows of the chart of one question.
+// The chart rows for one question.
 /** @import { Question } from '../ballot/election.js' */
 import { optionsOf } from '../ballot/verifier/ledger.js';
 
@@ -37,7 +37,7 @@ export function chartRows({ answers, blank }, counts, budget) {
 }
 
 /**
- * The budget of a question of a counted poll.
+ * A question's budget in a tallied poll.
  * @param {{terms: any, head: any}} poll its proved rows
  * @param {number} place of the question
  * @returns {Budget | undefined}

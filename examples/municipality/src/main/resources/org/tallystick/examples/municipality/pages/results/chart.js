@@ -1,4 +1,4 @@
-// The result of a question. The chart is a table with a bar in each row, so a screen reader gets the same figures.
+// A question's result. The chart is a table with a bar in each row, so screen readers get the same numbers.
 /** @import { Question } from '../ballot/election.js' */
 /** @import { Budget, ChartRow } from './chart-rows.js' */
 import { badge, card, el, formatMoney, formatNumber, language, sum, svg } from '../kit/kit.js';

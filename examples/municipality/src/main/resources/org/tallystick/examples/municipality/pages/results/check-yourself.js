@@ -1,4 +1,4 @@
-// Lets the reader check a poll: with one button, or with its files and another program.
+// Lets the user verify a poll, either with one click or by passing its files to another program.
 /** @import { Child } from '../../parts.js' */
 /** @import { ProvenPoll } from '../ballot/relays.js' */
 import { compareWithLedger } from '../ballot/verifier/ledger.js';
@@ -9,7 +9,7 @@ import { verdictOf, verification } from './verification.js';
 const GROWING_PHASES = ['OPEN', 'CLOSED'];
 
 /**
- * The record as far as the proved head goes, although an open poll may have more ballots by now.
+ * The record up to the proven head, even though an open poll may have received more ballots since.
  * @param {ProvenPoll} poll
  * @param {string} relay
  */
@@ -72,7 +72,7 @@ export function checkYourself(poll, relay, signal) {
       return { record, poll };
     });
   if (poll.head.phase === 'CLOSED') {
-    // The result can come at any moment, and the longer record would then be called false.
+    // The result could be published at any moment, and the longer record would then be reported as invalid.
     return card(t('yourself.title'), otherPrograms(poll, relay));
   }
   const result = output();

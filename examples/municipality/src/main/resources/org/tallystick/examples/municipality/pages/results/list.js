@@ -1,4 +1,4 @@
-// All polls of the ledger. A relay names them; all else comes from proofs.
+// All polls on the ledger. A relay lists them; everything else comes from proofs.
 /** @import { Child } from '../../parts.js' */
 /** @import { ProvenPoll, Relays } from '../ballot/relays.js' */
 import { badge, card, el, link, note, pathTo, spread } from '../kit/kit.js';

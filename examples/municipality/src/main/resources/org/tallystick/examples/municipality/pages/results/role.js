@@ -1,4 +1,4 @@
-// The public pages with the results of polls, and their verifier. They need no key and no sign-in.
+// The public poll result pages and their verifier. No key or sign-in is required.
 /** @import { Screen } from '../kit/router.js' */
 import { redrawWhenTrustChanges } from '../common/trust-change.js';
 import { drawList } from './list.js';

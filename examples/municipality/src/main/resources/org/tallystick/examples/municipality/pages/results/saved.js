@@ -6,7 +6,7 @@ import { t } from './texts.js';
 import { drawVerifier } from './verifier.js';
 
 /**
- * What a saved copy trusts. Bytes are hexadecimal.
+ * The trust anchors of a saved copy. Bytes are hex-encoded.
  * @typedef {object} BuiltIn
  * @property {{genesis: string, schema: Schema, checkpoint?: string, acceptRecoveries: readonly string[]}} [ledger]
  */

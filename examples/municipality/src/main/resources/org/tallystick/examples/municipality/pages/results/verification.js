@@ -12,7 +12,7 @@ import { t } from './texts.js';
 
 const MAX_WORKERS = 8;
 
-/** A smaller file is not worth another worker. */
+/** Below this file size, an extra worker is not worthwhile. */
 const BYTES_A_WORKER = 100_000;
 
 /** Errors that get a plain-language summary before the technical message. */
@@ -29,7 +29,7 @@ const FAULTS = /** @type {const} */ ({
   otherFigures: ['OTHER_FIGURES'],
 });
 
-/** These leave open whether the record is right. */
+/** These outcomes are inconclusive: the record may or may not be valid. */
 const UNDECIDED = ['UNSUPPORTED', 'TOO_LARGE'];
 
 /** @param {Blob} file */
@@ -84,7 +84,7 @@ export function verification({ usesWorkers, signal }) {
 }
 
 /**
- * The ledger's names for organisations, set apart from the page's own words.
+ * Organisation names from the ledger, set apart from the surrounding UI text.
  * @param {string[]} names
  */
 export function organisations(names) {
@@ -92,7 +92,7 @@ export function organisations(names) {
 }
 
 /**
- * Nothing is green unless the record is the ledger's, and complete.
+ * Shows green only if the record matches the ledger and is complete.
  * @param {Findings} findings
  * @returns {[string, string]} tone and sentence
  */

@@ -1,4 +1,4 @@
-// The verifier as the town serves it: with workers, and with a button that saves a copy.
+// The town-hosted verifier, with web workers and a button to save a copy.
 /** @import { Screen } from '../kit/router.js' */
 /** @import { BuiltIn } from './saved.js' */
 import { connect, toHex } from '../../tallystick.js';

@@ -1,4 +1,4 @@
-// The verifier's screen, at the town and in a saved copy. It sends nothing.
+// The verifier screen, on the town's site and in a saved copy. It sends no data.
 /** @import { Child } from '../../parts.js' */
 /** @import { TrustedLedger } from '../ballot/verifier/ledger.js' */
 /** @import { Findings } from './verification.js' */

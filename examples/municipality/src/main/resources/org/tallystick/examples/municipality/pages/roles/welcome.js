@@ -1,4 +1,4 @@
-// The page for an address without a role.
+// The landing page for a URL without a role.
 /** @import { Screen } from '../kit/router.js' */
 import { t } from '../common/texts.js';
 import { town } from '../common/town.js';

@@ -1,4 +1,4 @@
-// The form for a new scheme. While the officer types, a sentence shows the rules that the form would make.
+// The form for a new scheme, with a live one-sentence preview of the resulting rules.
 /** @import { Child } from '../../parts.js' */
 /** @import { Form, Offer, Quantity } from '../common/town.js' */
 import { FORMS, TRADES, formName, tradeName } from '../common/words.js';
@@ -47,7 +47,7 @@ export function drawNewScheme() {
     const isForShops = chosen === 'BUDGET' || chosen === 'USES';
     price.hidden = chosen !== 'USES';
     trades.hidden = !isForShops;
-    trades.toggleAttribute('disabled', !isForShops); // so that its ticks do not count
+    trades.toggleAttribute('disabled', !isForShops); // so that its checkboxes are ignored
 
     const values = filledIn();
     fill(rules, describeRules(readOffer(values), values.first, values.last));
@@ -102,7 +102,7 @@ function termFields() {
 }
 
 /**
- * An amount that is no number counts as 0.
+ * A non-numeric amount counts as 0.
  * @param {Form} chosen
  * @param {string} typed
  * @returns {Quantity}
@@ -115,7 +115,7 @@ function readQuantity(chosen, typed) {
 }
 
 /**
- * Also reads a form that is not valid yet.
+ * Works even if the form is not valid yet.
  * @param {Record<string, string>} values
  * @returns {Offer}
  */

@@ -1,4 +1,4 @@
-// The officer's first screen: the figures and the state of each scheme.
+// The officer's home screen: the statistics and status of each scheme.
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme, Plan } from '../common/town.js' */
 import { listSchemes } from '../common/town.js';

@@ -1,4 +1,4 @@
-// The screens that this folder adds to a role.
+// The screens that this feature contributes to a role.
 /** @import { Screen } from '../kit/router.js' */
 import { drawNewScheme } from './new-scheme.js';
 import { drawSchemes } from './overview.js';

@@ -1,4 +1,4 @@
-// A shop's details: to type, to read, and how they have changed.
+// A shop's details: input form, read-only view and change history.
 /** @import { Child } from '../../parts.js' */
 /** @import { Address, SchemeName, Trade } from '../common/town.js' */
 import { TRADES, addressText, tradeName } from '../common/words.js';
@@ -136,7 +136,7 @@ export function detailFacts(shop) {
 }
 
 /**
- * The changes that wait for approval, and all that were made. Staff also see who made them.
+ * Changes awaiting approval, and all past changes. Staff also see who made them.
  * @param {Shop} shop
  * @returns {Promise<Child>}
  */

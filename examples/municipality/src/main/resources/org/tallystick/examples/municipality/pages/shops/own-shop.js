@@ -55,7 +55,7 @@ function drawOffer() {
 }
 
 /**
- * Loads the shop, also without connection.
+ * Loads the shop, even when offline.
  * @returns {Promise<Screen | undefined>} the screen of one that is not admitted, or the question of `start`
  */
 export async function gate() {

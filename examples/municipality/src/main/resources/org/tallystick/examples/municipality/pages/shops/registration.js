@@ -1,4 +1,4 @@
-// The screens of a shop that is not admitted.
+// The screens for a shop that has not been admitted.
 /** @import { Child } from '../../parts.js' */
 /** @import { Shop } from './details.js' */
 import {

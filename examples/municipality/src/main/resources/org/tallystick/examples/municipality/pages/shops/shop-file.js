@@ -73,7 +73,7 @@ async function registrationCards(shop) {
 }
 
 /**
- * A shop that has lost its code registers again under the same number, so only those with that number are offered.
+ * A shop that loses its code re-registers under the same number, so only shops with that number are offered.
  * @param {Shop} shop
  */
 async function admissionForm({ account, business, schemes }) {

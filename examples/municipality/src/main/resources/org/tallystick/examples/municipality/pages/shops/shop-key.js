@@ -5,7 +5,7 @@ import { connectWith, keptKey, keyOfCode, ownKey, storageKey } from '../kit/kit.
 export const CODE_KIND = 'S';
 
 /**
- * Connects with the key of a shop. Without a code that is the shop of this tab, or else the last one of this browser.
+ * Connects with a shop's key. Without a code, uses this tab's shop, or else the last shop used in this browser.
  * @param {string} [code]
  * @returns {Promise<void>}
  */

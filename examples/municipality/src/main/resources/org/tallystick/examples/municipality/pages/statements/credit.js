@@ -1,4 +1,4 @@
-// The supplier prepares a credit on the lines of a billed statement.
+// Lets the supplier prepare a credit against the lines of a billed work statement.
 /** @import { Child } from '../../parts.js' */
 /** @import { Item, Period, Work } from './types.js' */
 import { printedNumber } from '../invoices/paths.js';

@@ -22,7 +22,7 @@ async function sealNote(text) {
 }
 
 /**
- * Signs one decision about some statements, and draws the screen again.
+ * Signs one decision covering the given work statements and re-renders the screen.
  * @param {Decision} decision
  * @param {Work[]} works
  * @param {{ground: string, words: string}} [dispute]

@@ -1,4 +1,4 @@
-// The English texts for statements of work and credits.
+// English messages for work statements and credits.
 
 export default {
   'list.tab': 'Statements',

@@ -1,4 +1,4 @@
-// The rows in which hours are typed.
+// The grid for entering hours.
 /** @import { Child } from '../../parts.js' */
 /** @import { Rate } from './types.js' */
 import { el, inputField, row, selectField } from '../kit/kit.js';

@@ -1,4 +1,4 @@
-// The Dutch texts for statements of work and credits.
+// Dutch messages for work statements and credits.
 
 export default {
   'list.tab': 'Verklaringen',

@@ -1,4 +1,4 @@
-// Shows what would be prepared, and signs exactly that.
+// Previews what will be prepared, and signs exactly what is shown.
 /** @import { Child } from '../../parts.js' */
 /** @import { Draft, Remark, Weight } from './types.js' */
 import {

@@ -1,4 +1,4 @@
-// The screens that this folder adds to a role. Staff and outside suppliers have the same.
+// The screens that this feature contributes to a role. They are the same for staff and external suppliers.
 /** @import { Screen } from '../kit/router.js' */
 import { drawCredit } from './credit.js';
 import { drawStatements } from './list.js';

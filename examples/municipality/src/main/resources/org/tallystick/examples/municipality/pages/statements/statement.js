@@ -72,7 +72,7 @@ export function statementPart(work, view, title) {
 }
 
 /**
- * The lines of care, and the invoice that is still to be made, are on other screens.
+ * The care lines and the pending invoice are on other screens.
  * @param {Work} work
  * @param {Period} view
  */
@@ -150,7 +150,7 @@ function proofPart({ id, row: { trail } }) {
 }
 
 /**
- * The supplier prepares a credit, and the client can ask for one.
+ * The supplier prepares a credit; the client can request one.
  * @param {Work} work
  * @param {Period} view
  */

@@ -1,4 +1,4 @@
-// The JSON of `WorkViews`, and of the contract's records in it. Amounts are cents.
+// The JSON types of `WorkViews` and of the contract records that it contains. Amounts are in cents.
 
 /** @typedef {'HOUR' | 'DAY' | 'PIECE' | 'KILOMETRE'} Unit */
 /** @typedef {'APPROVE' | 'WITHDRAW' | 'ACCEPT' | 'DISPUTE'} Decision */

@@ -1,4 +1,4 @@
-// Uploads the export of a time registration: choose the file, check its columns, and see what it gives.
+// Uploads a time-tracking export: choose the file, check its columns and preview the result.
 /** @import { Child } from '../../parts.js' */
 /** @import { Layout } from '../lists/columns.js' */
 /** @import { Place } from './preview.js' */
@@ -56,7 +56,7 @@ export function uploadPart(place, rates, firstDay) {
 }
 
 /**
- * A file that this agreement and period accept.
+ * An example file that is valid for this agreement and period.
  * @param {Rate[]} rates
  * @param {string} day
  */
@@ -70,7 +70,7 @@ function exampleRows(rates, day) {
 }
 
 /**
- * The columns stay folded while those that are needed have been recognised.
+ * The column mapping stays collapsed if all required columns were recognised.
  * @param {Place} place
  * @param {Blob} file
  * @param {number | undefined} sheet

@@ -72,7 +72,7 @@ export function signedCents({ row }) {
 }
 
 /**
- * A quantity as a person would type it, without loss: hours as 7:30, others with decimals.
+ * Formats a quantity losslessly as a user would type it: hours as 7:30, other units as decimals.
  * @param {number} parts
  * @param {Unit} [unit]
  * @returns {string}
@@ -96,7 +96,7 @@ export function quantityOf(hundredths, unit) {
 }
 
 /**
- * How the amount of a statement comes about.
+ * The breakdown of a work statement's amount.
  * @param {Item[]} items
  * @returns {Child}
  */

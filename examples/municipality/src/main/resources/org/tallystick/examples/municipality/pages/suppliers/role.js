@@ -1,4 +1,4 @@
-// The pages of an outside supplier.
+// The web UI for external suppliers.
 /** @import { Screen } from '../kit/router.js' */
 import { supplier as agreements } from '../agreements/screens.js';
 import { supplier as invoices } from '../invoices/screens.js';

@@ -1,4 +1,4 @@
-// All outside suppliers, for the staff.
+// The staff's list of all external suppliers.
 /** @import { Child } from '../../parts.js' */
 /** @import { Supplier } from './standing.js' */
 import { town } from '../common/town.js';

@@ -1,4 +1,4 @@
-// Amounts as people type them: euros, or whole visits.
+// User-entered amounts: euros or a whole number of visits.
 /** @import { Quantity } from '../common/town.js' */
 import { ensure, formatDecimal, inputField, moneyField, parseCents } from '../kit/kit.js';
 import { t } from './texts.js';

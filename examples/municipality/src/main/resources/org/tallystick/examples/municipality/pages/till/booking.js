@@ -8,7 +8,7 @@ import { OfflineScanner } from './offline-scanner.js';
 import { Outbox } from './outbox.js';
 import { verifyPass } from './passes.js';
 
-/** How long a cashier waits for the ledger. After that the sale is sent in the background. */
+/** Timeout for the ledger's response, after which the sale is sent in the background. */
 const CASHIER_TIMEOUT = 6 * SECOND;
 
 /** @type {Map<string, Outbox>} by the account of the shop */

@@ -56,8 +56,8 @@ export function chargeCard(option, { autofocus, onEnd }) {
 }
 
 /**
- * Firefox would offer the shop to save its customer's PIN from any password field, and Chromium from one that is not
- * for a one-time code. So the style sheet hides the digits where it can.
+ * Firefox would offer to save the customer's PIN from any password field, and Chromium from any that is not marked as a
+ * one-time code. The digits are therefore masked with CSS where possible.
  */
 function pinField() {
   const type = CSS.supports('-webkit-text-security', 'disc') ? 'text' : 'password';

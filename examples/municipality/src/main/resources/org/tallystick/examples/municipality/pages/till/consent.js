@@ -12,7 +12,7 @@ const TIME_TO_CONFIRM = 2 * MINUTE;
 /** All passes of a coupon share this number, so entering it twice reports when it was paid. */
 const COUPON_NUMBER = 0;
 
-/** Longer than the ledger lets a shop enter a sale. */
+/** Longer than the ledger's time limit for entering a sale. */
 const COUPON_PASS_LIFETIME = 400 * DAY;
 
 /**

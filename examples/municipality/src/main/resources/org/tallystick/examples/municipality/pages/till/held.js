@@ -1,4 +1,4 @@
-// An officer reviews the payments that followed another of the same right within seconds.
+// Lets an officer review payments made within seconds of another payment from the same entitlement.
 /** @import { Child } from '../../parts.js' */
 /** @import { SaleLine } from './types.js' */
 import { quantityText } from '../common/words.js';

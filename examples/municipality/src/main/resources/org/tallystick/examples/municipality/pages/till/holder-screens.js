@@ -1,4 +1,4 @@
-// The screens that this folder adds to the parent's phone.
+// The screens that this feature contributes to the parent's phone UI.
 /** @import { Screen } from '../kit/router.js' */
 import { drawOfflineCode } from './offline-code.js';
 import { drawPay } from './pay.js';

@@ -1,4 +1,4 @@
-// Finds out how a customer can pay with a code: a phone's QR code or digits, its offline code, a card or a coupon.
+// Resolves a customer's code to a payment method: a phone's QR code, digits or offline code, a card or a coupon.
 /** @import { Key } from '../../tallystick.js' */
 /** @import { SignedPass, UsableCard } from './types.js' */
 import { ensure, isUnreachable, keyOfCode, normalizeCode, quickly, read, refuse, settings } from '../kit/kit.js';

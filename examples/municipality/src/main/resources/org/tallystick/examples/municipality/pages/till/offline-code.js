@@ -30,7 +30,7 @@ import { payerOf } from './payer.js';
 import { t } from './texts.js';
 
 /**
- * What the phone remembers of a code: enough to void it, and not to show it again.
+ * The data that the phone stores for a code: enough to void it, but not to display it again.
  * @typedef {{card: string, number: number, cap: Quantity, at: number}} MadeCode
  */
 

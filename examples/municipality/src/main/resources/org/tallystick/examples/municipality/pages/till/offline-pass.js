@@ -1,8 +1,4 @@
-// The text of a phone's offline code: one signed pass for at most an amount, at any shop that takes part.
-//
-//   TS2.NUMBER.VALID_UNTIL.MEASURE.UNITS.PROOF
-//
-// VALID_UNTIL is in Unix seconds. PROOF is the Ed25519 public key followed by its signature, in Base64.
+// The format of a phone's offline code: one signed pass for up to a given amount, valid at any participating shop.
 /** @import { SignedPass } from './types.js' */
 import { accountOf, fromHex, toHex } from '../../tallystick.js';
 import { DAY, MINUTE, SECOND, ensure, fromBase64, toBase64 } from '../kit/kit.js';
@@ -28,7 +24,7 @@ export function formatOfflinePass({ statement, signatures }) {
 }
 
 /**
- * The pass in an offline code. Its signature is not checked here.
+ * Parses the pass in an offline code without verifying its signature.
  * @param {string} text
  * @param {string} chainId the ledger of the till
  * @param {number} now the till's clock, in Unix milliseconds

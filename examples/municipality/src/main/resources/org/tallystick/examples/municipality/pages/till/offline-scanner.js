@@ -13,7 +13,7 @@ export const MAX_OFFLINE_TOTAL_CENTS = 25_000;
 const RENEW_LISTS_AFTER = 5 * MINUTE;
 const DISTRUST_LISTS_AFTER = 45 * MINUTE;
 
-/** A list names a card by this many hexadecimal digits of its account. */
+/** The number of hex digits of its account that identify a card in a list. */
 const CARD_ID_DIGITS = 20;
 
 /**
@@ -41,7 +41,7 @@ export class OfflineScanner {
   }
 
   /**
-   * Fetches the lists if they are due. If that fails, they stay as they were.
+   * Refreshes the lists if they are due. On failure, they are left unchanged.
    * @returns {Promise<void>}
    */
   async renewLists() {
@@ -54,7 +54,7 @@ export class OfflineScanner {
   }
 
   /**
-   * The scheme of a card that is on a list, however old that is.
+   * Returns the scheme of a listed card, regardless of the list's age.
    * @param {string} card
    * @returns {Omit<CardList, 'cards'> | undefined}
    */
@@ -83,7 +83,7 @@ export class OfflineScanner {
     return { ...scheme, card, offlineUnits };
   }
 
-  /** How old the lists are. A clock that was set back does not make them younger. */
+  /** The age of the lists. Setting the clock back does not reduce it. */
   #age() {
     return Math.abs(this.#surroundings.now() - this.#stored().at);
   }

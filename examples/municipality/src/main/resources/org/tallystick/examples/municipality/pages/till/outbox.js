@@ -22,7 +22,7 @@ import { StoredOutbox } from '../common/outbox.js';
 const FINAL_REASONS = ['NOT_ADMITTED', 'MALFORMED'];
 
 /**
- * The sales of one shop that the ledger has not booked.
+ * One shop's sales that the ledger has not recorded yet.
  * @extends {StoredOutbox<Sale, Outcome>}
  */
 export class Outbox extends StoredOutbox {

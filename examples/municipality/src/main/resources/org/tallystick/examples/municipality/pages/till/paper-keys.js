@@ -14,7 +14,7 @@ export const PIN_CARD_KIND = 'P';
 const MAX_KEYS = 32;
 
 /**
- * A card's code does not name its schemes, so the till tries its keys in the latest ones.
+ * A card's code does not identify its schemes, so the point of sale tries the card's keys in the latest schemes.
  * @param {string} typed
  * @returns {Promise<Key[]>}
  */
@@ -29,7 +29,7 @@ export async function keysOfPinCard(typed) {
 }
 
 /**
- * The card signs, and the town's PIN key signs with it if the PIN is right.
+ * The card signs, and the town's PIN key co-signs if the PIN is correct.
  * @param {Key} card
  * @param {Quantity} amount
  * @param {string} pin

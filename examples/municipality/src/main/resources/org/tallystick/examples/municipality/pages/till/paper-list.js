@@ -1,4 +1,4 @@
-// Enters the coupons that a shop took without its till.
+// Records coupons that a shop accepted without using its point of sale.
 /** @import { Child } from '../../parts.js' */
 /** @import { UsableCard } from './types.js' */
 import {
@@ -27,7 +27,7 @@ import { COUPON_KIND } from './paper-keys.js';
 import { explainAtTill } from './rejections.js';
 import { t } from './texts.js';
 
-/** A code of 20 characters, which spaces or hyphens may separate, and then perhaps an amount. */
+/** A 20-character code, optionally separated by spaces or hyphens, followed by an optional amount. */
 const LINE = /^((?:\w[\s-]*){20})(?:[\s;€]+(\d{1,6}(?:[.,]\d{1,2})?))?$/;
 
 /** @returns {Child} */
@@ -72,7 +72,7 @@ async function enterLine(line, date) {
 }
 
 /**
- * Also for a coupon that cannot pay now: the ledger judges it by the day of the sale.
+ * Works even for a coupon that cannot be spent now: the ledger validates it as of the sale date.
  * @param {string} account
  * @returns {Promise<Pick<UsableCard, 'title' | 'measure' | 'price'>>}
  */
@@ -81,8 +81,8 @@ async function schemeOfCoupon(account) {
 }
 
 /**
- * A moment around noon of a day, but not in the future. It is random because the outbox recognizes its own booking by
- * the time: a coupon that is entered twice must not pass for a repeated attempt.
+ * Returns a time around noon on the given day, never in the future. It is randomised because the outbox recognises its
+ * own booking by timestamp: a coupon entered twice must not be mistaken for a retry.
  * @param {string} date
  */
 function timeOfSale(date) {

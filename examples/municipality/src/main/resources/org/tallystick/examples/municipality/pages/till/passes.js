@@ -1,14 +1,14 @@
-// Signs and checks the statements with which a phone, card or coupon pays.
+// Creates and verifies the signed statements that authorise payments by phone, card or coupon.
 /** @import { Client, Key } from '../../tallystick.js' */
 /** @import { Booking, Pass, SignedPass } from './types.js' */
 import { signStatement, verifyStatement } from '../../tallystick.js';
 import { MINUTE, session, write } from '../kit/kit.js';
 import { aboutKit } from '../kit/requests.js';
 
-/** How long a shop has to book an exact pass. */
+/** How long a shop has to submit an exact-amount pass. */
 const SHORT_LIFETIME = 10 * MINUTE;
 
-/** Numbers stay below 10^15, which JavaScript counts exactly. */
+/** Numbers stay below 10^15, so JavaScript represents them exactly. */
 const NUMBER_BITS = 49;
 
 /** @returns {number} */
@@ -45,7 +45,7 @@ export function signPass(key, terms) {
 }
 
 /**
- * Whether the signature of a pass is right. Needs no connection.
+ * Verifies the signature of a pass. Works offline.
  * @param {SignedPass} pass
  * @returns {Promise<boolean>}
  */
@@ -55,7 +55,7 @@ export async function verifyPass(pass) {
 }
 
 /**
- * Uses up the number of a phone's pass on the ledger, so that no shop can book it.
+ * Consumes the number of a phone's pass on the ledger, so that no shop can redeem the pass.
  * @param {Key} key
  * @param {number} number
  * @param {Client} [client] that of the page by default

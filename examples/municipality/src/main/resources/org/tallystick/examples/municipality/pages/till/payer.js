@@ -1,4 +1,4 @@
-// The person for whom a phone pays, as the paying screens need it.
+// The payment screens' view of the person that a phone pays for.
 /** @import { Key } from '../../tallystick.js' */
 /** @import { Quantity } from '../common/town.js' */
 /** @import { OwnRight } from '../holder/phone.js' */

@@ -23,7 +23,7 @@ let admitted;
 export const narrow = true;
 
 /**
- * A shop must register, and two officers must admit it, before its till opens.
+ * A shop must register and be admitted by two officers before it can use the point of sale.
  * @returns {Promise<Screen | undefined>}
  */
 export async function gate() {
@@ -59,5 +59,5 @@ export const screens = {
 
 setInterval(synchronizeIfOpen, SYNCHRONIZE_INTERVAL);
 installForOfflineUse().catch(() => {
-  // The till works without the copies, as long as the page stays open.
+  // The point of sale works without the offline cache as long as the page stays open.
 });

@@ -1,4 +1,4 @@
-// The booked sales of a shop, the latest first.
+// A shop's recorded sales, newest first.
 /** @import { Child } from '../../parts.js' */
 /** @import { SaleLine } from './types.js' */
 import { quantityText } from '../common/words.js';

@@ -1,4 +1,4 @@
-// The screen that this folder adds to the officer's desk.
+// The screen that this feature contributes to the officer's UI.
 /** @import { Screen } from '../kit/router.js' */
 import { drawHeld, heldPayments } from './held.js';
 import { t } from './texts.js';

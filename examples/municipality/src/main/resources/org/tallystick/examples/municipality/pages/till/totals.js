@@ -83,7 +83,7 @@ function periodForm(from, until) {
 }
 
 /**
- * Each line has what the town owes after it, so the file adds up to the payouts.
+ * Each line includes the running balance that the town owes, so the file reconciles with the payouts.
  * @param {string} first
  * @param {string} last
  */

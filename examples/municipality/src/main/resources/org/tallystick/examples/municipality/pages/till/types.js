@@ -1,4 +1,4 @@
-// The types that the modules of this folder share. The Java records of the same names explain the fields.
+// Types shared by the modules in this folder. The fields are documented on the Java records of the same names.
 /** @import { Address, Quantity, SchemeName } from '../common/town.js' */
 
 /** @typedef {{source: string, number: number | string}} PaymentId */

@@ -6,11 +6,11 @@ import { outbox } from './booking.js';
 import { explainAtTill } from './rejections.js';
 import { t } from './texts.js';
 
-/** Enough of a card's account for an officer to find it. */
+/** Enough digits of a card's account for an officer to find it. */
 const REPORTED_CARD_DIGITS = 12;
 
 /**
- * A live region, which is empty while all sales are booked.
+ * An ARIA live region; empty when all sales are recorded.
  * @returns {Promise<HTMLElement>}
  */
 export function unbookedCard() {
@@ -45,7 +45,7 @@ async function retry(sale) {
 }
 
 /**
- * The report leaves out a coupon's code, which is its key.
+ * The report omits a coupon's code, because the code is its key.
  * @param {Sale} sale
  */
 async function report(sale) {

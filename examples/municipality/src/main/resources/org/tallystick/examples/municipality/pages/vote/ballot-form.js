@@ -1,4 +1,4 @@
-// The questions of a ballot as a form, for the voter and for the officer's sample.
+// Renders a ballot's questions as a form, for the voter and for the officer's preview.
 import { el, fill } from '../../js/page/elements.js';
 import { isAllowedVote } from '../ballot/maker.js';
 import { t } from './texts.js';
@@ -9,7 +9,7 @@ import { t } from './texts.js';
 /** @typedef {Question & {budget?: number, costs?: number[]}} ShownQuestion amounts are cents */
 
 /**
- * The questions in the terms of a poll or a draft.
+ * Extracts the questions from the terms of a poll or draft.
  * @param {object} terms as `Poll.Terms`
  * @param {{text: string, min: number, max: number, blank: boolean, budget?: number | string | null}[]} terms.questions
  * @param {{question: number, text: string, cost: number | string}[]} terms.options
@@ -71,7 +71,7 @@ function questionField(question, id, ticked = []) {
     fill(counter, chosen > max ? t('ballot.tooMany', { count: chosen - max }) : t('ballot.chosen', { chosen, max }));
   };
 
-  /** @param {Event} event a blank vote and an answer exclude each other */
+  /** @param {Event} event a blank vote and an answer are mutually exclusive */
   const onchange = ({ target }) => {
     const excluded = target === inputs[0] ? inputs.slice(1) : inputs.slice(0, 1);
     for (const input of blank ? excluded : []) {

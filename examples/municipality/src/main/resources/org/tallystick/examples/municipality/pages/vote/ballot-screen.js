@@ -1,4 +1,4 @@
-// The questions, and the one button that encrypts and sends.
+// The ballot screen: the questions, and a single button that encrypts and submits.
 import { disclosure, el, note } from '../../js/page/elements.js';
 import { ballotForm, questionsOf } from './ballot-form.js';
 import { promises, promisesTitle } from './promises.js';
@@ -15,7 +15,7 @@ import { t } from './texts.js';
  * @returns {VoteScreen}
  */
 export function ballotScreen({ head, terms, election }, vote, finish) {
-  // The words are those that the ballot is bound to. Only the amounts come from the terms.
+  // Uses the wording that the ballot is bound to. Only the amounts come from the terms.
   const withAmounts = questionsOf(terms);
   const questions = election.questions.map((question, place) => ({ ...withAmounts[place], blank: false, ...question }));
   /** @type {ReturnType<typeof ballotForm> | undefined} */
@@ -23,7 +23,7 @@ export function ballotScreen({ head, terms, election }, vote, finish) {
   return () => {
     const form = ballotForm(questions, drawn?.votes());
     drawn = form;
-    // No <form>: the Enter key on an answer must not cast a vote that is final.
+    // No <form>: pressing Enter on an answer must not cast an irrevocable vote.
     const send = el('button.primary', { onclick: () => form.check() && vote(form.votes()) }, t('ballot.send'));
     const content = [
       election.description && el('p', election.description),

@@ -9,11 +9,11 @@ import { t } from './texts.js';
 
 /** @typedef {'finished' | 'idle' | 'NOT_A_CODE' | 'UNKNOWN_CODE' | 'INSECURE'} Notice why the screen is shown again */
 
-/** Nothing may remember the code, correct it, or send it to a spelling service. */
+/** The code must not be saved, autocorrected or sent to a spell-checking service. */
 const VERBATIM = { autocomplete: 'off', autocapitalize: 'none', autocorrect: 'off', spellcheck: 'false' };
 
 /**
- * The picture is read in this browser. The reader is large, so it is loaded only now.
+ * The image is decoded in the browser. The decoder is large, so it is loaded lazily.
  * @param {HTMLElement} place
  * @param {(letter: Letter) => void} enter
  */

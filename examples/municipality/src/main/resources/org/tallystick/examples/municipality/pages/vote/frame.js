@@ -13,7 +13,7 @@ const part = (name) => document.getElementsByTagName(name)[0];
 const warning = el('div.idle', { role: 'alert' });
 
 /**
- * Replaces the whole page, and moves the focus to its title. The title of the tab, which the history keeps, stays plain.
+ * Replaces the entire page and focuses its heading. The tab title stays generic, because browser history stores it.
  * @param {VoteScreen} screen
  */
 export function show(screen) {
@@ -36,7 +36,8 @@ export function show(screen) {
 
 /** @param {boolean} isShown */
 export function showIdleWarning(isShown) {
-  // Any click ends the warning. The button takes no focus, which would end it early and drop the click on an answer.
+  // Any click dismisses the warning. The button must not take focus: that would dismiss it early, and the click would
+  // hit an answer.
   const stay = el('button.primary', { onmousedown: (event) => event.preventDefault() }, t('idle.stay'));
   fill(warning, isShown && note('warn', el('p', t('idle.warning')), stay));
 }

@@ -4,7 +4,7 @@ import { MINUTE } from '../kit/time.js';
 const TIME_UNTIL_WARNING = 4 * MINUTE;
 const TIME_AFTER_WARNING = MINUTE;
 
-/** A screen reader that reads on moves the focus or scrolls. */
+/** A screen reader moves the focus or scrolls as it reads. */
 const ACTIVITY_EVENTS = ['click', 'keydown', 'input', 'focusin', 'scroll'];
 
 /**

@@ -26,7 +26,7 @@ let bookmark = {};
 /** Aborted when the session ends, so that a late response never reaches the next voter. */
 let visit = new AbortController();
 
-/** Whether anything of a voter is on the screen, besides what is typed. */
+/** Whether any voter data is on screen, apart from typed input. */
 let hasVoter = false;
 
 /**
@@ -46,7 +46,7 @@ function askForCode(notice, typed) {
 const finish = () => askForCode('finished');
 
 /**
- * Shows a waiting screen, and then the one that some work gives, unless the visit has ended meanwhile.
+ * Shows a loading screen, then the screen that `work` returns, unless the session has ended in the meantime.
  * @param {'checking' | 'sending'} activity
  * @param {() => Promise<VoteScreen>} work
  * @param {(error: LedgerError) => void} onFailure
@@ -84,7 +84,7 @@ function enter({ code: typed = '', poll: pollId, chainId, recoveries }) {
     const standing = await lookUp(relays, code, pollId);
     return standing.state === 'open' ? openBallot(relays, standing.poll, code) : standingScreen(standing, finish);
   };
-  // Trying again must not lose what a letter has pinned.
+  // A retry must preserve the values that a letter has pinned.
   const retry = (/** @type {LedgerError} */ { reason }) =>
     show(failureScreen('check', reason, () => enter({ code, poll: pollId, chainId, recoveries }), finish));
   after('checking', findScreen, (error) =>
@@ -126,7 +126,7 @@ export function begin(fragment) {
 
 const isInUse = () => hasVoter || Boolean(document.querySelector('input')?.value);
 
-// The back button can bring a page back just as it was left.
+// The back button can restore a page exactly as it was left.
 addEventListener('pagehide', () => askForCode());
 watchIdleness(document, {
   onWarning: (isWarned) => showIdleWarning(isWarned && isInUse()),

@@ -6,8 +6,8 @@ const PROMISED = /** @type {const} */ (['secret', 'counted', 'right']);
 const NOT_PROMISED = /** @type {const} */ (['pressure', 'device', 'registrar', 'forEver', 'few']);
 
 /**
- * Two lists under headings of the third level, for a card or a disclosure.
- * @param {{trustees: unknown[], threshold: number, minTurnout: number}} [terms] of a poll, whose figures are then named
+ * Two lists with level 3 headings, for a card or a disclosure.
+ * @param {{trustees: unknown[], threshold: number, minTurnout: number}} [terms] a poll's terms, to quote its numbers
  * @returns {HTMLElement}
  */
 export function promises(terms) {
@@ -25,7 +25,7 @@ export function promises(terms) {
   );
 }
 
-/** The heading that fits above `promises`. */
+/** The heading to show above `promises`. */
 export function promisesTitle() {
   return t('promises.title');
 }

@@ -47,7 +47,7 @@ export async function lookUp(relays, code, pollId) {
 }
 
 /**
- * Sends a ballot. It is received only if the proved row of its own credential has its own tracker.
+ * Submits a ballot. It counts as received only if the proven row for its credential contains its tracker.
  * @param {Relays} relays
  * @param {ProvenPoll} poll
  * @param {import('../ballot/maker.js').SealedBallot} ballot

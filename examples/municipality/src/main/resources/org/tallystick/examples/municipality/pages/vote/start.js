@@ -1,17 +1,18 @@
-// The entry of vote.html. It is small and in old syntax, so that the code leaves the address before the rest has loaded,
-// and also in a browser that cannot run the rest. That browser keeps the words of vote.html.
+// Entry point of vote.html. It is small and uses legacy syntax, so that the voting code is removed from the URL before
+// the rest loads, even in a browser that cannot run the rest. Such a browser keeps showing the static text of
+// vote.html.
 
-// One promise for all, so that a second address that arrives during the loading comes second.
+// One shared promise, so that a second URL that arrives during loading is handled in order.
 const loading = import('./page.js');
 
-/** Removes the fragment from the address bar and from the back button's list, and gives it to the page. */
+/** Removes the fragment from the address bar and the session history, and passes it to the page. */
 function takeFragment() {
   const fragment = location.hash;
   history.replaceState(null, '', location.pathname);
   loading.then((page) => page.begin(fragment));
 }
 
-// The only thing that the page needs and iOS 15 lacks.
+// Polyfill for the only required feature that iOS 15 lacks.
 if (!AbortSignal.timeout) {
   AbortSignal.timeout = (millis) => {
     const controller = new AbortController();

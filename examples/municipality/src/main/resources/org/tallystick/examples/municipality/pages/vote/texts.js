@@ -11,12 +11,12 @@ let shown = language;
 /** @type {ReturnType<typeof texts.in>} */
 export const t = (key, values) => texts.in(shown)(key, values);
 
-/** The language of `t`. */
+/** The language that `t` uses. */
 export function shownLanguage() {
   return shown;
 }
 
-/** The language that `switchLanguage` goes to. */
+/** The language that `switchLanguage` switches to. */
 export function otherLanguage() {
   return shown === 'nl' ? 'en' : 'nl';
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.examples.municipality.demo.story.InvoiceCheck.Findings;
 import org.tallystick.testkit.PublishedVectors;
 
-/** The test files of the Dutch Peppol authority and the examples of CEN get the verdict that their names say. */
+/** The Dutch Peppol authority's test files and the CEN examples must get the verdict that their names indicate. */
 @PublishedVectors.Required
 class PublishedInvoicesTest {
     /** Files that the official rules accept although a sum is wrong, or a credit note names no invoice. */

@@ -10,7 +10,7 @@ import { textOf } from '../json.js';
 
 /** @typedef {Place & {content: Uint8Array<ArrayBuffer>}} Entry */
 
-/** The largest entry. The longest list of credentials must fit. */
+/** Maximum entry size. Must accommodate the longest credential list. */
 const MAX_ENTRY_BYTES = 40 << 20;
 
 const BLOCK = 512;

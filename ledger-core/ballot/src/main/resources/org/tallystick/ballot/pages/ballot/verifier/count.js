@@ -25,7 +25,7 @@ function flatten({ questions }, rows) {
 }
 
 /**
- * Whether a proof shows that a product is a base times the secret of a key; soundly only if the context fixes all three.
+ * Verifies that a product is the base times the private key. Sound only if the context commits to all three elements.
  * @param {string} context
  * @param {{key: Element, base: Element, product: Element}} elements
  * @param {Proof} proof
@@ -61,7 +61,7 @@ async function checkDecryption(election, sums, key, decryption) {
 }
 
 /**
- * The coefficient of Lagrange with which one value of a polynomial adds to its value at 0.
+ * Computes the Lagrange coefficient of one point for interpolation at 0.
  * @param {number} index
  * @param {number[]} indexes of all values that are used
  */
@@ -72,7 +72,7 @@ function lagrange(index, indexes) {
 }
 
 /**
- * What a group of trustees takes away from each sum. All its decryptions are used.
+ * Computes a trustee group's combined decryption factor for each sum, using all its decryptions.
  * @param {KeyHolders} group
  * @param {(Element[] | undefined)[]} factors of each of its trustees
  * @returns {Element[]}
@@ -90,7 +90,7 @@ function combine({ threshold }, factors) {
 }
 
 /**
- * Checks what a record has after its ballots, as far as it goes.
+ * Verifies the events that follow a record's ballots, if present.
  * @param {PollRecord} record
  * @param {KeyHolders[]} holders
  * @param {Choice[]} sums of the ballots that count, for each choice of all questions

@@ -16,7 +16,7 @@ export function decodeFor(encoded, fault) {
 }
 
 /**
- * The same for a public key. The identity is none, since its secret is known to be 0.
+ * Decodes a public key. Rejects the identity, whose private key is known to be 0.
  * @param {string} encoded
  * @param {string} fault
  * @returns {Element}

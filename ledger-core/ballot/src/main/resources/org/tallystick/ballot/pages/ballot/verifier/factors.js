@@ -1,12 +1,12 @@
-// Checks the ledger's own proof that a trustee's factors are right. The proofs in a record do not show that: with them a
-// trustee who also casts the last ballot can shift the counts. `FactorClaim` in Java has the reasons.
+// Verifies the ledger's additional proof that a trustee's factors are correct. The record's proofs are not sufficient:
+// a trustee who also casts the last ballot could shift the counts. See the Java class `FactorClaim` for details.
 import { challengeOf } from '../claims.js';
 import { compactHash } from '../election.js';
 import { Element, ORDER, sumOf } from '../group.js';
 import { multiplies } from './count.js';
 
 /**
- * That each factor is its alpha times the secret of the key.
+ * The claim that each factor is its alpha times the private key.
  * @typedef {object} FactorClaim
  * @property {number} trustee from 1
  * @property {Element} key

@@ -15,7 +15,7 @@ import { isProvedBy } from './factors.js';
 /** @import { VerifiedRecord } from './verify.js' */
 
 /**
- * What a verifier trusts. None of it comes from the files that it checks.
+ * The verifier's trusted inputs. None come from the files being verified.
  * @typedef {{genesis: Genesis, schema: Schema, trust: Trust}} TrustedLedger the schema is that of the contract `poll`
  */
 
@@ -25,7 +25,7 @@ import { isProvedBy } from './factors.js';
 
 const CONTRACT = 'poll';
 
-/** The longest id of a poll on a ledger. That of another program's record can be longer. */
+/** Maximum length of a poll id on a ledger. Records from other implementations may have longer ids. */
 const MAX_ID = 32;
 
 /** @type {(first: unknown, second: unknown) => boolean} */
@@ -89,7 +89,7 @@ function asksAsIn({ uuid, name, description, questions }, terms) {
 }
 
 /**
- * Whether the record has the decryptions that the result names and proves; without a result it must have none.
+ * Whether the record contains the decryptions that the result lists and proves. Without a result, it must contain none.
  * @param {VerifiedRecord} record
  * @param {{trustees: number[], proofs: string[]} | null | undefined} result
  */
@@ -127,7 +127,7 @@ export async function compareWithLedger(record, { head, terms, election }) {
 }
 
 /**
- * Verifies the proof file that comes with a record. That takes little time, so do it first.
+ * Verifies the proof file that accompanies a record. This is fast, so call it first.
  * @param {Uint8Array} file
  * @param {TrustedLedger} ledger
  * @returns {Promise<(poll: string) => Promise<ProvenPoll>>} the rows of a poll; fails with OTHER_POLL if it lacks one

@@ -3,7 +3,7 @@ import { check } from '../../../js/client/errors.js';
 import { parseJson, textOf } from '../json.js';
 
 /**
- * Gives the parts of a parsed value that belong to it, or throws MALFORMED.
+ * Extracts the expected parts of a parsed value, or throws MALFORMED.
  * @template Value
  * @typedef {(parsed: any) => Value} Form
  */
@@ -97,7 +97,7 @@ export const DECRYPTION = record({ decryption_factors: list(list(text)), decrypt
 export const RESULT = record({ result: list(list(count)) });
 
 /**
- * Reads a message that has exactly one text: it is built again from its form, and must then be the same.
+ * Parses a message that must be canonical: re-encoding it must reproduce the input.
  * @template Value
  * @param {Form<Value>} form
  * @param {Uint8Array | string} json

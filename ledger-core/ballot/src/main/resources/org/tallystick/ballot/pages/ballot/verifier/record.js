@@ -1,4 +1,4 @@
-// The first pass over a record: its entries, its chain of events, and which ballots count. It checks no proof.
+// First pass over a record: reads the entries and event chain and determines which ballots count. Verifies no proofs.
 import { check } from '../../../js/client/errors.js';
 import { parseObject, readElection } from '../election.js';
 import { parseJson, textOf } from '../json.js';
@@ -27,7 +27,7 @@ const MAX_CREDENTIALS = 500_000;
 const MAX_TOTAL_WEIGHT = 1_000_000_000;
 const MAX_BALLOTS = 500_000;
 
-/** The event Setup refers to the most. */
+/** The Setup event references the most data files. */
 const MAX_WAITING_DATA = 4;
 const LISTED_CREDENTIAL = /^([0-9a-f]{64})(?:,(0|[1-9]\d{0,17}))?$/;
 
@@ -60,7 +60,7 @@ function weightsOf(json) {
   return weights;
 }
 
-/** What a record says, in the order of its events. Ballots stay in the file. */
+/** A record's contents in event order. Ballots are not held in memory. */
 export class PollRecord {
   /** @type {Setup | undefined} */
   #setup;
@@ -111,7 +111,7 @@ export class PollRecord {
     return record;
   }
 
-  /** The weight of all ballots that count. */
+  /** The total weight of the counted ballots. */
   get weight() {
     return this.ballots.reduce((total, { weight }) => total + weight, 0);
   }
@@ -177,7 +177,7 @@ export class PollRecord {
   /** @param {string | undefined} payload */
   async #addSetup(payload) {
     const hashes = this.#takeMessage(messages.SETUP, payload);
-    // Election and trustees count as they are stored: other programs add names to them.
+    // Use the election and trustees exactly as stored, since other implementations add names to them.
     const electionBytes = this.#take(hashes.election).content;
     this.#setup = {
       electionBytes,

@@ -55,7 +55,7 @@ export function sharesOf(file, { setup: { electionBytes, weights }, ballots }, c
 }
 
 /**
- * The sum of no ballots, for each choice of all questions.
+ * Returns an empty tally with one sum per choice across all questions.
  * @param {Election} election
  * @returns {Choice[]}
  */
@@ -98,7 +98,7 @@ async function checkedChoices(election, file, ballot) {
 }
 
 /**
- * Checks a share in the thread that calls it, and gives the sum of its ballots that count.
+ * Verifies a batch of ballots on the calling thread and returns the sum of those that count.
  * @type {ShareChecker}
  */
 export async function checkShare({ file, electionBytes, credentials, ballots }, onChecked, signal) {

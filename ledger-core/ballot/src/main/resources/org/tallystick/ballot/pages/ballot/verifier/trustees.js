@@ -1,4 +1,4 @@
-// Checks how the key of an election was made. See "Verification keys" to "Trustees" in the specification.
+// Verifies an election's key generation. See "Verification keys" to "Trustees" in the specification.
 import { check } from '../../../js/client/errors.js';
 import { challengeOf } from '../claims.js';
 import { GENERATOR, IDENTITY, parseScalar, sumOf } from '../group.js';
@@ -10,7 +10,7 @@ import { CERTIFICATE, COMMITMENTS, readMessage } from './messages.js';
 /** @import { Setup } from './record.js' */
 
 /**
- * Trustees of whom a threshold can decrypt with one part of the election's key. A mandatory trustee is one of one.
+ * A threshold group of trustees that holds one part of the election key. A mandatory trustee is a 1-of-1 group.
  * @typedef {object} KeyHolders
  * @property {number} threshold
  * @property {Element[]} verificationKeys one for each trustee
@@ -21,7 +21,7 @@ const GROUP = 'Ed25519';
 export const MAX_TRUSTEES = 32;
 
 /**
- * Checks a proof that its maker knows the secret of a key.
+ * Verifies a proof of knowledge of a private key.
  * @param {Element} key
  * @param {string} context what is hashed before the commitment
  * @param {WrittenProof} proof
@@ -41,7 +41,7 @@ async function checkVerificationKey({ pok, public_key: encoded }) {
 }
 
 /**
- * Checks all that one trustee of a group has signed.
+ * Verifies everything signed by one trustee in a group.
  * @param {PedersenTrustees} group
  * @param {number} place from 0
  * @returns {Promise<Element[]>} the commitments to its polynomial, the constant one first

@@ -1,5 +1,5 @@
-// Verifies the record of a poll: a `.bel` file of Belenios. It needs no connection, and trusts nothing in the file.
-// It is a second implementation beside `PollVerifier`, and gives the same verdicts. docs/reference/ballots.md has the checks.
+// Verifies a poll's record (a Belenios `.bel` file) offline, trusting nothing in the file. This is a second
+// implementation of `PollVerifier` and returns the same verdicts. See docs/reference/ballots.md for the checks.
 import { Element } from '../group.js';
 import { checkCount } from './count.js';
 import { PollRecord } from './record.js';
@@ -12,7 +12,7 @@ import { checkTrustees } from './trustees.js';
 /** @import { Checked, ShareChecker } from './shares.js' */
 
 /**
- * What a valid record shows.
+ * The result of verifying a valid record.
  * @typedef {object} VerifiedRecord
  * @property {Election} election
  * @property {number} credentials how many are listed

@@ -1,4 +1,4 @@
-// The entry of a worker, which checks one share. workers.js has the other side.
+// Entry point of a worker that verifies one batch of ballots. See workers.js for the calling side.
 import { LedgerError } from '../../../js/client/errors.js';
 import { checkShare } from './shares.js';
 

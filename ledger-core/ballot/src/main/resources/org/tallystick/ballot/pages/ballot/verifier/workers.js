@@ -1,10 +1,10 @@
-// Lets a worker of the browser check a share.
+// Verifies a batch of ballots in a Web Worker.
 import { LedgerError } from '../../../js/client/errors.js';
 import { checkShare } from './shares.js';
 
 /** @import { ShareChecker } from './shares.js' */
 
-/** A content security policy that demands Trusted Types accepts no plain string as the address of a worker. */
+/** A Content Security Policy that requires Trusted Types rejects plain strings as worker URLs. */
 function startWorker() {
   const rules = { createScriptURL: () => new URL('worker.js', import.meta.url).href };
   const policy = Reflect.get(globalThis, 'trustedTypes')?.createPolicy('verifier', rules) ?? rules;
@@ -12,7 +12,8 @@ function startWorker() {
 }
 
 /**
- * Checks a share in a new worker. If that cannot load, as without a connection, the calling thread does the work.
+ * Verifies a batch in a new worker. Falls back to the calling thread if the worker cannot load, for example when
+ * offline.
  * @type {ShareChecker}
  */
 export async function checkInWorker(share, onChecked, signal) {

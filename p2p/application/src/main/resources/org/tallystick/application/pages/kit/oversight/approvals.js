@@ -1,4 +1,4 @@
-// The list of orders: those that are open, and below them those that have ended.
+// The list of orders: open orders first, then finished ones.
 import { card, link, session } from '../../../parts.js';
 import { pathInRole } from '../address.js';
 import { read } from '../operations.js';
@@ -31,7 +31,7 @@ const COLUMNS = [
 ];
 
 /**
- * How many of the newest 50 open orders wait for the reader: those that another person has prepared.
+ * Counts how many of the 50 newest open orders await the user, meaning that another person prepared them.
  * @returns {Promise<number>}
  */
 export async function countWaiting() {

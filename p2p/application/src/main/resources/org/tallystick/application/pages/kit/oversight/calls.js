@@ -9,7 +9,7 @@ export function isAdoption({ contract, name }) {
 }
 
 /**
- * Whether a change that the server shows is that of the version which a call adopts.
+ * Whether a change reported by the server belongs to the version that a call adopts.
  * @param {VersionChange | undefined} change
  * @param {ContractRecord} adoption
  * @returns {change is VersionChange}
@@ -19,7 +19,8 @@ export function isChangeOf(change, { value: { version } }) {
 }
 
 /**
- * Leaves out the calls that can only stop a step, and those that set the term of a version which it adopts.
+ * Omits guard calls, which can only abort a step, and calls that set the retention term of a version that the step
+ * adopts.
  * @param {ContractRecord[]} step
  * @returns {ContractRecord[]}
  */

@@ -1,4 +1,4 @@
-// The English texts of the screens Approvals and Journal.
+// English strings for the Approvals and Journal screens.
 
 export default {
   'common.older': 'Older',

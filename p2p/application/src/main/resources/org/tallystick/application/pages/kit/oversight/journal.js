@@ -17,7 +17,7 @@ import { t } from './texts.js';
 /** @import { Staff } from '../orders.js' */
 /** @import { Column } from '../tables.js' */
 
-/** @typedef {{id: string, version: number}} Touch version 0 stands for a dossier that was only seen */
+/** @typedef {{id: string, version: number}} Touch version 0 means that the dossier was only read */
 
 /**
  * As `KitOperations.EntryView`.
@@ -36,7 +36,7 @@ import { t } from './texts.js';
 /** The server's page size. */
 const PAGE_SIZE = 50;
 
-/** More dossiers than this are folded away. */
+/** Longer lists of dossiers are collapsed. */
 const MAX_UNFOLDED = 3;
 
 /** @type {Column<Entry>[]} */

@@ -1,4 +1,4 @@
-// The Dutch texts of the screens Approvals and Journal.
+// Dutch strings for the Approvals and Journal screens.
 
 export default {
   'common.older': 'Ouder',

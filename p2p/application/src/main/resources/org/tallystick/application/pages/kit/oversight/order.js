@@ -51,7 +51,7 @@ export async function drawOrder(parameters, signal) {
 }
 
 /**
- * An order whose calls cannot be shown can still be rejected, so a failure becomes the content.
+ * An order whose calls cannot be shown can still be rejected, so errors are rendered as the content.
  * @param {OrderView} view
  * @param {Record<string, string>} parameters
  * @returns {Promise<{calls?: ReadOrder, content: Child}>}
@@ -107,7 +107,7 @@ function headCard(summary, signal) {
 }
 
 /**
- * Follows an order that is being carried out, and draws the screen again when it has ended.
+ * Tracks a running order, and re-renders the screen when it finishes.
  * @param {Summary} first
  * @param {AbortSignal} signal
  */
@@ -134,7 +134,7 @@ function progress(first, signal) {
 }
 
 /**
- * The contract decides who may sign. This only leaves out what it would surely refuse.
+ * The contract decides who may sign. This only hides actions that it would certainly reject.
  * @param {Summary} summary
  * @param {ReadOrder} [calls] as they are shown
  */

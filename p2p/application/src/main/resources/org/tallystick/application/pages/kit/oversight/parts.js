@@ -50,7 +50,7 @@ export function stateBadge(summary) {
 
 /**
  * How a version of a dossier differs from the one before.
- * @param {VersionChange} change the answer of `ShowChange`
+ * @param {VersionChange} change the response of `ShowChange`
  * @returns {Child}
  */
 export function versionChange({ dossier, visibility, kind, title, isNew, fields }) {

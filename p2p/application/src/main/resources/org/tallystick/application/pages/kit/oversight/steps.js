@@ -1,5 +1,5 @@
-// The steps of an order in words. The calls are those that the browser has decoded and hashed; the server adds only
-// what the dossiers hold, and how a step has ended.
+// Renders an order's steps as text. The browser decodes and hashes the calls itself; the server adds only the dossier
+// contents and each step's outcome.
 import { card, disclosure, el, fields, link, note, sentence } from '../../../parts.js';
 import { language } from '../../../words.js';
 import { pathInRole } from '../address.js';
@@ -29,8 +29,8 @@ import { t } from './texts.js';
 const callSentences = new Map();
 
 /**
- * Gives calls the application's own sentences, with names for ids. Others get those of their contracts.
- * A `div` can hold a longer text. If a function throws, the order shows that problem, and can only be rejected.
+ * Registers application-specific call descriptions, which show names instead of ids. Other calls use their contract's
+ * description. A `div` can hold longer text. If a function throws, the order shows the error and can only be rejected.
  * @param {Record<string, CallSentence>} sentences by `contract.Call`; one that gives nothing leaves it to the contract
  */
 export function defineCallSentences(sentences) {
@@ -64,7 +64,7 @@ export async function stepsCard({ order, state, failed: failures }, calls, { fro
 }
 
 /**
- * Speaks of the past only if every step has taken effect, and of the future only while one still can.
+ * Uses the past tense only if every step has taken effect, and the future tense only while a step still can.
  * @param {Summary['state']} state
  * @param {number} failures
  */

@@ -14,7 +14,7 @@ import { t } from './texts.js';
 const withoutTotals = new Set();
 
 /**
- * Keeps the amounts of a call from being added up, where a sum would mislead: the prices of options, for instance.
+ * Excludes a call's amounts from the totals where a sum would be misleading, such as the prices of options.
  * @param {string} call as `contract.Call`
  */
 export function omitTotalsOf(call) {

@@ -1,4 +1,4 @@
-// The parts of the list of staff that show, confirm and withdraw devices.
+// The staff list components that show, confirm and revoke devices.
 import { badge, card, el, note, session, sharedSignIn } from '../../../parts.js';
 import { formatMoment } from '../formats.js';
 import { button, confirmation, form, inputField } from '../forms.js';

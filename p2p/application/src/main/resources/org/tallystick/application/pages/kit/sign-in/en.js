@@ -1,4 +1,4 @@
-// The English texts of the sign-in.
+// English strings for sign-in.
 export default {
   signIn: 'Sign in',
   signOut: 'Sign out',

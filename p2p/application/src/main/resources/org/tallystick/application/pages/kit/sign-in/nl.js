@@ -1,4 +1,4 @@
-// The Dutch texts of the sign-in.
+// Dutch strings for sign-in.
 export default {
   signIn: 'Aanmelden',
   signOut: 'Afmelden',

@@ -87,7 +87,7 @@ async function leave() {
 }
 
 /**
- * Any site can link here. With a real provider there is no such person, so the link signs nobody in or out.
+ * Any site can link here. A real provider has no demo users, so the link then signs nobody in or out.
  * @param {URLSearchParams} link as `demoSignInLink` makes it
  */
 async function switchDemoUser(link) {

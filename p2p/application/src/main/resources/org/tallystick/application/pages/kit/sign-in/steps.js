@@ -1,4 +1,4 @@
-// The steps of a sign-in and a sign-out, without their screens.
+// The sign-in and sign-out logic, without the UI.
 import { SIGN_IN_KEY, shareSignIn, sharedSignIn } from '../../../parts.js';
 import { Key } from '../../../tallystick.js';
 import { ensure } from '../errors.js';
@@ -31,7 +31,7 @@ async function withRetries(request) {
   }
 }
 
-/** The key stays until its user signs out, so that open tabs go on working after a renewal. It cannot be exported. */
+/** The key is kept until the user signs out, so that open tabs keep working after a renewal. It cannot be exported. */
 function ownKey() {
   return navigator.locks.request(SIGN_IN_KEY, async () => {
     const kept = await Key.load(SIGN_IN_KEY);
@@ -45,7 +45,7 @@ function ownKey() {
 }
 
 /**
- * Sends this tab to the provider.
+ * Redirects this tab to the provider.
  * @param {boolean} anew whether the provider must ask again who the person is
  */
 export async function leaveForProvider(anew) {
@@ -92,7 +92,7 @@ export async function forgetSignIn() {
 }
 
 /**
- * Deletes the key first, so that it is gone whatever happens next, and then has its roles revoked.
+ * Deletes the key first, so that it is gone even if a later step fails, and then requests revocation of its roles.
  * @returns {Promise<{isRevoked: boolean, atProvider?: string}>} with the address that ends the provider's session
  */
 export async function signOut() {

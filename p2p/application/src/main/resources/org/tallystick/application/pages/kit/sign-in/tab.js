@@ -2,10 +2,10 @@
 
 /**
  * @typedef {object} Journey
- * @property {string} back the fragment of the application's address at which the person was
+ * @property {string} back the URL fragment of the application page to return to
  * @property {boolean} [isWished] the person has pressed the button, and the tab has not yet left for the provider
  * @property {boolean} [isRenewal] the tab was opened for a renewal, and closes after it
- * @property {string} [state] of the attempt whose answer the tab waits for
+ * @property {string} [state] the state parameter of the pending sign-in attempt
  */
 
 export const SIGN_IN_PAGE = new URL('../sign-in.html', import.meta.url);
@@ -27,7 +27,7 @@ export function wishToSignIn(back) {
   updateJourney({ back, isWished: true, isRenewal: false });
 }
 
-/** The address of the application at which the person was. */
+/** The application URL to return to. */
 export function backAddress() {
   const address = new URL('..', SIGN_IN_PAGE);
   address.hash = journey().back;

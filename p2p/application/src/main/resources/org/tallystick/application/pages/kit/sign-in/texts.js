@@ -1,4 +1,4 @@
-// The texts of the sign-in, in the reader's language.
+// The sign-in strings, in the user's language.
 import { defineTexts } from '../language.js';
 import en from './en.js';
 import nl from './nl.js';

@@ -1,4 +1,4 @@
-// One account: its keys, roles and balances, and the events in which it can occur.
+// The account screen: keys, roles, balances, and the events that can reference the account.
 import { accountName, lookUpNames } from '../account-names.js';
 import { live } from '../actions.js';
 import { columnsOf } from '../columns.js';
@@ -43,7 +43,7 @@ function balanceLine({ key, value }) {
 }
 
 /**
- * The rows of an account in a table of a built-in contract; nothing if the ledger lacks that contract.
+ * An account's rows in a built-in contract's table; nothing if the ledger does not have that contract.
  * @param {string} id
  * @param {{heading: string, contract: string, table: string, line: (row: any) => Child}} source
  */

@@ -49,8 +49,8 @@ function outdatedNote({ contract, version }) {
  * @returns {Promise<Screen>}
  */
 export async function contractScreen(_parameters, contract) {
-  const schema = await session.client.schema(contract); // the forms sign, so the schema must be a trusted one
-  const shown = shownSchema(contract) ?? schema; // it also has the events of earlier versions
+  const schema = await session.client.schema(contract); // the forms sign calls, so the schema must be trusted
+  const shown = shownSchema(contract) ?? schema; // also includes events from earlier versions
   const tables = schema.tables.map(({ name }) => name);
   const lists = [
     linksCard(t('contract.tables'), schema, tables),

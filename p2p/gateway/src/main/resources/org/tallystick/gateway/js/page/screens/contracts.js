@@ -60,7 +60,7 @@ async function activeStops(contract) {
 }
 
 /**
- * A live region with the purpose, the version and the stops of a contract.
+ * A live region with a contract's purpose, version and emergency stops.
  * @param {string} contract
  */
 export function contractSummary(contract) {

@@ -47,7 +47,7 @@ function readPreview(id) {
 }
 
 /**
- * One proposal without a preview must not hide the others, and can still be opposed.
+ * A proposal without a preview must not hide the others, and can still be voted against.
  * @param {LedgerError} failure
  * @returns {Preview}
  */
@@ -74,7 +74,7 @@ function startingPointOf({ obstacle, changes }) {
 }
 
 /**
- * What a governor reads of a proposal. Its epoch is left out, since that moves on while it is open.
+ * The proposal terms that a governor reviews. Omits the epoch, which advances while the proposal is open.
  * @param {OpenProposal['proposal']} [proposal]
  */
 function termsOf(proposal) {
@@ -82,7 +82,7 @@ function termsOf(proposal) {
 }
 
 /**
- * Checks that the ledger has the proposal that the governor has read, and that it still applies to the same state.
+ * Checks that the on-chain proposal is the one that the governor reviewed, and still applies to the same state.
  * @param {OpenProposal} open
  * @param {Preview} seen
  */
@@ -104,7 +104,7 @@ export async function checkAsSeen({ id, proposal }, seen) {
 function voteButtons(open, seen, result) {
   /** @param {'Approve' | 'Retract' | 'Oppose' | 'Execute'} call */
   const vote = async (call) => {
-    result.focus(); // a region that has the focus is not refreshed
+    result.focus(); // a focused region is not refreshed
     try {
       if (call === 'Approve') {
         await checkAsSeen(open, seen);
@@ -120,7 +120,7 @@ function voteButtons(open, seen, result) {
   const mayExecute = open.runsFrom != null && !isDelayed(open);
   return el(
     'div.row',
-    { 'data-proposal': open.id }, // so that a refresh replaces the buttons of another proposal that looks the same
+    { 'data-proposal': open.id }, // so that a refresh replaces the buttons of an identical-looking proposal
     open.approvals.includes(account)
       ? secondaryButton(t('proposal.retract'), result, () => vote('Retract'))
       : actionButton(t('proposal.approve'), result, () => vote('Approve')),
@@ -135,7 +135,7 @@ function isDelayed({ runsFrom }) {
 }
 
 /**
- * A key or value of the state, with shorter ids and without the names of Java's records.
+ * Formats a state key or value, shortening ids and omitting Java record names.
  * @param {string | undefined} text
  */
 function stateText(text) {
@@ -174,7 +174,7 @@ function votesSoFar(open, threshold) {
 }
 
 /**
- * A call as a sentence; a release also with what is known of its code.
+ * Describes a call in a sentence; for a release, adds the available details of its code.
  * @param {ContractRecord} call
  * @param {Preview} preview
  * @param {HTMLElement} result

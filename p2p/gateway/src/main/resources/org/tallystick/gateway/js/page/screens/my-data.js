@@ -1,4 +1,4 @@
-// The personal data that is kept about the reader's account, and who has read it.
+// The personal data stored about the user's account, and who has accessed it.
 import { accountLink } from '../account-names.js';
 import { actionButton, download, output, secondaryButton } from '../actions.js';
 import { badge, card, el, facts, lines, link, note, short } from '../elements.js';

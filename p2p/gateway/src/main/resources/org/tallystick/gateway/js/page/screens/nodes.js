@@ -14,7 +14,7 @@ const BYTES_PER_MEGABYTE = 1_000_000;
 /** The usage fraction at which a quota is marked as nearly exhausted. */
 const NEARLY_USED_UP = 0.9;
 
-/** A quota with fewer bytes left takes no transaction. */
+/** A quota with less than this remaining cannot admit any transaction. */
 const MIN_CHARGE_BYTES = 512;
 
 /** @param {Status} status */

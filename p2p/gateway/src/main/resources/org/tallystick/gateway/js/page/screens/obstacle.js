@@ -34,7 +34,7 @@ function ledgerIdCard() {
 }
 
 /**
- * A person needs no role for their own data, if the gateway has made that scope public.
+ * Users need no role to see their own data if the gateway makes that scope public.
  * @param {AddressParameters} parameters
  * @returns {Promise<Screen | null>}
  */

@@ -11,7 +11,7 @@ import { phrase, t } from '../texts.js';
 
 const MAX_BLOCKS_PER_REQUEST = 100;
 
-/** One more block can come between the status and the request for blocks. */
+/** Another block can arrive between the status request and the blocks request. */
 const SPARE_BLOCKS = 5;
 
 const MINUTE = 60_000;

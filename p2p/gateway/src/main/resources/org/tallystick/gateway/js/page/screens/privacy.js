@@ -108,14 +108,14 @@ function cancellationButton(order, result) {
     try {
       return await send('attachments', 'CallOff', { order: order.number });
     } finally {
-      result.focus(); // a region that has the focus is not refreshed
+      result.focus(); // a focused region is not refreshed
       await refresh();
     }
   });
 }
 
 /**
- * @param {{order: Order, words: Confirmation[]}} receipt the answer of the query ReceiptOf
+ * @param {{order: Order, words: Confirmation[]}} receipt the result of the ReceiptOf query
  * @param {HTMLElement} result
  */
 function orderLine({ order, words: confirmations }, result) {
@@ -145,7 +145,7 @@ function orderLine({ order, words: confirmations }, result) {
   ];
 }
 
-/** Orders are numbered from 1. The duties of any id have the ledger's totals. */
+/** Orders are numbered from 1. The duties query returns the ledger-wide totals for any id. */
 async function countOrders() {
   const { totals } = await queryRegister('DutiesOf', { node: session.governorsAccount });
   return Number(totals.orders);

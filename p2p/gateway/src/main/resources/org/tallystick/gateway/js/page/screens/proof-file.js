@@ -1,4 +1,4 @@
-// Checks a proof file that the reader has kept, and whether this ledger still extends its anchor. The file is not sent.
+// Verifies a saved proof file, and checks that this ledger still extends its anchor. The file is not uploaded.
 import { LedgerError, compareHistory, verifyProof } from '../../../tallystick.js';
 import { actionButton, download, output, secondaryButton } from '../actions.js';
 import { card, el, note } from '../elements.js';

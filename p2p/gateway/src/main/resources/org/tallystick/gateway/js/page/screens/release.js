@@ -1,4 +1,4 @@
-// A governor checks a jar, uploads its code and proposes it; or compares it with code on the ledger.
+// Lets a governor check, upload and propose a jar, or compare it with on-chain code.
 import { actionButton, output } from '../actions.js';
 import { card, el, fill, link, note } from '../elements.js';
 import { byteSize } from '../formats.js';

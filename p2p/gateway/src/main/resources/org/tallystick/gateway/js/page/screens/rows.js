@@ -1,4 +1,4 @@
-// The rows of a table, or the events of one kind: filtered, sorted and in pages.
+// Lists table rows or events of one type, with filtering, sorting and pagination.
 import { tableOf } from '../../client/records.js';
 import { live, output, secondaryButton } from '../actions.js';
 import { cellOf, columnsOf, typeIn } from '../columns.js';
@@ -49,7 +49,7 @@ function pathWith({ schema, name, parameters }, changes) {
 }
 
 /**
- * The condition of the parameter `where`, if it is one that the form can make.
+ * Parses the condition in the `where` parameter, if the form can express it.
  * @param {Listing} listing
  */
 function conditionOf({ columns, parameters }) {
@@ -86,7 +86,7 @@ function conditionSentence(listing) {
     return null;
   }
   const { column, comparison, value } = condition;
-  const shown = show(listing.schema, column.type, value === 'false' ? false : value); // as a text it would be true
+  const shown = show(listing.schema, column.type, value === 'false' ? false : value); // the string would be truthy
   const showAll = link(pathWith(listing, { where: '' }), t('rows.showAll'));
   return el('p', `${column.name} ${t(`rows.${comparison}`)} `, shown, '. ', showAll);
 }
@@ -121,7 +121,7 @@ function proofButton({ schema: { contract }, name, result }, key) {
 }
 
 /**
- * The last column has the proof of a row, or the transaction of an event.
+ * The last column shows a row's proof or an event's transaction.
  * @param {Listing} listing
  * @param {any[]} rows
  */

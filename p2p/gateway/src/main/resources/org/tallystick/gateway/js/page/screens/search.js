@@ -9,7 +9,7 @@ import { phrase, t } from '../texts.js';
 
 const ID = /^[0-9a-f]{64}$/;
 
-/** With separators between the thousands, as the page shows it. */
+/** Allows thousands separators, as displayed by the block explorer. */
 const HEIGHT = /^\d[\d.,]{0,17}$/;
 
 const NOT_FOUND = 404;

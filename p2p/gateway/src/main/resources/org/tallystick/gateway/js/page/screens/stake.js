@@ -1,4 +1,4 @@
-// The validators and candidates of a ledger with stake: their power and rewards, the terms, and the reader's own stake.
+// The staking screen: validators and candidates with their power and rewards, the terms, and the user's own stake.
 import { actionButton, live, output, secondaryButton } from '../actions.js';
 import { badge, card, el, facts, link, note, short, table } from '../elements.js';
 import { LOCALE, lengthOfTime, number, time } from '../formats.js';
@@ -11,7 +11,7 @@ import { ABSENT } from '../values.js';
 /** @import { Screen } from '../router.js' */
 
 /**
- * A candidate, as the query `Overview` has it. Amounts and the power are texts of digits.
+ * A candidate, as returned by the `Overview` query. Amounts and power are strings of digits.
  * @typedef {object} Profile
  * @property {string} operator
  * @property {{validator: {name: string}, commissionPercent: number, standing: string, missedRounds: number}} candidate
@@ -119,7 +119,7 @@ function termsCard({ terms }) {
 }
 
 /**
- * What an account can claim as an operator, which the rewards of its stake leave out.
+ * The commission that an account can claim as an operator; not included in its staking rewards.
  * @param {string} account
  * @param {Pick<Profile, 'operator' | 'commission'>[]} candidates
  */

@@ -92,7 +92,7 @@ function partsCard({ parts, revertedPart }) {
 }
 
 /**
- * Adds the calls of a step that has failed. A receipt has no parts then, as its transaction has succeeded.
+ * Adds the calls of a failed step. The receipt has no parts in that case, because the transaction itself succeeded.
  * @param {Receipt} receipt
  * @returns {Promise<Receipt>}
  */
@@ -121,7 +121,7 @@ function detailsCard({ call, events }) {
  * @returns {Promise<Screen>}
  */
 export async function transactionScreen(_parameters, id) {
-  const transaction = { ...(await read(`transactions/${id}`)), id }; // the id that was asked for is the one to prove
+  const transaction = { ...(await read(`transactions/${id}`)), id }; // the proof must be for the requested id
   const content = transaction.receipt
     ? [
         outcomeCard(transaction),

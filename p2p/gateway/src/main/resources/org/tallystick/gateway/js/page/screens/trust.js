@@ -84,7 +84,7 @@ async function basisCard() {
   );
 }
 
-/** Asks for the id as well: a file that came with a forged proof must not be enough. */
+/** Also prompts for the id: a file supplied along with a forged proof must not be sufficient. */
 function newCheckpointCard() {
   const file = el('input', { type: 'file', required: true });
   const id = idField();

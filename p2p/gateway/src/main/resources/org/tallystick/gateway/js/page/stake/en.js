@@ -1,4 +1,4 @@
-// The texts of the screen about stake, in English.
+// English messages for the staking screen.
 
 export const STAKE_EN = {
   'stake.title': 'Stake',

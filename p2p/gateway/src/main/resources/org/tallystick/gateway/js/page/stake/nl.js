@@ -1,4 +1,4 @@
-// The texts of the screen about stake, in Dutch.
+// Dutch messages for the staking screen.
 
 export const STAKE_NL = {
   'stake.title': 'Inzet',

@@ -1,4 +1,4 @@
-// Base45 (RFC 9285), whose characters a QR code stores in 5.5 bits each. A space is one of them: never trim a text.
+// Base45 (RFC 9285), which a QR code stores at 5.5 bits per character. The alphabet includes the space: never trim.
 import { check } from '../../../js/client/errors.js';
 
 const ALPHABET = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:';

@@ -1,4 +1,4 @@
-// Reads the kinds, keys and lists of the contract `certificates` from the claims of a verified proof.
+// Reads the kinds, keys and lists of the `certificates` contract from the claims of a verified proof.
 import { join } from '../../../js/client/bytes.js';
 import { checkProven } from '../../../js/client/errors.js';
 import { rowKey, rowValue } from '../../../js/client/records.js';
@@ -64,7 +64,7 @@ function listOf(length, make) {
 }
 
 /**
- * A row without a claim is an error, so a proof that leaves out a revocation is never read as an empty list.
+ * A row without a claim is an error, so a proof that omits a revocation is never mistaken for an empty list.
  * @param {ClaimedValue[]} values
  * @returns {RowReader}
  */

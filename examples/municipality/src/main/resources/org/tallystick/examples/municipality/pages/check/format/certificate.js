@@ -1,4 +1,4 @@
-// A certificate in either form. ledger-core/docs/reference/certificates.md has the formats.
+// A certificate in either format; see ledger-core/docs/reference/certificates.md.
 import { check } from '../../../js/client/errors.js';
 import { PAPER_PREFIX, readPaperForm } from './paper-form.js';
 import { readWalletForm } from './wallet-form.js';
@@ -7,7 +7,7 @@ import { readWalletForm } from './wallet-form.js';
 /** @import { Challenge } from './sd-jwt.js' */
 
 /**
- * What the issuer has signed.
+ * The content signed by the issuer.
  * @typedef {object} Content
  * @property {string} [fingerprint] by which an issuer vouches; only the paper form has one
  * @property {(kind: Kind) => (string | undefined)[] | undefined} valuesOf for each field its value if it is shown;

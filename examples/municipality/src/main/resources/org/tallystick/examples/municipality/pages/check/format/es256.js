@@ -1,4 +1,4 @@
-// ES256 by Web Crypto: ECDSA on P-256 with SHA-256. A public key is a compressed point (SEC 1), in hexadecimal.
+// ES256 using Web Crypto: ECDSA on P-256 with SHA-256. A public key is a hex-encoded compressed point (SEC 1).
 import { SIGNATURE_SIZE, join, toHex, uint } from '../../../js/client/bytes.js';
 
 /** @import { BytePart } from '../../../js/client/bytes.js' */
@@ -26,7 +26,7 @@ function power(base, exponent) {
 }
 
 /**
- * Both coordinates of a point. Not every browser imports the compressed form.
+ * Decompresses a point, because not every browser can import the compressed form.
  * @param {string} point
  * @returns {string | undefined} x ‖ y; undefined if the curve has no such point
  */

@@ -1,4 +1,5 @@
-// Signed JSON Web Tokens (RFC 7519) with ES256, read strictly: a token has one text, and one meaning in every parser.
+// Strict parsing of ES256-signed JSON Web Tokens (RFC 7519): a token has one encoding and means the same in every
+// parser.
 import { fromUtf8, utf8 } from '../../../js/client/bytes.js';
 import { check } from '../../../js/client/errors.js';
 import { isSignedWith, signWith } from './es256.js';
@@ -8,7 +9,7 @@ import { isSignedWith, signWith } from './es256.js';
 
 const MAX_DEPTH = 16;
 
-/** In valid JSON: a string, with its colon if it is a name; a number; or a bracket. */
+/** Matches a token in valid JSON: a string (with its colon if it is a key), a number or a bracket. */
 const TOKEN = /("(?:[^"\\]|\\.)*")(\s*:)?|(-?\d[\d.eE+-]*)|[[\]{}]/g;
 
 /**
@@ -81,7 +82,7 @@ export function decodeJson(part) {
 }
 
 /**
- * Reads a token, without checking its signature.
+ * Parses a token without verifying its signature.
  * @param {string} text
  * @returns {Jwt}
  * @throws if it is none, has another algorithm than ES256, or needs an extension

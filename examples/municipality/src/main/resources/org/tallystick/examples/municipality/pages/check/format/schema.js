@@ -1,5 +1,5 @@
-// The part of the schema of the contract `certificates` that a checker reads. A released record never changes, so the
-// checker brings it along and need not trust a server for it. A test compares it with the contract's.
+// The part of the `certificates` contract's schema that a checker needs. Released records never change, so the checker
+// bundles the schema instead of trusting a server for it. A test compares it with the contract's schema.
 
 /** @type {any} a `Schema` with only these members */
 export const SCHEMA = {

@@ -1,4 +1,4 @@
-// Selective disclosure for JWTs (RFC 9901), whatever their claims.
+// Selective disclosure for JWTs (RFC 9901), independent of any specific claims.
 import { fromHex, sha256, utf8 } from '../../../js/client/bytes.js';
 import { check } from '../../../js/client/errors.js';
 import { decodeJson, isJwtSignedWith, isObject, readJwt, toBase64Url } from './jwt.js';
@@ -49,7 +49,7 @@ export function writeSdJwt({ issued, disclosures }) {
 }
 
 /**
- * The digest of a disclosure or of a presentation. It is taken over the text, not over what that decodes to.
+ * The digest of a disclosure or presentation, computed over the encoded text rather than the decoded value.
  * @param {string} text
  * @returns {Promise<string>}
  */
@@ -121,7 +121,7 @@ function unfold(value, unfolding) {
 }
 
 /**
- * The payload with each disclosure in the place of its digest (section 7.1, steps 3 to 5).
+ * Returns the payload with digests replaced by their disclosures (section 7.1, steps 3 to 5).
  * @param {SdJwt} sdJwt
  * @returns {Promise<JsonObject>}
  * @throws if the disclosures break a rule
@@ -140,7 +140,7 @@ export async function disclosedClaims({ jwt, disclosures }) {
 }
 
 /**
- * Whether a holder has signed a challenge, with just these disclosures (section 7.3).
+ * Whether the certificate holder signed the challenge with exactly these disclosures (section 7.3).
  * @param {SdJwt} sdJwt
  * @param {string} holder the point of the holder's key
  * @param {Challenge} challenge

@@ -13,7 +13,7 @@ import { readCertificate } from './certificate.js';
 /** @typedef {'REVOKED' | 'NOT_YET_VALID' | 'EXPIRED' | 'VALID'} Standing */
 
 /**
- * What a genuine certificate says.
+ * The content of an authentic certificate.
  * @typedef {object} Statement
  * @property {Kind} kind
  * @property {{field: Field, value: string}[]} shown
@@ -97,10 +97,10 @@ function tryToRead(text) {
 
 /**
  * @param {Omit<Knowledge, 'file' | 'checkpoint'>} knowledge
- * @param {string} text exactly as it was scanned
- * @param {number} time the checker's, in Unix milliseconds
- * @param {Challenge} [challenge] one that the holder must have answered; never use it twice
- * @returns {Promise<Verdict>} for any text
+ * @param {string} text exactly as scanned
+ * @param {number} time the checker's current time, in Unix milliseconds
+ * @param {Challenge} [challenge] a challenge that the certificate holder must have signed; never reuse it
+ * @returns {Promise<Verdict>} a verdict for any input text
  */
 export async function checkCertificate(knowledge, text, time, challenge) {
   const now = secondsOf(Math.max(time, knowledge.time));
