@@ -144,7 +144,7 @@ public interface Ledger extends AutoCloseable {
     Health health();
 
     /**
-     * Completes as soon as {@link #health()} is {@link Health.CommandTarget}, so that a call can become final. Fails with
+     * Completes as soon as {@link #health()} is {@link Health.Running}, so that a call can become final. Fails with
      * {@link LedgerException} when the node fails. Has no time limit.
      */
     CompletableFuture<Void> ready();

@@ -292,7 +292,7 @@ public final class LedgerBuilder {
     /**
      * Adds a listener for store corruption that cannot be repaired. It is called on each change, and with
      * {@link StoreCorruption#NONE} once the corruption is gone. Calls are sequential, on a node thread. Corruption is also reported
-     * as a warning of {@link Health.CommandTarget}.
+     * as a warning of {@link Health.Running}.
      */
     public LedgerBuilder onStoreCorruption(Consumer<StoreCorruption> listener) {
         onStoreCorruption.add(Objects.requireNonNull(listener, "listener"));

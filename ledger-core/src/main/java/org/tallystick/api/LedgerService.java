@@ -13,12 +13,12 @@ public interface LedgerService extends AutoCloseable {
      * the node and the services that have started, and reaches the caller of {@link LedgerBuilder#open()}.
      *
      * <p>{@link Ledger#attachments()} is available only once all services have started. Until then a node with attachments is not
-     * {@link Health.CommandTarget}, so do not wait for that here.
+     * {@link Health.Running}, so do not wait for that here.
      */
     void start(Ledger ledger);
 
     /**
-     * Returns current warnings for {@link Health.CommandTarget}, each in English with its remedy. Called frequently from any
+     * Returns current warnings for {@link Health.Running}, each in English with its remedy. Called frequently from any
      * thread, even before {@link #start}. Must not block, throw, or query the node's health.
      */
     default List<String> warnings() {

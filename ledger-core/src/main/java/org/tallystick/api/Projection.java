@@ -29,7 +29,7 @@ public interface Projection extends LedgerService {
         public String suggestion() {
             return "The database is " + blocks + " blocks and " + time.toSeconds() + " s behind. "
                     + problem.map(text -> "Last error: " + text + ". ").orElse("")
-                    + "The ledger is unaffected, and the projection catches up once the database keeps up.";
+                    + "The ledger is unaffected, and the projection catches up once the database is fast enough.";
         }
     }
 

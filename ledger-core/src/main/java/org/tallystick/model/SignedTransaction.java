@@ -9,7 +9,7 @@ import java.util.Objects;
  * @param body the signed content
  * @param signatures one to {@link #MAX_SIGNATURES} signatures over the body, in ascending order of their keys, no key
  *     twice
- * @param sponsorSignatures the same of the body's sponsor; none without one, and until it has signed
+ * @param sponsorSignatures the sponsor's signatures, under the same rules; empty if there is no sponsor or it has not signed
  */
 public record SignedTransaction(
         Transaction body, List<TransactionSignature> signatures, List<TransactionSignature> sponsorSignatures) {

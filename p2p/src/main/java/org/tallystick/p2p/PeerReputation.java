@@ -15,8 +15,7 @@ final class PeerReputation {
     /** The penalty for a framing violation, which no correct node commits. */
     static final int VIOLATION = 40;
 
-    private static final int BAN_THRESHOLD =
-            95; // 100, minus the decay of ten penalties within a few seconds
+    private static final int BAN_THRESHOLD = 95; // 100, minus the decay of ten penalties within a few seconds
     private static final int MAX_NODES = 1024;
     private static final double HALF_LIFE_NANOS = 60e9;
 

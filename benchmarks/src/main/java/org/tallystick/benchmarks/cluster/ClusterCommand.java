@@ -125,7 +125,7 @@ public final class ClusterCommand implements Callable<Integer> {
 
     @Option(
             names = "--crypto",
-            paramLabel = "WHO",
+            paramLabel = "PROVIDER",
             description = "Signature provider: portable, native (must be available), or auto (native where available"
                     + " and faster). All give identical results. Default: auto.")
     private SignatureProvider crypto = SignatureProvider.AUTO;

@@ -74,7 +74,7 @@ class ProofOfAClusterIT {
             byte[] changed = bytes.clone();
             changed[at] ^= 1;
             Path file = Files.write(directory.resolve("changed.proof"), changed);
-            assertThat(run(1, file, genesis)).startsWith("Refused.");
+            assertThat(run(1, file, genesis)).startsWith("Rejected.");
         }
         assertThat(run(3, directory.resolve("absent.proof"), genesis)).contains("absent.proof");
     }

@@ -64,7 +64,7 @@ class RecordedCasesTest {
 
             assertThatExceptionOfType(MalformedException.class)
                     .isThrownBy(() -> CertificateRegistrySnapshot.verify(client, part))
-                    .withMessageContaining("lacks state values");
+                    .withMessageContaining("does not have all");
         }
     }
 

@@ -67,8 +67,8 @@ public final class SelfSignedCertificate {
             return new X509CertificateObject(builder.build(new KeySigner(key)).toASN1Structure()) {
                 @Override
                 public java.security.PublicKey getPublicKey() {
-                    return jdkKey; // TLS presents only this key; a JDK certificate would use whichever provider is
-                    // first
+                    // TLS presents only this key; a JDK certificate would use whichever provider is first
+                    return jdkKey;
                 }
             };
         } catch (GeneralSecurityException e) {

@@ -78,7 +78,7 @@ public final class EvidencePool {
     private final ForkInquiry forks;
     private final Map<Hash, Evidence> evidenceById = new LinkedHashMap<>(); // guarded by itself; oldest first
     private final Map<Offender, Integer> countByOffender =
-            new HashMap<>(); // guarded by kept; looked up, never iterated
+            new HashMap<>(); // guarded by evidenceById; looked up, never iterated
 
     public EvidencePool(
             Genesis genesis,

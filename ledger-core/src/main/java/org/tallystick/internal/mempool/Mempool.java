@@ -243,8 +243,7 @@ public final class Mempool {
                 touched.add(key);
             }
         }
-        for (PendingLane.Key key :
-                touched) { // move to the back of the queue; mempool order affects no hashed data
+        for (PendingLane.Key key : touched) { // move to the back of the queue; mempool order affects no hashed data
             PendingLane lane = lanes.remove(key);
             if (!lane.held.isEmpty()) {
                 lanes.put(key, lane);

@@ -129,8 +129,7 @@ final class SignatureBatcher {
     }
 
     private List<Entry> nextBatch() {
-        int all =
-                Math.max(0, waiting.get()); // briefly negative if an entry is dequeued before it is counted
+        int all = Math.max(0, waiting.get()); // briefly negative if an entry is dequeued before it is counted
         int threads = usefulThreads(all);
         int maxBatchSize = Math.min(MAX_CONCURRENT, (all + threads - 1) / threads);
         List<Entry> batch = new ArrayList<>(maxBatchSize);

@@ -78,8 +78,7 @@ public final class HostResources implements AutoCloseable {
         Hash hash = code.hash();
         Reference<Contract<?>> known = loaded.get(hash);
         Contract<?> contract = known == null ? null : known.get();
-        if (contract
-                == null) { // lock-free, so tenants never block each other; at worst the code is loaded twice
+        if (contract == null) { // lock-free, so tenants never block each other; at worst the code is loaded twice
             contract = LoadedCode.load(code);
             loaded.values().removeIf(old -> old.refersTo(null));
             loaded.put(hash, new WeakReference<>(contract));

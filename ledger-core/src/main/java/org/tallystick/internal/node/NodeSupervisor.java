@@ -95,7 +95,7 @@ public final class NodeSupervisor {
         this.config = config;
         this.retention = retention;
         this.code = new NodeCode(config);
-        String name = NodeFactory.threadPrefix(new NodeId(config.nodeKey().publicKey())) + "-care";
+        String name = NodeFactory.threadPrefix(new NodeId(config.nodeKey().publicKey())) + "-supervisor";
         this.runtime = config.runtime()
                 .create(name, (thread, thrown) -> LOG.error("uncaught exception on {}", thread.getName(), thrown));
         this.supervisorThread = runtime.serial("revival");

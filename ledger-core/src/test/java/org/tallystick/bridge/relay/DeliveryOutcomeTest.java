@@ -29,11 +29,11 @@ class DeliveryOutcomeTest {
     @ParameterizedTest
     @CsvSource({
         "bridge, AlreadyAccepted, REDUNDANT",
-        "inbox,  AlreadyAccepted, REFUSED",
+        "inbox,  AlreadyAccepted, REJECTED",
         "bridge, ClientFrozen,    BLOCKED",
-        "bridge, OtherOrigin,     REFUSED",
+        "bridge, OtherOrigin,     REJECTED",
         "access, Stopped,         BLOCKED",
-        "access, MissingRole,     REFUSED"
+        "access, MissingRole,     REJECTED"
     })
     void aRevertBlocksOnlyIfEveryEventWouldMeetIt(String contract, String code, Kind expected) {
         assertThat(kindOf(new Outcome.Reverted(new ContractId(contract), code, Bytes.EMPTY)))

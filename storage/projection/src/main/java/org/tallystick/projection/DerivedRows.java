@@ -34,8 +34,7 @@ final class DerivedRows {
     private final ErasureGuard guard;
     private final LongConsumer pauseMillis;
     private final Set<String> awaitedWriters = new HashSet<>();
-    private long awaitedFor =
-            NO_HEIGHT; // height of the guard's latest erasure when those writers were found
+    private long awaitedFor = NO_HEIGHT; // height of the guard's latest erasure when those writers were found
     private Mark done = Mark.NONE; // erasures up to this mark have been applied
     private Set<String> locations = Set.of();
     private int runsUntilSweep;

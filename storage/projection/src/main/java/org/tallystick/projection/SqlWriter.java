@@ -54,8 +54,7 @@ final class SqlWriter {
     private final long crashes;
     private final RejectedRows rejected;
     private final BooleanSupplier cancelled;
-    private SortedMap<String, SchemaDecoder>
-            schemas; // the schemas the tables were prepared for; null forces a check
+    private SortedMap<String, SchemaDecoder> schemas; // the schemas the tables were prepared for; null forces a check
     private Map<String, SqlTable> tables = Map.of();
     private RowWriter rows; // for the current transaction
     private long rejectedBefore;

@@ -39,7 +39,7 @@ public abstract class HolderRecords extends PayoutRecords {
     /** The beneficiary withdraws a claim, or a reservation that is not yet due. */
     public record Withdraw(PaymentId payment) implements Deed {}
 
-    /** Claims reimbursement of a bill, and reserves its amount. See {@link QuotaCharge} for the request. */
+    /** Claims reimbursement of a bill, and reserves its amount. See {@link Bill} for the request. */
     public record Claim(Hash request, Product product, Quantity amount) implements Deed {}
 
     /** A beneficiary's signed statement. It shares its number space with the key's passes. */

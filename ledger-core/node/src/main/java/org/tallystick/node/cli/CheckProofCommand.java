@@ -274,7 +274,7 @@ final class CheckProofCommand {
 
     private int reject(Tallystick program, String reason, String message) {
         program.printFailure(
-                "REFUSED", SafeText.line("Refused. " + file + " proves nothing (" + reason + "): " + message + "."));
+                "REFUSED", SafeText.line("Rejected. " + file + " proves nothing (" + reason + "): " + message + "."));
         return REFUSED;
     }
 

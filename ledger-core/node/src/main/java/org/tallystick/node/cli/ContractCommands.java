@@ -244,7 +244,7 @@ final class ContractCommands {
         private Reply callOne(RunningNode node, ParsedOperation call) throws MalformedException {
             SubmitResult result = succeeded(node, call.contract(), call.encoded());
             Object answer = call.decodeResult(result.resultOrThrow());
-            return reply(result, answer == null ? "" : " Answer:\n" + formatResult(answer), answer);
+            return reply(result, answer == null ? "" : " Result:\n" + formatResult(answer), answer);
         }
 
         private Reply callAll(RunningNode node, List<ParsedOperation> calls) throws MalformedException {

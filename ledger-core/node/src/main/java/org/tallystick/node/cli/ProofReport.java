@@ -235,7 +235,7 @@ final class ProofReport {
         if (outcome instanceof Outcome.Succeeded succeeded) {
             return succeeded.result().size() == 0
                     ? "succeeded"
-                    : "succeeded, with the answer " + succeeded.result().toHex();
+                    : "succeeded, with the result " + succeeded.result().toHex();
         } else if (outcome instanceof Outcome.Reverted reverted) {
             String call =
                     reverted.call().isPresent() ? " in call " + (reverted.call().getAsInt() + 1) : "";
@@ -295,7 +295,7 @@ final class ProofReport {
                     + " and governors of that epoch.");
         }
         lines.add(
-                "The time is the block timestamp, which the validators accepted as at most seconds ahead of their clocks.");
+                "The time is the block timestamp, which the validators checked was at most seconds ahead of their clocks.");
     }
 
     private static String time(long millis) {

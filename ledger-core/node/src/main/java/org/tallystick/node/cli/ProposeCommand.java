@@ -43,10 +43,10 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nChanges:%n",
         footer = {
             "  call CONTRACT NAME FIELD=VALUE...  any call, made by the governors",
-            "  release JAR                        its contracts that have changed",
+            "  release JAR                        deploy or upgrade its contracts",
             "  admit CARD                         an organisation's node and account",
             "  add CARD                           a validator, once it is admitted",
-            "  replace VALIDATOR CARD             a validator by another, likewise",
+            "  replace VALIDATOR CARD             replace a validator, likewise",
             "  remove VALIDATOR                   a validator",
             "  add-governor CARD                  a governor, with its recovery key",
             "  replace-governor NAME CARD         a governor, or its recovery key",

@@ -52,7 +52,7 @@ final class ProveCommand implements Remote {
         }
         Optional<Proof> schemas = schemasFor(made.proof(), node.ledger());
         write(file, fileOf(made.proof(), node.ledger()));
-        String text = file + " has the proof. tallystick check-proof says what it proves.";
+        String text = file + " contains the proof. Verify it with tallystick check-proof.";
         if (schemas.isEmpty()) {
             return Reply.ok(text).with("file", file);
         }

@@ -61,7 +61,7 @@ final class StartProgress implements LedgerService {
         long seconds = ++rounds * INTERVAL.toSeconds();
         if (activity.isEmpty()) {
             isComplete = true;
-            log.accept("The start is complete.");
+            log.accept("Startup complete.");
             return;
         }
         repetitions = activity.get().equals(lastActivity) ? repetitions + 1 : 0;

@@ -180,7 +180,7 @@ final class StoreCommands {
     private static Reply findings(String done, List<StoreReport.Finding> listed, long unlisted) {
         long count = listed.size() + unlisted;
         String lines = listed.stream().map(finding -> "\n  " + finding).collect(Collectors.joining());
-        return Reply.of(count == 0 ? Exit.OK : Exit.DAMAGED, done + " Damaged: " + count + "." + lines)
+        return Reply.of(count == 0 ? Exit.OK : Exit.DAMAGED, done + " Corrupt records: " + count + "." + lines)
                 .with("damaged", count)
                 .with("findings", listed);
     }

@@ -46,7 +46,7 @@ final class VoteCommand implements Remote {
     @Option(names = "--retract", description = "Retract your approval or objection.")
     private boolean retract;
 
-    @Option(names = "--oppose", description = "Object. A proposal runs only if more approve than object.")
+    @Option(names = "--oppose", description = "Vote against. A proposal runs only if more approve than oppose.")
     private boolean oppose;
 
     @Option(

@@ -136,7 +136,7 @@ class CheckProofCommandTest {
         StringWriter text = new StringWriter();
         assertThat(checkProof(new PrintWriter(text), file.toString(), "--genesis", genesis))
                 .isEqualTo(1);
-        assertThat(text.toString()).startsWith("Refused.").doesNotContain("Verdict");
+        assertThat(text.toString()).startsWith("Rejected.").doesNotContain("Verdict");
     }
 
     @Test

@@ -92,7 +92,7 @@ class DirectoryErrorsTest extends Terminal {
         assertThatThrownBy(() -> settings.builder(List.of()).open().close()).hasMessageContaining("Mount its volume");
 
         ok("a", "restore backup");
-        assertThat(ok("a", "verify")).contains("Damaged: 0");
+        assertThat(ok("a", "verify")).contains("Corrupt records: 0");
         assertThat(type("a", "restore backup").exit()).isEqualTo(Exit.IN_USE);
     }
 

@@ -50,7 +50,7 @@ class FourOrganisationsIT extends Terminal {
         stop("e");
         Files.move(directory.resolve("e/store"), directory.resolve("lost"));
         ok("e", "restore monday");
-        assertThat(ok("e", "verify")).contains("Damaged: 0");
+        assertThat(ok("e", "verify")).contains("Corrupt records: 0");
         start("e");
         until("e", "query counter Total", "20");
         decide("epoch");
@@ -79,6 +79,6 @@ class FourOrganisationsIT extends Terminal {
         until("a", "status", "The node is finalizing transactions");
         add("a", 40);
         assertThat(ok("a", "checkpoint trusted")).contains("and epoch 5");
-        assertThat(ok("a", "repair")).contains("Damaged: 0");
+        assertThat(ok("a", "repair")).contains("Corrupt records: 0");
     }
 }

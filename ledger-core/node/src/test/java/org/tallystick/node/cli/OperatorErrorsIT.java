@@ -58,7 +58,7 @@ class OperatorErrorsIT extends Terminal {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             fails("run", Exit.IN_USE, "cannot listen", "LISTEN", "127.0.0.1:" + taken.getLocalPort());
         }
-        assertThat(ok("a", "verify")).contains("Damaged: 0");
+        assertThat(ok("a", "verify")).contains("Corrupt records: 0");
 
         Files.move(directory.resolve("a/store"), directory.resolve("old"));
         Files.write(directory.resolve("half"), Arrays.copyOf(Files.readAllBytes(directory.resolve("whole")), 5_000));

@@ -29,7 +29,7 @@ class StartProgressTest {
                 .containsExactly(
                         "Starting, 3 s: Opening the keys and the application.",
                         "Starting, 6 s: Opening and checking the store.",
-                        "The start is complete.");
+                        "Startup complete.");
     }
 
     @Test

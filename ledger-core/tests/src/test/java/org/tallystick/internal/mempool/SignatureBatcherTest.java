@@ -222,10 +222,11 @@ class SignatureBatcherTest {
                 .build();
         SignedTransaction signed = TransactionCodec.sign(body, List.of(signer));
         if (!good) {
-            TransactionSignature witness = signed.signatures().get(0);
-            byte[] spoilt = witness.signature().toArray();
+            TransactionSignature firstSignature = signed.signatures().get(0);
+            byte[] spoilt = firstSignature.signature().toArray();
             spoilt[40] ^= 1;
-            signed = new SignedTransaction(body, List.of(new TransactionSignature(witness.key(), Bytes.wrap(spoilt))));
+            signed = new SignedTransaction(
+                    body, List.of(new TransactionSignature(firstSignature.key(), Bytes.wrap(spoilt))));
         }
         return EncodedTransaction.of(signed);
     }

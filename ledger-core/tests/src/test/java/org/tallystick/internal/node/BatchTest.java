@@ -333,6 +333,6 @@ class BatchTest {
         assertThatThrownBy(() -> new SoloLedger()
                         .listed(List.of(new ContractRef(new ContractId("batch"), 1)))
                         .genesis())
-                .hasMessageContaining("the contract name batch is reserved");
+                .hasMessageContaining("batch is built into every ledger");
     }
 }

@@ -209,7 +209,7 @@ class RepairTest extends RepairTestBase {
             assertThat(org.assertj.core.api.Assertions.catchThrowableOfType(
                             ExecutionException.class,
                             () -> node.chain().block(12).get(10, TimeUnit.SECONDS)))
-                    .hasMessageContaining("rot");
+                    .hasMessageContaining("BODIES is corrupt");
         }
         assertThat(peers.queriedPeers).hasSizeLessThan(4);
     }

@@ -161,7 +161,7 @@ class SnapshotStepsTest {
         for (long height : List.of(RECOVERY_HEIGHT + 1, LAST_LINKED - 1, LAST_LINKED)) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> snapshot(height, forgedStep()))
-                    .withMessageContaining("another block 1");
+                    .withMessageContaining("block 1 does not match");
         }
     }
 

@@ -57,7 +57,7 @@ final class DossierIndex {
     private final ReentrantLock advanceLock = new ReentrantLock(/* fair= */ true);
     private final Map<Shelf, VersionStatus> unavailable = new ConcurrentSkipListMap<>();
     private final AtomicBoolean needsReview = new AtomicBoolean(true);
-    // guarded by advancing; a crash during a batch must not be included in the cursor's fingerprint
+    // guarded by advanceLock; a crash during a batch must not be included in the cursor's fingerprint
     private long crashesAtCursor;
     private volatile boolean hasTables;
     private volatile long lag;
