@@ -12,7 +12,7 @@ const GENESIS_EXPIRES = Number(setting('GENESIS_EXPIRES'));
 const justInTime = () => GENESIS_EXPIRES - 1;
 const tooLate = () => GENESIS_EXPIRES;
 
-test('a client with a recent checkpoint believes the real ledger, and not the old keys', async () => {
+test('a client with a recent checkpoint trusts the real ledger, and not the old keys', async () => {
   const early = await connect(HONEST, { now: justInTime });
   const { checkpoint } = await early.proveBlock(HEIGHT);
   const real = await connect(HONEST, { checkpoint, now: tooLate });
@@ -26,7 +26,7 @@ test('a client with a recent checkpoint believes the real ledger, and not the ol
   await assert.rejects(verifyProof(misled.genesis, forged, { checkpoint, now: tooLate }), { reason: 'BAD_PROOF' });
 });
 
-test('a client whose trusting period is over believes neither', async () => {
+test('a client whose trusting period is over trusts neither', async () => {
   for (const gateway of [HOSTILE, HONEST]) {
     const client = await connect(gateway, { now: tooLate });
     await assert.rejects(client.proveBlock(1), { reason: 'TRUST_EXPIRED' });

@@ -93,7 +93,7 @@ function testWhatWorks() {
 }
 
 function testWhatFails() {
-  test("a proxy's own pages are errors with their status, and a refusal is not repeated", async () => {
+  test("a proxy's own pages are errors with their status, and a rejection is not repeated", async () => {
     await assert.rejects(connect(`${CARELESS}/down`), { reason: 'UNREACHABLE', status: 502 });
     await assert.rejects(connect(`${CARELESS}/portal`), { reason: 'UNREACHABLE', status: 200 });
     await assert.rejects(connect(`${CARELESS}/moved`), { reason: 'PROXY_REJECTED', message: /redirect/ });
@@ -104,7 +104,7 @@ function testWhatFails() {
     await assert.rejects(client.bytes('/v1/proofs/blocks/1'), { reason: 'UNREACHABLE' });
   });
 
-  test('a position is refused by a node with another history or without its block', async () => {
+  test('a position is rejected by a node with another history or without its block', async () => {
     const [client, other] = await Promise.all([clientAt(SHIPPED), clientAt(`${CARELESS}/other`)]);
     await assert.rejects(other.stream('blocks', { from: await positionAt(client, 1) }).next(), {
       reason: 'LOST_HISTORY',

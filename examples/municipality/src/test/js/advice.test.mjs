@@ -50,7 +50,7 @@ test('who writes and who verifies gives the kind of network', () => {
   assert.equal(networkOf({ strangersWrite: true, strangersVerify: false }), 'OPEN');
 });
 
-test('health is personal data, and strangers should not read about it', () => {
+test('health is personal data, and third parties should not read about it', () => {
   assert.deepEqual(besideTheChain({ health: true, money: false }), ['persons', 'health']);
   assert.ok(isExposed({ health: true, strangersWrite: true }));
   assert.ok(!isExposed({ health: true, strangersWrite: false, strangersVerify: false }));

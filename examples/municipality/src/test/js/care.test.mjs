@@ -86,7 +86,7 @@ test('a visit waits through a lost connection and an ended sign-in, and then goe
   assert.deepEqual(outbox.entries(), []);
 });
 
-test('a refused visit stays with its reason, and holds up no other', async () => {
+test('a rejected visit stays with its reason, and holds up no other', async () => {
   const rejection = { reason: 'TwoCarers', status: 422 };
   const outbox = visitOutbox(
     memoryStorage(),

@@ -6,7 +6,7 @@ import { verdictOn } from '../../main/resources/org/tallystick/examples/municipa
 const holder = { organisation: 'municipality' };
 const word = { at: '2027-03-04T09:00:00Z' };
 
-test('a holder that has confirmed has erased, and one that is silent has not yet', () => {
+test('a custodian that has confirmed has erased, and one that is silent has not yet', () => {
   assert.deepEqual(verdictOn({ holder, word }), { tone: 'good', text: 'municipality: erased' });
   assert.deepEqual(verdictOn({ holder }), { tone: 'warn', text: 'municipality: not yet' });
 });

@@ -59,7 +59,7 @@ test('one sale is worth at most 25 euros, in cents or in whole visits', async ()
   assert.deepEqual([await maxUnitsFor(SHOPPER), await maxUnitsFor(SWIMMER)], [2_500, 5]);
 });
 
-test('all sales that wait or were refused are worth at most 250 euros', async () => {
+test('all sales that wait or were rejected are worth at most 250 euros', async () => {
   const { maxUnitsFor } = await newTill();
   const unbooked = [unbookedSale('one', 20_000), unbookedSale('two', 4_600, 'Blocked')];
 

@@ -124,7 +124,7 @@ for (const problem of [
   });
 }
 
-test('a sale that is under way is not sent a second time', async () => {
+test('a sale that is in flight is not sent a second time', async () => {
   const { ledger, outbox } = newTill();
   const sale = sell(outbox, 'anna');
 

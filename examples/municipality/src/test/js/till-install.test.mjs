@@ -116,7 +116,7 @@ test('no module of the till loads another one later, when the copy has been made
   assert.deepEqual(lazy, [`${APP}app.js`]); // it loads the roles
 });
 
-test('the browser remembers all modules of the till, with room for those of another role', () => {
+test('the browser remembers all modules of the till, with space for those of another role', () => {
   assert.ok(modulesOfTheTill().length < RESOURCE_TIMING_BUFFER_SIZE / 2);
 });
 

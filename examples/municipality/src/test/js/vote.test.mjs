@@ -66,7 +66,7 @@ test('a ballot is received only under its own tracker', async () => {
   assert.equal(await stateOf({ tracker: 'second' }), 'otherBallot');
 });
 
-test('all of a letter stands in the fragment of its address', () => {
+test('all of a letter is in the fragment of its address', () => {
   const letter = { code: CODE, poll: POLL, chainId: 'ab'.repeat(32) };
   const address = letterAddress('https://town.example/', letter);
   assert.equal(address.split('#')[0], 'https://town.example/app/vote.html');

@@ -61,7 +61,7 @@ test('every vote gives a valid ballot that holds it, by the same work and in the
   assert.equal(efforts.size, 1);
 });
 
-test('no element or scalar stands twice in two ballots of one vote, except the credential', async () => {
+test('no element or scalar occurs twice in two ballots of one vote, except the credential', async () => {
   const again = await makeBallot(ELECTION, CODE, VOTES);
   const words = Buffer.concat([BALLOT.bytes, again.bytes]).toString('hex').match(/.{64}/g) ?? [];
   assert.equal(new Set(words).size, words.length - 1);

@@ -14,7 +14,7 @@ test('the fingerprint is that of the stored bytes', async () => {
   assert.notEqual(plain.fingerprint, spaced.fingerprint);
 });
 
-test('an election that cannot be used is refused with its reason', async () => {
+test('an election that cannot be used is rejected with its reason', async () => {
   /** @type {[Uint8Array, string][]} */
   const cases = [
     [electionBytes(QUESTIONS, { version: 2 }), 'UNSUPPORTED'],

@@ -135,7 +135,7 @@ test('a poll begins by the time of its proof, for which no relay is asked, or by
   assert.equal(await relaysOf(t, clock(before), clock(opens)).relays.takesBallots(pollAt(before)), true);
 });
 
-test('a ballot goes on, in the same bytes, past a silent relay, one that drops it and one that refuses it', async (t) => {
+test('a ballot is resent unchanged after a silent relay, one that drops it and one that rejects it', async (t) => {
   const dropping = { row: () => ({}), answer: () => ({ outcome: 'RECORDED' }) };
   const { relays, requests } = relaysOf(t, { answer: never }, dropping, refusing('CLOSED'), { row: () => VOTED });
   assert.equal((await relays.cast(UUID, BALLOT)).number, 1);

@@ -23,7 +23,7 @@ test('money is read exactly, with a point or a comma', () => {
   );
 });
 
-test('what could mean another amount is refused', () => {
+test('what could mean another amount is rejected', () => {
   for (const typed of ['', '1.250', '1,250.00', '-1', '1e3', '0x10', '12,', '1 250']) {
     assert.throws(() => parseCents(typed), { reason: 'BadAmount' }, typed);
   }

@@ -69,7 +69,7 @@ test('a rejection is not sent again', async () => {
   await assert.rejects(sendWrite(shutOut, 'Pay', {}, NO_PAUSES), { reason: 'PROXY_REJECTED' });
 });
 
-test('a stored answer stands in for a server that is away, and not after a rejection', async () => {
+test('a stored answer replaces an unreachable server, and not after a rejection', async () => {
   const answers = [() => 'open', () => fail('UNREACHABLE'), () => fail('NotAllowed', 422), () => fail('UNREACHABLE')];
   session.client = await fakeClient({ Shop: () => answers.shift()?.() });
   assert.equal(await readOrRecall('Shop'), 'open');

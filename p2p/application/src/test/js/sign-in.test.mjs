@@ -13,7 +13,7 @@ function answerAt(rest) {
   return responseIn(new URL(`https://town.example/app/kit/sign-in.html${rest}`));
 }
 
-test('an answer stands in the query or in the fragment', () => {
+test('an answer is in the query or in the fragment', () => {
   const callback = { code: 'a+b', error: undefined, issuer: 'https://login.example' };
   for (const sign of '?#') {
     assert.deepEqual(answerAt(`${sign}code=a%2Bb&state=s&iss=https%3A%2F%2Flogin.example`), { state: 's', callback });

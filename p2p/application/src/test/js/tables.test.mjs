@@ -37,7 +37,7 @@ test('no cell can run as a formula', () => {
   assert.equal(toCsv([['a;=1', 'a",=1', 'a, b', null, -3]]), `\uFEFF"a;'=1","a"",'=1","a, b","","-3"\r\n`);
 });
 
-test('a file that the gateway would not take is refused in the browser', async () => {
+test('a file that the gateway would not take is rejected in the browser', async () => {
   assert.equal(await fileToBase64(new Blob([Uint8Array.of(255, 0)])), '/wA=');
   await assert.rejects(fileToBase64(new Blob([new Uint8Array(4_000_000)])), { reason: 'TOO_LARGE' });
 });

@@ -85,7 +85,7 @@ test('a gateway of another ledger is rejected', async (context) => {
   await assert.rejects(connect(URL_OF_GATEWAY, { chainId: hashOfBytes('01') }), { reason: 'WRONG_CHAIN' });
 });
 
-test('a trusted schema has no labels that the gateway has made up', async (context) => {
+test('a trusted schema has no labels that the gateway has forged', async (context) => {
   const honest = FIXED_ANSWERS['/v1/contracts'];
   context.after(() => Object.assign(FIXED_ANSWERS, { '/v1/contracts': honest }));
   const token = builtInSchema('token-1.json');
@@ -293,7 +293,7 @@ test('a gateway cannot set the clock of a client that has not allowed it', async
   assert.equal(client.now(), GATEWAY_TIME);
 });
 
-test('a gateway that refuses its own time is asked twice, and one that shows no time once', async (context) => {
+test('a gateway that rejects its own time is asked twice, and one that shows no time once', async (context) => {
   const gateway = gatewayWithClock(context);
   const client = await connect(URL_OF_GATEWAY, { key: KEY_A, now: () => GATEWAY_TIME, takesGatewayTime: true });
   gateway.time += 60 * MINUTE;

@@ -43,7 +43,7 @@ test('a portable key signs the same bytes as OpenSSL', async () => {
   }
 });
 
-test("random keys, signatures and damaged ones agree with Node's", async () => {
+test("random keys, signatures and corrupt ones agree with Node's", async () => {
   for (let round = 0; round < 32; round++) {
     const [seed, message] = [randomBytes(32), randomBytes(randomInt(1, 300))];
     const secret = createPrivateKey({ key: Buffer.concat([PKCS8_BEFORE_SEED, seed]), format: 'der', type: 'pkcs8' });

@@ -194,7 +194,7 @@ test('a governor approves no proposal whose reason, block or end the gateway has
   }
 });
 
-test('calls that name made-up assets neither flood the gateway nor spoil a screen', async (context) => {
+test('calls that name fake assets neither flood the gateway nor spoil a screen', async (context) => {
   const calls = Array.from({ length: 1_600 }, (_, index) => ({ asset: String(index).padStart(64, '0') }));
   const query = context.mock.fn(() => Promise.reject(new Error('too many requests')));
   Object.assign(session, { client: { contracts: new Map([['token', {}]]), get: async () => calls, query } });

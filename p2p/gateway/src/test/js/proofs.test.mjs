@@ -97,7 +97,7 @@ test('the key proofs of the test vectors lead to their root', async () => {
   }
 });
 
-test('the keys of the ledger itself stand in the subtrees of the test vectors', async () => {
+test('the keys of the ledger itself are in the subtrees of the test vectors', async () => {
   const keys = { schema: Buffer.from('stoken'), salt: fromHex(KEY_PROOFS['salt.key']) };
   for (const [name, key] of Object.entries(keys)) {
     assert.equal(await stateRoot('', key, Buffer.from(name), fromHex(KEY_PROOFS[name])), KEY_PROOFS.root);

@@ -29,7 +29,7 @@ function proofOf(space, key) {
   return { values: [{ space, key: Buffer.from(key).toString('hex'), value: Buffer.from(JSON.stringify(FIRST)) }] };
 }
 
-test('an event that the version in force has dropped is read with the schema of its block', async () => {
+test('an event that the active version has dropped is read with the schema of its block', async () => {
   const active = async () => SECOND;
 
   assert.deepEqual((await decodeRecord(PAID, [active, async () => FIRST])).value, { cents: 30_000 });

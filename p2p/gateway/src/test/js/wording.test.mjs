@@ -44,7 +44,7 @@ test('an amount outside a record takes the unit that all others share', () => {
   assert.equal(withShownUnit({ ...SCHEMA, types: { ...SCHEMA.types, Tip: [bare] } }, bare).unit, undefined);
 });
 
-test('the main role is in force, and more than reading', () => {
+test('the main role is active, and more than reading', () => {
   const rows = [['reader'], ['issuer', '2020-01-01T00:00:00Z'], ['clerk']].map(([role, until]) => ({
     key: { role },
     value: { until },

@@ -25,9 +25,9 @@ final class BridgeLabels {
             NotGovernors = Only the governors can decide this.
             OtherDestination = This event is meant for another ledger.
             OtherOrigin = The contract expects this event from another ledger.
-            ProofRejected = The proof does not count: {fault}.
+            ProofRejected = The proof was rejected: {fault}.
             RegisteredAs = That ledger is registered as {ledger}.
-            UnknownForm = The contract {contract} on the ledger {ledger} is not proven to have an event of this name and form. Prove its schema first.
+            UnknownForm = The contract {contract} on the ledger {ledger} is not proven to have an event of this name and format. Prove its schema first.
             UnknownLedger = No ledger is registered as {ledger}.
             Fault.CONFLICT = it conflicts with a trusted block, so report a fork
             Fault.FROM_THE_FUTURE = its block is dated in the future
@@ -35,12 +35,12 @@ final class BridgeLabels {
             Fault.OTHER_CLAIM = it proves something else, or more
             Fault.OTHER_EPOCH = it does not begin with the trusted validators
             Fault.OTHER_LEDGER = it is about another ledger
-            Fault.RECOVERY = it leads over a recovery, after which the governors must register a new checkpoint
+            Fault.RECOVERY = it spans a recovery, after which the governors must register a new checkpoint
             Fault.UNREADABLE = it cannot be read
-            bookmarkOf = how far a relay is
+            bookmarkOf = progress of a relay
             clientOf = the light client of a ledger
             epochOf = an epoch of a ledger
-            hasForm = whether the form of an event is proven
+            hasForm = whether the format of an event is proven
             isAccepted = whether an event was accepted
             """;
 

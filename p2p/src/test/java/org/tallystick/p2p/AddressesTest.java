@@ -174,7 +174,7 @@ class AddressesTest extends TransportTestBase {
                 assertThat(unknownPeer.getInputStream().readAllBytes()).hasSizeLessThan(100);
             }
         }
-        await("the strangers", () -> rejected(node, true, DisconnectReason.HANDSHAKE_FAILED));
+        await("unknown peers", () -> rejected(node, true, DisconnectReason.HANDSHAKE_FAILED));
         assertThat(rejections(node))
                 .hasSizeLessThanOrEqualTo(64)
                 .anyMatch(r -> r.code() == DisconnectReason.WRONG_VERSION);

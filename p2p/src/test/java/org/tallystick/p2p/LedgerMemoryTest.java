@@ -68,7 +68,7 @@ class LedgerMemoryTest extends SharedPortTestBase {
         }
 
         assertThat(calm.network().send(calmPeer.id(), MessageKind.CONSENSUS, new byte[900_000]))
-                .as("an urgent frame finds room at once")
+                .as("an urgent frame fits immediately")
                 .isTrue();
         await("the urgent message", () -> calmPeer.numbers().size() == 1);
         assertThat(calm.network().send(calmPeer.id(), MessageKind.SYNC_RESPONSE, new byte[900_000]))

@@ -106,7 +106,7 @@ class SlowPeerTest extends TransportTestBase {
         }
 
         assertThat(node.network().send(healthy.id(), MessageKind.STATUS, new byte[1_000]))
-                .as("a small frame finds room at once")
+                .as("a small frame fits immediately")
                 .isTrue();
         await("room", () -> node.network().send(healthy.id(), MessageKind.SYNC_RESPONSE, new byte[300_000]));
         await("both messages", () -> healthy.listener().messages().size() == 2);

@@ -84,7 +84,7 @@ class BftEvidenceTest {
     }
 
     @Test
-    void theExportedFormHasOneEncodingWhoeverFoundIt() throws MalformedException {
+    void theExportedFormHasOneEncodingForEveryReporter() throws MalformedException {
         Evidence found = evidence(0, BftEvidence.TWO_NOTARIZE_VOTES, notarize(0, blockA), notarize(0, blockB));
         Evidence elsewhere = evidence(0, BftEvidence.TWO_NOTARIZE_VOTES, notarize(0, blockB), notarize(0, blockA));
         assertThat(EvidenceCodec.id(found)).isEqualTo(EvidenceCodec.id(elsewhere));

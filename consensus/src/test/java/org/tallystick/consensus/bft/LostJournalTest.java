@@ -103,7 +103,7 @@ class LostJournalTest {
         assertThat(probe.status().role()).isEqualTo(Role.CONFIRMING);
         probe.relay(0, new Item.VoteReport(3, Optional.of(probe.vote(3, Subject.nullify(4)))));
         assertThat(probe.status().role())
-                .as("a vote of its own is, whoever brings it")
+                .as("a vote of its own is, from any sender")
                 .isEqualTo(Role.LOST_JOURNAL);
     }
 

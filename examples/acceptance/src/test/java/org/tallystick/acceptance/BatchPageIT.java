@@ -86,7 +86,7 @@ class BatchPageIT extends InBrowser {
             for (CallResult<StepResult> result : results) {
                 boolean hasFailed = result.resultOrThrow().failure().isPresent();
                 go(page, "transactions/" + result.receiptOrThrow().transactionId());
-                see(page, hasFailed ? "Call 2: Withdraw" : "was carried out; 1 to go");
+                see(page, hasFailed ? "Call 2: Withdraw" : "was executed; 1 to go");
                 see(page, "Call 1: Issue");
                 press(page, "Check this yourself");
                 see(page, "Validators that signed for it");
@@ -94,7 +94,7 @@ class BatchPageIT extends InBrowser {
             }
             await().atMost(Duration.ofSeconds(60)).until(() -> lists.lag().blocks() == 0);
             go(page, "contracts/approvals/orders");
-            see(page, "carried out");
+            see(page, "executed");
             inspect(page, "orders");
             page.context().close();
         }

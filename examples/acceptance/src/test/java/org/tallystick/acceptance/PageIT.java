@@ -231,7 +231,7 @@ class PageIT extends InBrowser {
         see(second, "Stop grants until");
         see(second, "What it would change");
         press(second, "Approve");
-        see(second, "The proposal was carried out.");
+        see(second, "The proposal was executed.");
         see(second, "No open proposals");
         go(first, "contracts");
         see(first, "Reason: audit.");

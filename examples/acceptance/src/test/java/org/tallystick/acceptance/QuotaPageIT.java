@@ -104,7 +104,7 @@ class QuotaPageIT extends InBrowser {
             see(english, "of 1 KiB used up");
             assertThat((String) english.evaluate(ISSUE, Town.id(MUNICIPALITY).toString()))
                     .startsWith("422 QUOTA_EXCEEDED")
-                    .contains("\"Assen\"", "1024 bytes a day");
+                    .contains("\"Assen\"", "1024 bytes per day");
             inspect(english, "quotas-en");
 
             Page dutch = nodes("nl", 360);

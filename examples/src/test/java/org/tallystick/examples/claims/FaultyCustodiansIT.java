@@ -58,7 +58,7 @@ class FaultyCustodiansIT extends CustodianClusterFixture {
                             .hasMessageContaining("needs two");
                 });
         assertThatThrownBy(() -> call(COURT, new Claim(bill, Amount.ZERO))).hasMessageContaining("another sender");
-        assertThatThrownBy(() -> call(COURT, new Confirm(0, Hash.ZERO))).hasMessageContaining("Only a holder");
+        assertThatThrownBy(() -> call(COURT, new Confirm(0, Hash.ZERO))).hasMessageContaining("Only a custodian");
         cluster.stop(NEIGHBOUR);
         cluster.stop(ARCHIVE);
         until(() -> node(TOWN).operations().peers().isEmpty());

@@ -52,7 +52,7 @@ class TwoTownsIT {
                             "19 more in Gouda reverts with AmountBelowZero",
                             "ticket in Delft reverts with AmountBelowZero",
                             "again reverts with AlreadyAccepted",
-                            "3,000 euros reverts with ProofRejected: The proof does not count: a signature or hash",
+                            "3,000 euros reverts with ProofRejected: The proof was rejected: a signature or hash",
                             "follows it to epoch 1",
                             "it does not begin with the trusted validators",
                             "Delft owes nothing");

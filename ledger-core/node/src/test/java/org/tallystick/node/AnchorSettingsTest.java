@@ -94,7 +94,7 @@ class AnchorSettingsTest {
                 "ANCHOR_ETHEREUM_CHAIN | '' | above 0",
                 "ANCHOR_ETHEREUM_KEY | letter.txt | 64 hexadecimal digits",
                 "ANCHOR_ETHEREUM_MAX_GWEI | -1 | above 0",
-                "ANCHOR_ML_DSA_KEY | anchor.p12 | of its own",
+                "ANCHOR_ML_DSA_KEY | anchor.p12 | dedicated key file",
                 "ANCHOR_MINUTES | 0 | from a second to a year",
                 "ANCHOR_RENEW_DAYS | soon | not a number"
             })

@@ -72,7 +72,7 @@ class OwnerOnlyTest {
 
         assertThat(exposed(directory).toList()).isSubsetOf(settings.path(Setting.GENESIS), bait);
         assertThat(Files.getPosixFilePermissions(directory.resolve("attachments")))
-                .as("a mount point, which gets the log of readings once the node is a holder")
+                .as("a mount point, which gets the access log once the node is a custodian")
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));
         assertThat(bait).as("where a link in the draft's place led").isEmptyFile();
     }

@@ -131,7 +131,7 @@ public final class AccessContract extends RecordContract {
             @MaxBytes(32) String role, @MaxBytes(64) String scope) implements Call<Void> {}
 
     /** Sets a role's admin role. Allowed only in a proposal. */
-    @Label(in = "en", value = "Let holders of {admin} grant and revoke {role}.")
+    @Label(in = "en", value = "Let accounts with the role {admin} grant and revoke {role}.")
     @Label(in = "nl", value = "Laat houders van {admin} de rol {role} geven en intrekken.")
     public record SetAdminRole(
             @MaxBytes(32) String role, @MaxBytes(32) String admin) implements Call<Void> {
@@ -230,17 +230,19 @@ public final class AccessContract extends RecordContract {
     public record Stopped(@MaxBytes(32) String reason, Instant until) implements Reason {}
 
     /** The contract cannot be paused, or the end time is not within {@link #MAX_STOP} from now. */
-    @Label(in = "en", value = "A stop ends within 30 days, and the contracts that govern the ledger cannot stop.")
+    @Label(
+            in = "en",
+            value = "An emergency stop lasts at most 30 days, and cannot pause the contracts that govern the ledger.")
     @Label(in = "nl", value = "Een stop eindigt binnen 30 dagen, en bestuurscontracten kunnen niet stoppen.")
     public record CannotStop() implements Reason {}
 
     /** The contract has reached its limit of emergency stop requests: 8 per organisation, or 128 in total. */
-    @Label(in = "en", value = "There are too many requests to stop this contract. Take some back first.")
+    @Label(in = "en", value = "There are too many requests to stop this contract. Withdraw some first.")
     @Label(in = "nl", value = "Er zijn te veel stopverzoeken voor dit contract. Trek er eerst enkele in.")
     public record TooManyRequests() implements Reason {}
 
     /** Granting {@link #ROOT} or {@link #STOPPER}, or setting an admin role, requires a governance proposal. */
-    @Label(in = "en", value = "The governors must decide on this together.")
+    @Label(in = "en", value = "This requires a governance proposal.")
     @Label(in = "nl", value = "De bestuurders moeten hier samen over beslissen.")
     public record GovernorsOnly() implements Reason {}
 

@@ -4,9 +4,9 @@ package org.tallystick.contract.access;
 final class AccessLabels {
     static final String ENGLISH = """
             Renounce = Give up the role {role} in "{scope}".
-            AdminRoleSet = Holders of {admin} now grant and revoke the role {role}.
+            AdminRoleSet = Accounts with the role {admin} now grant and revoke the role {role}.
             StopWanted = {sender} asked to stop {veto.contract} until {halt.until}. Reason: {halt.reason}.
-            StopEnded = {sender} took back the requests to stop {veto.contract}.
+            StopEnded = {sender} withdrew the requests to stop {veto.contract}.
 
             admin = admin role
             admins = admin roles
@@ -17,7 +17,7 @@ final class AccessLabels {
             granted = role granted
             halt = stop
             halts = stops
-            holdersOf = holders of a role
+            holdersOf = accounts with a role
             millisBefore = stopped before (ms)
             removals = times removed
             renounce = give up a role

@@ -104,7 +104,9 @@ public final class AccountsContract extends RecordContract {
     public record RecoveryStopped(AccountId account) implements Event {}
 
     /** The keys, key order, threshold or delegates are invalid. */
-    @Label(in = "en", value = "An account has 1 to 16 keys in ascending order, and at most as many must sign.")
+    @Label(
+            in = "en",
+            value = "An account needs 1 to 16 keys in ascending order, and a threshold of at most that number.")
     @Label(
             in = "nl",
             value = "Een account heeft 1 tot 16 sleutels in oplopende volgorde, en hoogstens zoveel moeten tekenen.")
@@ -121,7 +123,7 @@ public final class AccountsContract extends RecordContract {
     public record NotADelegate(AccountId account) implements Reason {}
 
     /** No recovery is ready to be completed. */
-    @Label(in = "en", value = "There is no recovery that enough delegates approve and whose time has come.")
+    @Label(in = "en", value = "No recovery has both enough approvals from delegates and an elapsed delay.")
     @Label(in = "nl", value = "Er is geen herstel dat genoeg gevolmachtigden steunen en waarvan de tijd gekomen is.")
     public record NothingToComplete(AccountId account) implements Reason {}
 

@@ -194,7 +194,7 @@ public final class ApprovalsContract extends DeviceRecords {
      * @param index the zero-based index of the step
      * @param rest the hash of the remaining steps; all zeros after the last
      */
-    @Label(in = "en", value = "Carry out a step of the order {order}.")
+    @Label(in = "en", value = "Execute a step of the order {order}.")
     @Label(in = "nl", value = "Voer een stap van de opdracht {order} uit.")
     public record Run(Hash order, int index, Step step, Hash rest) implements Call<StepResult> {}
 
@@ -224,7 +224,7 @@ public final class ApprovalsContract extends DeviceRecords {
         @Label(in = "nl", value = "goedgekeurd")
         APPROVED,
         /** All steps have run; some may have failed. */
-        @Label(in = "en", value = "carried out")
+        @Label(in = "en", value = "executed")
         @Label(in = "nl", value = "uitgevoerd")
         DONE,
         /** A person has rejected it. */
@@ -312,7 +312,7 @@ public final class ApprovalsContract extends DeviceRecords {
     public record OrderRejected(Hash order, Hash person) implements Event {}
 
     /** A step has succeeded, and emitted the preceding events in the receipt. The order is complete when no steps are left. */
-    @Label(in = "en", value = "A step of the order {order} was carried out; {left} to go.")
+    @Label(in = "en", value = "A step of the order {order} was executed; {left} to go.")
     @Label(in = "nl", value = "Een stap van de opdracht {order} is uitgevoerd; nog {left} te gaan.")
     public record StepDone(Hash order, int index, int left, AccountId office) implements Event {}
 
@@ -372,7 +372,7 @@ public final class ApprovalsContract extends DeviceRecords {
     public record TooManyOrders(int limit) implements Reason {}
 
     /** The step has already run, or an earlier step is still pending. */
-    @Label(in = "en", value = "It is not this step's turn; {next} steps have run.")
+    @Label(in = "en", value = "This step is out of sequence; {next} steps have run.")
     @Label(in = "nl", value = "Deze stap is niet aan de beurt; er zijn {next} stappen geweest.")
     public record NotNextStep(int next) implements Reason {}
 
@@ -387,7 +387,7 @@ public final class ApprovalsContract extends DeviceRecords {
     public record NeedsOwnTransaction() implements Reason {}
 
     /** The events or results of a step exceed the limits of a receipt. */
-    @Label(in = "en", value = "The step has more than 63 events or 4,000 bytes of answers.")
+    @Label(in = "en", value = "The step has more than 63 events or 4,000 bytes of return values.")
     @Label(in = "nl", value = "De stap geeft meer dan 63 meldingen of 4.000 bytes antwoord.")
     public record StepTooLarge() implements Reason {}
 

@@ -70,7 +70,7 @@ public abstract sealed class DeviceRecords extends RecordContract permits Approv
      * Confirms a device immediately, even before it is enrolled. Allowed only in a proposal. Used to bootstrap the first two
      * devices, and when all are lost.
      */
-    @Label(in = "en", value = "Let the holder of the device {device} prepare and approve orders in \"{scope}\".")
+    @Label(in = "en", value = "Let the owner of the device {device} prepare and approve orders in \"{scope}\".")
     @Label(in = "nl", value = "Laat de houder van het apparaat {device} opdrachten tekenen in \"{scope}\".")
     public record AppointDevice(@MaxBytes(64) String scope, AccountId device) implements Call<Void> {
         /** Rejects an invalid scope. */

@@ -54,8 +54,8 @@ public abstract class AttachmentRecords extends RecordContract {
      */
     @Label(
             in = "en",
-            value = "Keep {dataClass.name} of {dataClass.organisation} for {days} days."
-                    + " An erasure can be called off for {callOffHours} hours.")
+            value = "Retain {dataClass.name} of {dataClass.organisation} for {days} days. An erasure can"
+                    + " be cancelled for {callOffHours} hours.")
     @Label(
             in = "nl",
             value = "Bewaar {dataClass.name} van {dataClass.organisation} {days} dagen."
@@ -71,7 +71,7 @@ public abstract class AttachmentRecords extends RecordContract {
                 throw new IllegalArgumentException("a term has 1 to 40,000 days, not " + days);
             }
             if (callOffHours < 0 || callOffHours > 720) {
-                throw new IllegalArgumentException("a call-off period has 0 to 720 hours, not " + callOffHours);
+                throw new IllegalArgumentException("a cancellation period has 0 to 720 hours, not " + callOffHours);
             }
         }
     }
@@ -102,7 +102,7 @@ public abstract class AttachmentRecords extends RecordContract {
      * Cancels a pending order within its cancellation period. The {@code legal-hold} role may also call it. Only the governors
      * can cancel their own orders.
      */
-    @Label(in = "en", value = "Call off erasure order {order}.")
+    @Label(in = "en", value = "Cancel erasure order {order}.")
     @Label(in = "nl", value = "Trek wisopdracht {order} in.")
     public record CallOff(long order) implements Call<Void> {}
 
@@ -133,7 +133,7 @@ public abstract class AttachmentRecords extends RecordContract {
      * @param lossDeclared the operator has declared the recorded store lost; receipts say so from then on
      * @param holdsFor names of organisations, or {@link #EVERY_ORGANISATION}; consent ends for those that are left out
      */
-    @Label(in = "en", value = "Note this node's store, and that it holds attachments for {holdsFor}.")
+    @Label(in = "en", value = "Register this node's store, and that it stores attachments for {holdsFor}.")
     @Label(in = "nl", value = "Noteer de opslag van deze node, en dat die bijlagen bewaart voor {holdsFor}.")
     public record CheckIn(
             StoreMark store,
@@ -144,7 +144,7 @@ public abstract class AttachmentRecords extends RecordContract {
      * A custodian's signed confirmation that it has executed all orders up to the one identified by {@code turn} and
      * {@code turnHash}.
      */
-    @Label(in = "en", value = "Note that this node has carried out the first {upTo} erasure orders in force.")
+    @Label(in = "en", value = "Confirm that this node has executed the first {upTo} erasure orders in effect.")
     @Label(in = "nl", value = "Noteer dat deze node de eerste {upTo} geldende wisopdrachten heeft uitgevoerd.")
     public record Confirm(long upTo, Hash turnHash) implements Call<Void> {}
 
@@ -295,10 +295,10 @@ public abstract class AttachmentRecords extends RecordContract {
         @Label(in = "en", value = "pending")
         @Label(in = "nl", value = "in afwachting")
         PENDING,
-        @Label(in = "en", value = "in force")
+        @Label(in = "en", value = "in effect")
         @Label(in = "nl", value = "van kracht")
         IN_FORCE,
-        @Label(in = "en", value = "called off")
+        @Label(in = "en", value = "cancelled")
         @Label(in = "nl", value = "ingetrokken")
         CALLED_OFF
     }
@@ -413,12 +413,12 @@ public abstract class AttachmentRecords extends RecordContract {
             Totals totals, Optional<Long> confirmed, StoreMark store, List<String> holdsFor, long revisions) {}
 
     /** An order was issued and is pending until its cancellation period expires. */
-    @Label(in = "en", value = "Erasure order {order} can be called off until {dueAt}. Attachments: {count}.")
+    @Label(in = "en", value = "Erasure order {order} can be cancelled until {dueAt}. Attachments: {count}.")
     @Label(in = "nl", value = "Wisopdracht {order} is in te trekken tot {dueAt}. Bijlagen: {count}.")
     public record ErasurePending(long order, Instant dueAt, int count) implements Event {}
 
     /** A pending order was cancelled, by a call or by a legal hold. */
-    @Label(in = "en", value = "Erasure order {order} was called off.")
+    @Label(in = "en", value = "Erasure order {order} was cancelled.")
     @Label(in = "nl", value = "Wisopdracht {order} is ingetrokken.")
     public record ErasureCalledOff(long order) implements Event {}
 
@@ -433,7 +433,7 @@ public abstract class AttachmentRecords extends RecordContract {
     public record ClassTermShortened(DataClass dataClass, int days) implements Event {}
 
     /** A class's cancellation period was shortened. */
-    @Label(in = "en", value = "The call-off period of {dataClass.name} was shortened to {hours} hours.")
+    @Label(in = "en", value = "The cancellation period of {dataClass.name} was shortened to {hours} hours.")
     @Label(in = "nl", value = "De intrektermijn van {dataClass.name} is verkort tot {hours} uur.")
     public record CallOffShortened(DataClass dataClass, int hours) implements Event {}
 
@@ -453,7 +453,7 @@ public abstract class AttachmentRecords extends RecordContract {
     public record UnknownClass(DataClass dataClass) implements Reason {}
 
     /** A class lists too few nodes, or too few custodians have signed for a deposit. */
-    @Label(in = "en", value = "This needs two members' nodes as holders, one of the responsible organisation.")
+    @Label(in = "en", value = "This needs two members' nodes as custodians, one of the responsible organisation.")
     @Label(in = "nl", value = "Hiervoor zijn twee nodes van leden nodig, een van de verantwoordelijke organisatie.")
     public record NoCustody() implements Reason {}
 
@@ -478,22 +478,22 @@ public abstract class AttachmentRecords extends RecordContract {
     public record AlreadyErased(long order) implements Reason {}
 
     /** A pending erasure order covers the attachment. */
-    @Label(in = "en", value = "Order {order} erases this already, unless it is called off.")
+    @Label(in = "en", value = "Order {order} erases this already, unless it is cancelled.")
     @Label(in = "nl", value = "Opdracht {order} wist dit al, tenzij die wordt ingetrokken.")
     public record AlreadyOrdered(long order) implements Reason {}
 
     /** An {@link Erase} spans several classes, one of which has a cancellation period. */
-    @Label(in = "en", value = "An order that can be called off names attachments of one class only.")
+    @Label(in = "en", value = "A cancellable order must list attachments of one class only.")
     @Label(in = "nl", value = "Een opdracht die in te trekken is, noemt bijlagen van maar één klasse.")
     public record MixedClasses() implements Reason {}
 
     /** The order is not pending, its cancellation period has expired, or only the governors may cancel it. */
-    @Label(in = "en", value = "Order {order} is not pending, or this account cannot call it off.")
+    @Label(in = "en", value = "Order {order} is not pending, or this account cannot cancel it.")
     @Label(in = "nl", value = "Opdracht {order} is niet in afwachting, of dit account kan die niet intrekken.")
     public record CannotCallOff(long order) implements Reason {}
 
     /** {@link KeepUntil} would set a deadline within the cancellation period. */
-    @Label(in = "en", value = "The call-off period lets this term end on {earliest} at the earliest.")
+    @Label(in = "en", value = "The cancellation period lets this term end on {earliest} at the earliest.")
     @Label(in = "nl", value = "Door de intrektermijn kan deze bewaartermijn niet eindigen voor {earliest}.")
     public record TooSoon(Instant earliest) implements Reason {}
 
@@ -518,7 +518,7 @@ public abstract class AttachmentRecords extends RecordContract {
     public record MayNotRead(@MaxBytes(32) String purpose) implements Reason {}
 
     /** No class lists the sending node, or its {@link Confirm} or {@link AnchorLog} has an invalid sequence number or day. */
-    @Label(in = "en", value = "Only a holder can say this, about an order that exists or once about a past day.")
+    @Label(in = "en", value = "Only a custodian can report this: for an existing order, or once for a past day.")
     @Label(in = "nl", value = "Alleen een houder kan dit zeggen, over een bestaande opdracht of een voorbije dag.")
     public record WrongWord() implements Reason {}
 

@@ -3,7 +3,7 @@ package org.tallystick.contract.attachments;
 /** Display labels of the {@code attachments} contract, in addition to those on its records. */
 final class AttachmentsLabels {
     static final String ENGLISH = """
-            AnchorLog = Fix this node's log of readings for day {day} since 1970. Readings: {log.readings}.
+            AnchorLog = Anchor this node's access log for day {day} since 1970. Reads: {log.readings}.
             Erase = Erase the attachments {commitments}.
             Expire = Erase the attachments of {organisation} whose retention term has ended.
             KeepUntil = Keep the attachment {commitment} until {until}.
@@ -13,21 +13,21 @@ final class AttachmentsLabels {
             frozen.true = frozen
             frozen.false = no longer frozen
 
-            anchorLog = fix a log of readings
+            anchorLog = anchor an access log
             at = time
-            callOff = call off an erasure
-            callOffHours = call-off period in hours
+            callOff = cancel an erasure
+            callOffHours = cancellation period in hours
             checkIn = report a store
             className = retention class
             classes = retention classes
             commitments = attachments
             confirm = confirm erasures
-            custody = receipts of holders
+            custody = receipts of custodians
             dataClass = retention class
             day = day (since 1970)
             dueAt = takes effect on
             dueFor = organisations with expired attachments
-            dutiesOf = duties of a node
+            dutiesOf = tasks of a node
             entries = attachments
             entriesAbout = attachments about a person
             entriesFrom = attachments from a number on
@@ -39,15 +39,15 @@ final class AttachmentsLabels {
             height = block
             holds = legal holds
             keepUntil = change a retention term
-            log = log of readings
-            logRootOf = log of readings of a day
-            logRoots = logs of readings
+            log = access log
+            logRootOf = access log of a day
+            logRoots = access logs
             max = maximum
             noOrderBefore = no erasure before
             now = time
             numbered = attachments by number
             order = erasure order
-            orderInTurn = erasure order by its turn
+            orderInTurn = erasure order by sequence number
             orders = erasure orders
             receiptOf = receipt of an erasure
             reference = case
@@ -59,8 +59,8 @@ final class AttachmentsLabels {
             subject = person concerned
             subjects = attachments by person
             turnHash = hash of the orders so far
-            turns = orders in force
-            upTo = up to turn
+            turns = orders in effect
+            upTo = up to sequence number
             withdrawalsAfter = withdrawn deposits after a number
             withdrawn = withdrawn deposits
             word = confirmation

@@ -43,7 +43,7 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.PublicKey;
 
 /**
- * Lifecycle of erasure orders. An order gets its number when issued, and its activation sequence number ({@code turn}) when it
+ * Lifecycle of erasure orders. An order gets its number when issued, and its activation sequence number (its "turn") when it
  * takes effect. Custodians execute and confirm in activation order, so a pending order never delays another or is covered by a
  * confirmation.
  */

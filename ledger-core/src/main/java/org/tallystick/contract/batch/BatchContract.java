@@ -144,7 +144,7 @@ public final class BatchContract extends RecordContract {
     public record NotDue() implements Reason {}
 
     /** The calls' events or results exceed the limits of a receipt. */
-    @Label(in = "en", value = "The calls have more than 64 events or 4096 bytes of answers together; send fewer.")
+    @Label(in = "en", value = "The calls have more than 64 events or 4096 bytes of return values in total; send fewer.")
     @Label(
             in = "nl",
             value = "De opdrachten geven samen meer dan 64 meldingen of 4096 bytes antwoord; stuur er minder.")
@@ -156,7 +156,7 @@ public final class BatchContract extends RecordContract {
     public record SenderRemoved() implements Reason {}
 
     /** A proposal cannot call this contract. */
-    @Label(in = "en", value = "A proposal lists its calls itself.")
+    @Label(in = "en", value = "A proposal cannot contain a batch. List the calls directly.")
     @Label(in = "nl", value = "Een voorstel noemt zijn opdrachten zelf.")
     public record InProposal() implements Reason {}
 

@@ -53,7 +53,7 @@ public final class FeesContract extends RecordContract {
     public record FeeTermsSet(FeeTerms terms) implements Event {}
 
     /** Only a governance proposal can change the fee parameters. */
-    @Label(in = "en", value = "The governors must decide on the terms of fees together.")
+    @Label(in = "en", value = "Changing the fee terms requires a governance proposal.")
     @Label(in = "nl", value = "De bestuurders moeten samen over de vergoedingen beslissen.")
     public record GovernorsOnly() implements Reason {}
 

@@ -7,8 +7,8 @@ final class FeesLabels {
             basePrice = base price of one unit
             currentTariff = current tariff
             doublingMs = doubling time in milliseconds
-            maxPrice = highest price
-            minPrice = least price
+            maxPrice = maximum price
+            minPrice = minimum price
             """;
 
     static final String DUTCH = """

@@ -102,12 +102,12 @@ public final class GovernanceContract extends RecordContract {
     public record Approved(Hash proposal) implements Event {}
 
     /** A proposal is approved, and can be cancelled until its timelock expires. */
-    @Label(in = "en", value = "The proposal is approved, and can be called off until {until}.")
+    @Label(in = "en", value = "The proposal is approved, and can be cancelled until {until}.")
     @Label(in = "nl", value = "Het voorstel is goedgekeurd, en kan tot {until} worden afgeblazen.")
     public record Delayed(Hash proposal, Instant until) implements Event {}
 
     /** A proposal has lost its approval. If it is approved again, its timelock restarts. */
-    @Label(in = "en", value = "{sender} called off a proposal.")
+    @Label(in = "en", value = "{sender} cancelled a proposal.")
     @Label(in = "nl", value = "{sender} blies een voorstel af.")
     public record CalledOff(Hash proposal) implements Event {}
 
@@ -121,12 +121,12 @@ public final class GovernanceContract extends RecordContract {
     public record Scheduled(long boundary, Hash configuration) implements Event {}
 
     /** A proposal was executed. */
-    @Label(in = "en", value = "The proposal was carried out.")
+    @Label(in = "en", value = "The proposal was executed.")
     @Label(in = "nl", value = "Het voorstel is uitgevoerd.")
     public record Executed(Hash proposal) implements Event {}
 
     /** A proposal was approved, but one of its calls reverted; retry with {@link Execute}. */
-    @Label(in = "en", value = "The proposal could not be carried out yet: {code}.")
+    @Label(in = "en", value = "The proposal could not be executed yet: {code}.")
     @Label(in = "nl", value = "Het voorstel kon nog niet worden uitgevoerd: {code}.")
     public record Postponed(
             Hash proposal,
@@ -134,7 +134,7 @@ public final class GovernanceContract extends RecordContract {
             @MaxBytes(64) String code) implements Event {}
 
     /** The call is allowed only in a proposal. */
-    @Label(in = "en", value = "The governors must decide on this together.")
+    @Label(in = "en", value = "This requires a governance proposal.")
     @Label(in = "nl", value = "De bestuurders moeten hier samen over beslissen.")
     public record NeedsProposal() implements Reason {}
 
@@ -149,12 +149,12 @@ public final class GovernanceContract extends RecordContract {
     public record UnknownProposal(AccountId proposer, Hash proposal) implements Reason {}
 
     /** The proposal belongs to another epoch, has expired, or is valid for too long. */
-    @Label(in = "en", value = "The proposal is for epoch {epoch} until {validUntil}, and does not count now.")
+    @Label(in = "en", value = "The proposal is for epoch {epoch} until {validUntil}, and is not valid now.")
     @Label(in = "nl", value = "Het voorstel is voor tijdvak {epoch} tot {validUntil}, en telt nu niet.")
     public record ProposalVoid(long epoch, Instant validUntil) implements Reason {}
 
     /** The changes are incompatible with the active configuration or the engine; {@code LedgerGovernance.preview} reports why. */
-    @Label(in = "en", value = "The changes do not fit what is in force, or the consensus engine.")
+    @Label(in = "en", value = "The changes are incompatible with the active configuration or the consensus engine.")
     @Label(in = "nl", value = "De wijzigingen passen niet bij wat nu geldt, of niet bij het consensusprotocol.")
     public record ImpossibleChange() implements Reason {}
 
@@ -174,7 +174,7 @@ public final class GovernanceContract extends RecordContract {
     public record NotReady() implements Reason {}
 
     /** The proposal is still waiting for approvals, its execution time, or a new validator to become ready. */
-    @Label(in = "en", value = "The proposal lacks approvals, or waits for its time or a new validator.")
+    @Label(in = "en", value = "The proposal lacks approvals, or is waiting for its delay or a new validator.")
     @Label(in = "nl", value = "Het voorstel mist goedkeuringen, of wacht op zijn tijd of een nieuwe validator.")
     public record NotDecided(int approvals) implements Reason {}
 

@@ -4,11 +4,11 @@ package org.tallystick.contract.governance;
 final class GovernanceLabels {
     static final String ENGLISH = """
             Approve = Approve the proposal {proposal} of {proposer}.
-            Execute = Carry out the proposal {proposal} of {proposer}.
+            Execute = Execute the proposal {proposal} of {proposer}.
             Oppose = Object to the proposal {proposal} of {proposer}.
             Propose = Put a proposal to the governors, valid until {proposal.validUntil}.
             Ready = Report that the validator with the key {readiness.key} has caught up.
-            Retract = Take back the vote on the proposal {proposal} of {proposer}.
+            Retract = Retract the vote on the proposal {proposal} of {proposer}.
             Withdraw = Withdraw the open proposal of this account.
             CaughtUp = The new validator with the key {validator} has caught up.
             Scheduled = The change takes effect after block {boundary}.
@@ -25,13 +25,13 @@ final class GovernanceLabels {
             due = proposals that can run
             heartbeatMs = heartbeat (ms)
             height = block
-            maxBlockBytes = largest block (bytes)
-            maxBlockTransactions = most transactions in a block
-            maxLanes = most lanes of an account
-            maxResourceLimit = most resource units for a call
-            maxTransactionBytes = largest transaction (bytes)
-            maxTransactionLifetimeMs = longest lifetime of a transaction (ms)
-            maxViewTimeoutMs = longest timeout of a view (ms)
+            maxBlockBytes = maximum block size (bytes)
+            maxBlockTransactions = maximum transactions per block
+            maxLanes = maximum lanes per account
+            maxResourceLimit = maximum resource units per call
+            maxTransactionBytes = maximum transaction size (bytes)
+            maxTransactionLifetimeMs = maximum transaction lifetime (ms)
+            maxViewTimeoutMs = maximum view timeout (ms)
             now = time
             open = open proposals
             protocol = protocol version

@@ -8,7 +8,7 @@ final class MembersLabels {
             OrganisationChanged = The organisation {name} was {admitted}.
             AccountQuotaSet = {organisation} changed the limit of the account {account} (if none: of each).
             QuotaSet = The governors changed the quota of {payer.organisation} (if none: the default).
-            Quota = {bytesPerDay} bytes a day and {stateBytes} bytes of state (limit a minute: {bytesPerMinute})
+            Quota = {bytesPerDay} bytes per day and {stateBytes} bytes of state (limit per minute: {bytesPerMinute})
             admitted.true = admitted
             admitted.false = removed
 

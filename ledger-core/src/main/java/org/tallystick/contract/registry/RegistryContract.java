@@ -147,7 +147,7 @@ public final class RegistryContract extends RecordContract {
     public record ReleasedCode(Upload upload, List<AccountId> approvers) {}
 
     /** Cancels a pending release. Allowed only in a proposal. */
-    @Label(in = "en", value = "Cancel the coming version of {name}.")
+    @Label(in = "en", value = "Cancel the pending version of {name}.")
     @Label(in = "nl", value = "Annuleer de komende versie van {name}.")
     public record CancelRelease(@MaxBytes(64) String name) implements Call<Void> {}
 
@@ -218,12 +218,12 @@ public final class RegistryContract extends RecordContract {
     public record WrongSender() implements Reason {}
 
     /** The version is not higher than the active one. */
-    @Label(in = "en", value = "Version {version} is in force; a release needs a higher one.")
+    @Label(in = "en", value = "Version {version} is active; a release needs a higher one.")
     @Label(in = "nl", value = "Versie {version} geldt al; een nieuwe versie moet hoger zijn.")
     public record NotNewer(int version) implements Reason {}
 
     /** Another version of the contract is pending. */
-    @Label(in = "en", value = "Version {version} is coming. Wait for it, or cancel it.")
+    @Label(in = "en", value = "Version {version} is pending. Wait for it, or cancel it.")
     @Label(in = "nl", value = "Versie {version} komt eraan. Wacht daarop, of annuleer die.")
     public record ReleaseUnderWay(int version) implements Reason {}
 
@@ -233,14 +233,14 @@ public final class RegistryContract extends RecordContract {
     public record PartOfProtocol(@MaxBytes(64) String name) implements Reason {}
 
     /** The registry is full. */
-    @Label(in = "en", value = "A ledger has at most 256 contracts of 1,000 versions each, and 16 coming versions.")
+    @Label(in = "en", value = "A ledger has at most 256 contracts of 1,000 versions each, and 16 pending versions.")
     @Label(
             in = "nl",
             value = "Een grootboek heeft hoogstens 256 contracten met elk 1.000 versies, en 16 komende versies.")
     public record RegistryFull() implements Reason {}
 
     /** No version with this name, number and code is pending. */
-    @Label(in = "en", value = "No such version of {name} is coming.")
+    @Label(in = "en", value = "No such version of {name} is pending.")
     @Label(in = "nl", value = "Zo een versie van {name} komt er niet aan.")
     public record UnknownRelease(@MaxBytes(64) String name) implements Reason {}
 

@@ -19,7 +19,7 @@ import org.tallystick.model.Parameters;
  * @param code the {@linkplain ContractCode#hash hash} of the code; empty for a built-in contract and for the protocol
  * @param height of the first block that it executes; later if a quorum of validators has not announced it by then
  */
-@Label(in = "en", value = "Bring version {version} of {name} into force from block {height}.")
+@Label(in = "en", value = "Activate version {version} of {name} from block {height}.")
 @Label(in = "nl", value = "Laat versie {version} van {name} ingaan vanaf blok {height}.")
 public record Release(@MaxBytes(64) String name, int version, Optional<Hash> code, long height) implements Call<Void> {
     /** The name that denotes the protocol; no contract can have it. */

@@ -8,7 +8,7 @@ final class StakingLabels {
             Unbond = Unbond {shares} shares from the validator of {operator}.
             Withdraw = Withdraw the released stake from the validator of {operator}.
             Claim = Claim the rewards from the validator of {operator}.
-            Resume = End the suspension of the own validator.
+            Resume = End the suspension of this account's validator.
             OpenRound = Open round {round}.
             Attest = Sign round {round}.
             CloseRound = Close round {round}.
@@ -24,7 +24,7 @@ final class StakingLabels {
             Elected = {validators} validators were elected for epoch {epoch}.
             Slashed = The validator of {operator} equivocated in epoch {epoch}, which burned {burned}.
             AlreadyRegistered = This account operates a validator already. Use another account.
-            KeyTaken = The key {key} was registered before. Make new keys.
+            KeyTaken = The key {key} was registered before. Generate new keys.
             NameTaken = The name looks like that of the validator of {operator}.
             KeyNotProven = The key {key} has not signed for this operator and this ledger.
             StakeTooLow = An operator must bond at least {minStake}.

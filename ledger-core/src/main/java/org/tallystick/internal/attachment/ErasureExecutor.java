@@ -58,7 +58,7 @@ final class ErasureExecutor {
      * Executes the orders up to a sequence number. An order is complete only when none of its attachments is in flight, because
      * that copy would outlive the erasure.
      *
-     * @return whether all these orders have been carried out
+     * @return whether all these orders have been executed
      */
     boolean executeUpTo(long lastTurn) throws IOException {
         if (!hasStarted && files.all().size() < lastTurn) {

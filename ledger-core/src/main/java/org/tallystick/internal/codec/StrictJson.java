@@ -242,7 +242,7 @@ final class StrictJson {
             throw error(
                     path,
                     "expected a whole number, without leading zeros, point or exponent, but found "
-                            + JsonNode.shorten(text) + "; a decimal stands in quotes");
+                            + JsonNode.shorten(text) + "; a decimal must be quoted");
         }
         try {
             return Long.valueOf(text);

@@ -216,7 +216,7 @@ public final class HttpPort implements AutoCloseable {
 
         /** Adds the host's own metrics to {@code /metrics}. The supplier is called on a port thread. */
         public Builder metrics(Supplier<List<Metrics.Series>> supplier) {
-            hostMetrics = Objects.requireNonNull(supplier, "figures");
+            hostMetrics = Objects.requireNonNull(supplier, "supplier");
             return this;
         }
 

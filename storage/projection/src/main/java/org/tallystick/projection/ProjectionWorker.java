@@ -89,7 +89,7 @@ final class ProjectionWorker {
                 ledger.operations().newRuntime("tallystick-" + ledger.nodeId().shortHex(), CLOSE_TIMEOUT);
         Executor thread = runtime.serial("projection");
         this.writer = () -> thread.execute(this::runSlice);
-        this.preemptionExecutor = runtime.serial("projection-brake");
+        this.preemptionExecutor = runtime.serial("projection-preemption");
         this.size = new SchemaSize(runtime::nanoTime);
     }
 

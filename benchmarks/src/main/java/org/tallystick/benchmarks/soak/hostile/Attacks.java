@@ -70,7 +70,7 @@ final class Attacks implements AutoCloseable {
     private final URI gateway;
     private final List<String> accessTokens;
 
-    /** @param executed how often it was carried out */
+    /** @param executed how often it was executed */
     record Attack(String name, double perSecond, AtomicLong executed) {}
 
     private interface Step {

@@ -91,7 +91,7 @@ public final class HarnessTown {
             return Map.of();
         }
         assertThat(thrown)
-                .as("the refusal %s", reason)
+                .as("the rejection %s", reason)
                 .isInstanceOf(OperationRejectedException.class)
                 .hasMessage(reason);
         return ((OperationRejectedException) thrown).values();

@@ -82,7 +82,7 @@ class BeneficiaryRulesTest extends EntitlementFixture {
     }
 
     @Test
-    void aParentCannotEndTheOtherParentsPhoneWhoeverRelays() throws Exception {
+    void aParentCannotEndTheOtherParentsPhoneThroughAnyRelay() throws Exception {
         AccountId right = harness.account("child of two");
         List<AccountId> letters = List.of(harness.account("mother's letter"), harness.account("father's letter"));
         AccountId mother = harness.account("mother");

@@ -243,7 +243,7 @@ public final class Tallystick {
     int execute(String... args) {
         int code = dispatch(args);
         if (out.checkError() && code == Exit.OK.ordinal()) {
-            err.println("tallystick: the command was carried out, but its output could not be written");
+            err.println("tallystick: the command was executed, but its output could not be written");
             return Exit.OUTPUT_LOST.ordinal();
         }
         return code;

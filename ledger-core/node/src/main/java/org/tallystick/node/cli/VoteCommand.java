@@ -205,7 +205,7 @@ final class VoteCommand implements Remote {
         boolean executed = result.events().contains(new GovernanceContract.Executed(id));
         GovernanceStatus status = node.governance();
         String state = executed
-                ? "It has been carried out."
+                ? "It has been executed."
                 : status.open().stream()
                         .filter(open -> open.id().equals(id))
                         .findFirst()

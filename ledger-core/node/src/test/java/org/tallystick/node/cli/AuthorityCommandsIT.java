@@ -55,7 +55,7 @@ import org.tallystick.proof.VerificationResult;
 /** CLI commands and settings for governors, recoveries and proofs. Each test leaves one governor, "chair". */
 @Timeout(300)
 class AuthorityCommandsIT {
-    private static final String FORGERY = "\u001b[2J\r\nIt has been carried out.\u202e\u009b";
+    private static final String FORGERY = "\u001b[2J\r\nIt has been executed.\u202e\u009b";
     private static final PrivateKey RECOVERY_KEY = PrivateKey.generate(new SecureRandom());
     private static final PrivateKey SECOND = PrivateKey.generate(new SecureRandom());
 
@@ -119,7 +119,7 @@ class AuthorityCommandsIT {
 
     private static Governance decide(String... words) {
         long epoch = ledger.config().epoch();
-        assertThat(type(Exit.OK, words)).contains("It has been carried out.");
+        assertThat(type(Exit.OK, words)).contains("It has been executed.");
         awaitEpoch(epoch + 1);
         return ledger.config().governance().orElseThrow();
     }
@@ -180,7 +180,7 @@ class AuthorityCommandsIT {
                 new AccessContract.Grant(holder, new AccessContract.Terms(Optional.empty(), Amount.of(1))),
                 FORGERY);
         Map<String, Object> card = card();
-        card.put("account", "\nIt has been carried out.\n" + "0".repeat(38));
+        card.put("account", "\nIt has been executed.\n" + "0".repeat(38));
         Files.writeString(directory.resolve("forged.json"), JsonText.print(card));
 
         List<String> outputs = List.of(

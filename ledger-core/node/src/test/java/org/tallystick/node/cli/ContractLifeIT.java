@@ -124,7 +124,7 @@ class ContractLifeIT extends Terminal {
             Duration pause = longestPause(responses.subList(before - 1, responses.size()));
             System.out.printf(
                     Locale.ROOT,
-                    "From the edit to \"in force\" on four nodes: %d commands, %d ms. %d calls, longest pause %d ms.%n",
+                    "From the edit to activation on four nodes: %d commands, %d ms. %d calls, longest pause %d ms.%n",
                     commands.size(),
                     toInEffect.toMillis(),
                     responses.size(),

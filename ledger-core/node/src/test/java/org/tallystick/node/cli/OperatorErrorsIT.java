@@ -33,14 +33,14 @@ class OperatorErrorsIT extends Terminal {
         fails("verify", Exit.IN_USE, "another process");
         ok("a", "call counter add times=3");
         fails("call counter Add time=3", Exit.USAGE, "times is missing; write Add times=LONG");
-        fails("call access SetAdminRole role=x admin=y", Exit.REJECTED, "The governors must decide");
+        fails("call access SetAdminRole role=x admin=y", Exit.REJECTED, "requires a governance proposal");
         String nonMember = member("account", "a", "keys --new other.p12 --export other.pem");
         fails("call counter Add times=1 --key other.p12", Exit.REJECTED, "not admitted");
         assertThat(ok(
                         "a",
                         "propose call access GrantToGuest holder.role=reader holder.scope= terms.upTo=0 holder.account="
                                 + nonMember))
-                .contains("carried out");
+                .contains("executed");
         ok("a", "backup whole");
         fails("restore whole", Exit.IN_USE, "move it away");
         stop("a");

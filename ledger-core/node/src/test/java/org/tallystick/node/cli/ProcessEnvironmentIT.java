@@ -141,7 +141,7 @@ class ProcessEnvironmentIT extends Terminal {
 
     private void lostOutputHasItsOwnCode() throws Exception {
         assertThat(run("tallystick call notes Echo text=full >/dev/full", Exit.OUTPUT_LOST))
-                .contains("was carried out");
+                .contains("was executed");
         run("tallystick status <&- >&- 2>&-", Exit.OUTPUT_LOST);
     }
 

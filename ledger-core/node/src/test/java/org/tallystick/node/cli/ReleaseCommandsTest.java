@@ -158,7 +158,7 @@ class ReleaseCommandsTest extends Terminal {
                 "your settings: Settings[percent=4]");
         fails("vote " + id + " --jar two.jar --only Counter", Exit.CONTRACTS, "Step differs", "fee: your jar has no");
         assertThat(ok("a", "vote " + id + " --jar one.jar"))
-                .contains("carried out", "Settings[percent=3]", "approval was not seen: node.")
+                .contains("executed", "Settings[percent=3]", "approval was not seen: node.")
                 .contains("tallystick accept " + hashOf("one.jar --only Counter"));
 
         until("a", "query fee Percent", "3");

@@ -35,7 +35,7 @@ class AttachmentRecordsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 0, a term", "40001, 0, a term", "1, -1, a call-off period", "1, 721, a call-off period"})
+    @CsvSource({"0, 0, a term", "40001, 0, a term", "1, -1, a cancellation period", "1, 721, a cancellation period"})
     void termAndCancellationPeriodHaveBounds(int days, int cancellationHours, String complaint) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new SetClass(BILLS, days, cancellationHours, List.of()))

@@ -34,7 +34,7 @@ import org.tallystick.model.TransactionSignature;
 import org.tallystick.testkit.MockSigner;
 
 /**
- * The base of tests of the register. The town has two classes, bills with a call-off period and notes without. Both
+ * The base of tests of the register. The town has two classes, bills with a cancellation period and notes without. Both
  * name the nodes of the town, its neighbour and the archive; the archive has not consented.
  */
 abstract class AttachmentRegisterFixture extends GovernedHarnessFixture {

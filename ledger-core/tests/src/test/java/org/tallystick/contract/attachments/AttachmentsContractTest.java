@@ -208,7 +208,7 @@ class AttachmentsContractTest extends AttachmentRegisterFixture {
         assertThat(isErased(bill)).isTrue();
         assertThat(harness.query(new OrderInTurn(2)).orElseThrow().number()).isEqualTo(pending);
         assertThat(receipt(pending).missing())
-                .as("with the holder that came meanwhile")
+                .as("with the custodian added meanwhile")
                 .hasSize(3);
         confirmAll("town", "neighbour", "archive");
         assertThat(receipt(pending).isComplete()).isTrue();

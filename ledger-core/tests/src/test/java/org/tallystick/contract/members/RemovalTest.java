@@ -457,7 +457,7 @@ class RemovalTest {
         assertThat(runs("Transfer", 6)).as("after the end of the stop").isTrue();
 
         harness.call(assen, new AccessContract.Resume(new AccessContract.Veto("token", "assen")));
-        assertThat(runs("Transfer", 4)).as("the stop in force").isFalse();
+        assertThat(runs("Transfer", 4)).as("the active stop").isFalse();
 
         harness.call(breda, new AccessContract.Resume(new AccessContract.Veto("token", "breda")));
         assertThat(runs("Transfer", 0)).isTrue();

@@ -172,7 +172,7 @@ class ElectionRulesTest {
         chain.recover(IntStream.range(5, 9).mapToObj(StakedChain::validator).toArray(Validator[]::new));
         chain.register(4, TERMS.minStake().units());
         chain.settle(0, 1, 2, 3);
-        assertThat(chain.powers()).as("a stranger with the least stake").containsOnlyKeys(5, 6, 7, 8);
+        assertThat(chain.powers()).as("a newcomer with the least stake").containsOnlyKeys(5, 6, 7, 8);
 
         chain.register(5, STAKE);
         chain.register(6, STAKE);

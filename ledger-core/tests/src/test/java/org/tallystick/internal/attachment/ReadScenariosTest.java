@@ -100,7 +100,7 @@ class ReadScenariosTest extends CustodianScenarioFixture {
         assertThat(holding.readings()).isEqualTo(logged);
         assertThat(holding.unanswered()).extracting(Custodian::organisation).containsExactly("v2");
         assertThat(about(AUDITOR).get(0).unanswered())
-                .as("only holders are told")
+                .as("only custodians are notified")
                 .hasSize(3);
     }
 

@@ -96,7 +96,7 @@ final class ScriptedLink implements AttachmentLink {
         addBlock();
     }
 
-    /** Puts an order into force in a new block. */
+    /** Activates an order in a new block. */
     ErasureOrder order(Custodian... custodians) {
         return orderFor(Sha256.hash(Bytes.utf8("attachment " + blocksEver)), custodians);
     }

@@ -96,9 +96,9 @@ class BlockExecutionLimitTest {
 
     /** A node's verdict on a block from a leader without an execution limiter. */
     private static Verdict verdictOn(List<EncodedTransaction> calls, boolean certified) {
-        Execution unbraked = execution(ExecutionLimits.NONE);
-        calls.forEach(call -> assertThat(unbraked.add(call)).isEmpty());
-        BlockState.Executed executed = unbraked.finish();
+        Execution noLimits = execution(ExecutionLimits.NONE);
+        calls.forEach(call -> assertThat(noLimits.add(call)).isEmpty());
+        BlockState.Executed executed = noLimits.finish();
         BlockHeader header = new BlockHeader(
                 CHAIN,
                 1,

@@ -165,7 +165,7 @@ class GenesisJsonTest {
         assertRejected("[+1]", "expected a value, but found '+'");
         assertRejected("[01]", "expected a whole number");
         assertRejected("[--1]", "expected a whole number");
-        assertRejected("[0.21]", "a decimal stands in quotes");
+        assertRejected("[0.21]", "a decimal must be quoted");
     }
 
     @Test

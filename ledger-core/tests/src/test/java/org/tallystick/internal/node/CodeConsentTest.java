@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.internal.node.FeeLedger.FIRST;
 import static org.tallystick.internal.node.FeeLedger.OWN;
 import static org.tallystick.internal.node.FeeLedger.SECOND;
-import static org.tallystick.internal.node.FeeLedger.STRANGER;
 import static org.tallystick.internal.node.FeeLedger.THIRD;
+import static org.tallystick.internal.node.FeeLedger.USER;
 import static org.tallystick.internal.node.FeeLedger.VALIDATOR;
 import static org.tallystick.internal.node.FeeLedger.code;
 import static org.tallystick.internal.node.FeeLedger.fee;
@@ -56,7 +56,7 @@ class CodeConsentTest {
     }
 
     private long sell() {
-        return fees.call(STRANGER, new Fee.Sell(100));
+        return fees.call(USER, new Fee.Sell(100));
     }
 
     @Test
@@ -133,10 +133,10 @@ class CodeConsentTest {
     @Test
     void theOthersCannotForgeConsentByGivingTheNameToAnotherAccount() {
         Ledger ledger = fees.open();
-        fees.decide(SECOND, THIRD, new Change.ReplaceGovernor(id(OWN), FeeLedger.governor("alone", STRANGER)));
+        fees.decide(SECOND, THIRD, new Change.ReplaceGovernor(id(OWN), FeeLedger.governor("alone", USER)));
         until(() -> ledger.config().epoch() == 1);
         fees.open();
-        fees.decide(STRANGER, SECOND, fees.upload(STRANGER, second));
+        fees.decide(USER, SECOND, fees.upload(USER, second));
 
         assertThat(fees.awaitWarning().awaitsConsent()).isTrue();
     }
@@ -230,9 +230,8 @@ class CodeConsentTest {
         Ledger ledger = fees.open();
         fees.release(LedgerGovernance.codeOf(new LimitedFee()));
 
-        assertThat(ledger.account(STRANGER).call(new Fee.Sell(100)).join().events())
-                .containsExactly(new Fee.Paid(100, 0));
-        assertThatThrownBy(() -> fees.call(STRANGER, new Fee.Sell(501)))
+        assertThat(ledger.account(USER).call(new Fee.Sell(100)).join().events()).containsExactly(new Fee.Paid(100, 0));
+        assertThatThrownBy(() -> fees.call(USER, new Fee.Sell(501)))
                 .isInstanceOf(RevertedException.class)
                 .hasMessageContaining("At most 500 cents.");
     }

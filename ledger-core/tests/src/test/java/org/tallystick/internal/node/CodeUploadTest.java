@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.tallystick.internal.node.FeeLedger.OWN;
 import static org.tallystick.internal.node.FeeLedger.SECOND;
-import static org.tallystick.internal.node.FeeLedger.STRANGER;
 import static org.tallystick.internal.node.FeeLedger.THIRD;
+import static org.tallystick.internal.node.FeeLedger.USER;
 import static org.tallystick.internal.node.FeeLedger.code;
 import static org.tallystick.internal.node.FeeLedger.fee;
 import static org.tallystick.internal.node.FeeLedger.id;
@@ -119,7 +119,7 @@ class CodeUploadTest {
     @Test
     void missingPartsAndWrongBytesRevertWithTheirReasons() {
         fees.open();
-        assertReverts("WrongSender", () -> fees.call(STRANGER, part(0, encoded)));
+        assertReverts("WrongSender", () -> fees.call(USER, part(0, encoded)));
         assertReverts("CodeNotUploaded", () -> fees.decide(OWN, SECOND, Release.of(second)));
         fees.call(OWN, part(0, encoded.slice(0, PART)));
         assertReverts("UnexpectedPart", () -> fees.call(OWN, part(2 * PART, zeros(PART))));
@@ -208,7 +208,7 @@ class CodeUploadTest {
 
         fees.release(second);
         fees.release(code(3, 7));
-        fees.call(STRANGER, new Fee.Sell(100));
+        fees.call(USER, new Fee.Sell(100));
 
         assertThat(partsInState(ledger)).isEqualTo(1);
         assertThat(ledger.governance().code(hash).join()).isEmpty();
@@ -447,6 +447,6 @@ class CodeUploadTest {
 
         fees.decide(OWN, SECOND, release);
         assertThat(fees.awaitWarning().problem()).isPresent();
-        assertThat(fees.call(STRANGER, new Fee.Sell(100))).isEqualTo(1);
+        assertThat(fees.call(USER, new Fee.Sell(100))).isEqualTo(1);
     }
 }

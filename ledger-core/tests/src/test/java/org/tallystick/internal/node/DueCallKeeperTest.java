@@ -89,13 +89,13 @@ class DueCallKeeperTest {
 
     /** Cannot answer. */
     public static final class Broken extends RecordContract {
-        public record Mend() implements Call<Void> {}
+        public record Repair() implements Call<Void> {}
 
-        public record Due(Instant now) implements Query<Optional<Mend>> {}
+        public record Due(Instant now) implements Query<Optional<Repair>> {}
 
         Broken() {
             super("broken", 1);
-            act(Mend.class, (mend, context) -> {});
+            act(Repair.class, (repair, context) -> {});
             query(Broken.Due.class, (due, state) -> {
                 throw new IllegalStateException("out of order");
             });

@@ -40,7 +40,7 @@ class ExecutionLimiterOnNodeTest {
     static void open() {
         NODE.solo.code(LedgerGovernance.codeOf(HAZARDS));
         ledger = NODE.open(NODE.policy(HAZARDS));
-        NODE.call(FeeLedger.STRANGER, new Hazards.Spin(1)); // a proof needs a block
+        NODE.call(FeeLedger.USER, new Hazards.Spin(1)); // a proof needs a block
     }
 
     @AfterAll

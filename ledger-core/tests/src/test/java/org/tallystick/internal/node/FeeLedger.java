@@ -40,7 +40,7 @@ final class FeeLedger implements AutoCloseable {
     static final MockSigner OWN = MockSigner.numbered(1);
     static final MockSigner SECOND = MockSigner.numbered(2);
     static final MockSigner THIRD = MockSigner.numbered(3);
-    static final MockSigner STRANGER = MockSigner.numbered(4);
+    static final MockSigner USER = MockSigner.numbered(4);
     static final MockSigner VALIDATOR = MockSigner.numbered(7);
     static final Fee FIRST = fee(1, 1);
 
@@ -124,7 +124,7 @@ final class FeeLedger implements AutoCloseable {
                 .join()
                 .events();
         if (events.stream().anyMatch(GovernanceContract.Postponed.class::isInstance)) {
-            call(STRANGER, new GovernanceContract.Execute(id(proposer), proposal));
+            call(USER, new GovernanceContract.Execute(id(proposer), proposal));
         }
     }
 

@@ -16,7 +16,7 @@ class ManyReleasesTest {
             fees.open();
             for (int version = 2; version <= RELEASES + 1; version++) {
                 fees.release(FeeLedger.code(version, version % 50));
-                fees.call(FeeLedger.STRANGER, new Fee.Sell(100));
+                fees.call(FeeLedger.USER, new Fee.Sell(100));
             }
 
             assertThat(fees.loaders).hasSize(RELEASES + 1);

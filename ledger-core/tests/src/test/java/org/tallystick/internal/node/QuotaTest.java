@@ -359,7 +359,7 @@ class QuotaTest {
         }
         assertThat(written).isGreaterThan(QuotaRecords.RESERVED_BYTES_PER_DAY / 2);
         assertThat(verdict(network.submit(ASSEN_OFFICER, 40, 0, stopBy("assen")).join()))
-                .as("another kind has its own room")
+                .as("another kind has its own capacity")
                 .isEqualTo("OK");
         assertThat(send(BREDA_OFFICER, inVain)).isInstanceOf(SubmitResult.Final.class);
         assertThatAWatcherCanCancelDespiteAFloodingController();

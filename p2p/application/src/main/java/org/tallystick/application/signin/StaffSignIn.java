@@ -257,7 +257,7 @@ public final class StaffSignIn {
         }
         boolean isLocal =
                 application.setup().gateway().map(HttpGateway::isLocal).orElse(true);
-        if (provider instanceof DemoIdentityProvider madeUp && !isLocal && !madeUp.isAllowedInPublic()) {
+        if (provider instanceof DemoIdentityProvider demo && !isLocal && !demo.isAllowedInPublic()) {
             throw new IllegalStateException(
                     "the demo provider lets every visitor act as staff, and other machines can reach this"
                             + " gateway; use a real provider, or set application.sign-in.made-up-in-public=true");

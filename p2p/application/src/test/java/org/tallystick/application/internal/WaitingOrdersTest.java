@@ -34,7 +34,7 @@ import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
 import org.tallystick.model.Hash;
 
-/** What can happen between the preparation of an erasure and the end of its call-off period. */
+/** What can happen between the preparation of an erasure and the end of its cancellation period. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class WaitingOrdersTest {

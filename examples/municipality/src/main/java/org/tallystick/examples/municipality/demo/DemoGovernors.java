@@ -25,7 +25,7 @@ final class DemoGovernors {
 
     /** Runs until the JVM exits. */
     void start() {
-        Thread thread = new Thread(this::run, "made-up governors");
+        Thread thread = new Thread(this::run, "demo-governors");
         thread.setDaemon(true);
         thread.start();
     }

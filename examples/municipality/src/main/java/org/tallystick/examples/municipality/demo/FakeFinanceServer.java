@@ -42,7 +42,7 @@ public final class FakeFinanceServer implements AutoCloseable {
     public FakeFinanceServer(int port) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), 0);
         threads = Executors.newScheduledThreadPool(THREADS, task -> {
-            Thread thread = new Thread(task, "made-up-finance");
+            Thread thread = new Thread(task, "fake-finance");
             thread.setDaemon(true);
             return thread;
         });

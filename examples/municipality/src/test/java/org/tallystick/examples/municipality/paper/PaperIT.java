@@ -131,7 +131,7 @@ class PaperIT {
     }
 
     @Test
-    void whoeverHasSeenTheCodeNeverGetsThePinAndAnotherGetsItOnce() {
+    void aPersonWhoSawTheCodeNeverGetsThePinAndAnotherGetsItOnce() {
         PrintedCode code = PrintedCode.random(PaperOperations.CARD_KIND);
         CardShare share = PaperDesk.share(town, code, right, Quantity.cents(5_000), Quantity.cents(5_000));
         Hash order = officer.prepare(new IssuePinCard(List.of(share)));

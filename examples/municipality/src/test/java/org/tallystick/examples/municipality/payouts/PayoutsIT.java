@@ -67,7 +67,7 @@ class PayoutsIT {
         UploadReport duplicate = treasury.upload(
                 bank.submit(treasury.download(period, PainVersion.V03)).orElseThrow());
         assertThat(duplicate.order())
-                .as("the refusal of a second copy makes nothing payable")
+                .as("the rejection of a second copy makes nothing payable")
                 .isEmpty();
 
         assertThat(treasury.upload(bank.notification(new Style(2, Layout.SINGLE)))

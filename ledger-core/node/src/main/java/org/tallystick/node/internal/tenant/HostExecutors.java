@@ -55,7 +55,7 @@ public final class HostExecutors implements AutoCloseable {
     /** Runs a task periodically on a dedicated thread, even after it throws. */
     @SuppressWarnings("FutureReturnValueIgnored") // the task runs until its pool shuts down
     public void repeat(Duration interval, Runnable task) {
-        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, factory("upkeep"));
+        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, factory("maintenance"));
         pools.add(timer);
         Runnable guarded = () -> {
             try {

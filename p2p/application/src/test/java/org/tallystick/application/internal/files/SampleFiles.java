@@ -73,7 +73,7 @@ public final class SampleFiles {
             }
         }
         assertThat(rejected)
-                .as("some damaged files must reach the code behind the parser")
+                .as("some corrupt files must reach the code behind the parser")
                 .isLessThan(rounds);
     }
 

@@ -21,16 +21,16 @@ const SCHEMA_HASHES = new Map([
 
 /** The hash of each schema's labels in this library version. They are not on-chain, so they cannot be proven. */
 const LABEL_HASHES = new Map([
-  ['access', '89a51d79d1d176714b4e3d98ca46f19e7a6896e57da2ebc18a2766a8da9a7c11'],
-  ['accounts', 'b4d299f0608c613003630454df23f77e3272f36bc501f406dfada0753a69e973'],
-  ['approvals', '8b02d2ec2b761fcda2b07cb53a304b98381e53088fd4647fe23ee0111c5be05e'],
-  ['attachments', '5ec521866d4f851b6efb44d382757b61465b8063e2d4ed39300e8a3cdd3c82af'],
-  ['batch', '4f3fbd04ac4c49f796ba19e57649c6b96441620e383a80c5f9b173c103c8952c'],
+  ['access', '7eb56bdc25a9468932fa72ef6cfd3fc9a7e86704f2da13c53d6c171a8c9d8423'],
+  ['accounts', '5f98c0d1e0cef88fab9f2c36deda77077357fe0e84bcfa5ccf1869fd364765ad'],
+  ['approvals', 'dd695c42e8d08018b2c4e8283fbf23fc755baba86c577b8171020163b77cd00b'],
+  ['attachments', '40871b238e47cbe5eb9d124bf7b449b74da610ea6c5417c05ed6fc6a1dce1c8f'],
+  ['batch', 'd8bf9785a72b65e9054a1820e5f3a1324f23bd37acee04f19b838cd2c7d1390c'],
   ['bridge', 'e8ea49a033da89db43ec6f204637f862911e0c8f85abee45918ae98cffbc2035'],
-  ['fees', '54d4e5fa8589156e415948067a17fa83b4d408d9ae18abdfff87fc48d24e5454'],
-  ['governance', 'e6b2faa11a7fe36b4b28f34022e4a6b57f2dc858cdf3e9ee606e3610213bd3ad'],
+  ['fees', '533679da12ab48d16e875b9edaefe1be24dc8a65b15efe445121bb5008fb3f83'],
+  ['governance', '06547aacf3c6dee771ee408553fb5b855c19a9c89a6b256849cc2a41e0c5963f'],
   ['members', '31a8038a860ca5eecdced6754db4ddb4d5a84f3775bbd2e049e5d6dc13cf2eb9'],
-  ['registry', '2420fbe0e8db9ed9e26a0aa40d9dc6acea817f92d959d111510bfc115bad168e'],
+  ['registry', '31480e487c61374e78588abdd2b3c6cddd7c49115abb4c6e97ecbbbe5d7f6fa6'],
   ['staking', 'fa5d1774ff83a80784d327adccc7fa8c063ce1eb0b41dc3f2128027f8f6a38c4'],
   ['token', 'fb22a291fc02dd55b4918392b6af039321d2d708ddbf296b543f280719a50411'],
 ]);

@@ -80,7 +80,7 @@ class ApplicationRouteTest {
         callWithLargeBody("lose");
         assertThatThrownBy(() -> callWithLargeBody("lose")).hasMessageContaining("port's memory");
         assertThat(callWithLargeBody("lose", GatewayPayer.alone(GatewayPayer.Tier.MEMBER, Town.id(Town.FAMILY))))
-                .as("a stranger has not used up the part of members")
+                .as("a non-member has not used up the quota of members")
                 .isNotDone();
 
         runtime.advance(CALL_TIMEOUT);
