@@ -78,6 +78,7 @@ class TestTiersTest {
             core/src/test  | ATest  | @Tag("slwo") class ATest { @Test void a() {} }      | selects no tier
             core/src/test  | AIT    | class AIT { @Tag("smoke") @Test void a() {} }       | selects no tier
             core/src/test  | AIT    | class AIT { @Tag("on-demand") @Test void a() {} }   | CONTRIBUTING.md
+            core/src/test  | ATest  | @EnabledIfSystemProperty(named = "tallystick.a") class ATest extends BaseTest {} | CONTRIBUTING.md
             """)
     void reportsATestThatNoTierRuns(String sources, String name, String code, String remedy) throws IOException {
         write("pom.xml", "<modules><module>core</module></modules><profile><module>extra</module></profile>");

@@ -129,6 +129,8 @@ final class TierChecker {
         for (AnnotationTree annotation : modifiers.getAnnotations()) {
             if (simpleName(annotation.getAnnotationType()).equals("Tag")) {
                 checkTag(type, annotation.getArguments().get(0).toString().replaceAll("^[^\"]*\"|\"$", ""), isTopLevel);
+            } else if (annotation.toString().matches("@EnabledIf\\w+\\((?i).*\"tallystick.*")) {
+                checkOnDemand(type);
             }
         }
     }
@@ -140,7 +142,14 @@ final class TierChecker {
                 : UNIT_TAGS.contains(tag);
         if (!selectsTier) {
             report(type, "the tag " + tag + " selects no tier here");
-        } else if (isOnDemand && !contributorGuide.contains("| `" + type.name() + "`")) {
+        } else if (isOnDemand) {
+            checkOnDemand(type);
+        }
+    }
+
+    /** A test that runs only on request, by its tag or a project property, needs a documented command. */
+    private void checkOnDemand(SourceType type) {
+        if (!contributorGuide.contains("| `" + type.name() + "`")) {
             report(type, "add the command for this on-demand test to CONTRIBUTING.md");
         }
     }
