@@ -10,6 +10,7 @@ import com.microsoft.playwright.Page;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
@@ -29,6 +30,7 @@ import org.tallystick.projection.Town;
 import org.tallystick.projection.TownOffice;
 
 /** How the page shows a transaction with several calls, and how its forms take "no limit". */
+@Tag("smoke")
 class BatchPageIT extends InBrowser {
     @TempDir
     private Path directory;

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,7 +68,6 @@ import org.tallystick.proof.VerificationResult;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
 /** The page in Chromium. Screenshots go to {@code target/screenshots}. */
-@Tag("smoke")
 class PageIT extends InBrowser {
 
     private final InMemoryAttachments attachments = new InMemoryAttachments();

@@ -34,7 +34,7 @@ import org.tallystick.testkit.node.SoloLedger;
 /**
  * A node on a file system that fills up and later has free space again. Needs an empty directory on a file system of some
  * 100 MiB, such as {@code mount -t tmpfs -o size=100m tmpfs DIR}: {@code -Dtallystick.small.disk=DIR}. In a usual build
- * {@code RevivingNodeTest} does it with a store in memory.
+ * {@code NodeSupervisorTest} does it with a store in memory.
  */
 @EnabledIfSystemProperty(named = "tallystick.small.disk", matches = ".+")
 class SmallDiskTest {
