@@ -26,12 +26,12 @@ const LABEL_HASHES = new Map([
   ['approvals', 'dd695c42e8d08018b2c4e8283fbf23fc755baba86c577b8171020163b77cd00b'],
   ['attachments', '40871b238e47cbe5eb9d124bf7b449b74da610ea6c5417c05ed6fc6a1dce1c8f'],
   ['batch', 'd8bf9785a72b65e9054a1820e5f3a1324f23bd37acee04f19b838cd2c7d1390c'],
-  ['bridge', 'e8ea49a033da89db43ec6f204637f862911e0c8f85abee45918ae98cffbc2035'],
+  ['bridge', '9767aa0ed2fd104caa72a231e58a72cd2980255f2613ad112be7a4b635fbf3e8'],
   ['fees', '533679da12ab48d16e875b9edaefe1be24dc8a65b15efe445121bb5008fb3f83'],
   ['governance', '06547aacf3c6dee771ee408553fb5b855c19a9c89a6b256849cc2a41e0c5963f'],
-  ['members', '31a8038a860ca5eecdced6754db4ddb4d5a84f3775bbd2e049e5d6dc13cf2eb9'],
+  ['members', 'd49efd4fe8672b7a0e33531ca5b9bdf8b38cf3fd29c830cb1d9a27e8baaae1ff'],
   ['registry', '31480e487c61374e78588abdd2b3c6cddd7c49115abb4c6e97ecbbbe5d7f6fa6'],
-  ['staking', 'fa5d1774ff83a80784d327adccc7fa8c063ce1eb0b41dc3f2128027f8f6a38c4'],
+  ['staking', 'a7908c7175e3b72efc5f347b9794c99fcc085b17dc757ac15619fcf45c91ea3b'],
   ['token', 'fb22a291fc02dd55b4918392b6af039321d2d708ddbf296b543f280719a50411'],
 ]);
 
