@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a test that is too slow for every build. An annotated unit test gets its length from {@link RunLength}: the fast tier
+ * Marks a test that is too slow for every build. An annotated unit test gets its length from {@link RunLength}: the usual tier
  * runs the short version, and {@code .ci/long} the full one. An annotated integration test runs only in {@code .ci/long}.
  */
 @Tag("long-run")
