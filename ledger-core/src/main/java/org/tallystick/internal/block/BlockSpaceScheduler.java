@@ -1,10 +1,13 @@
 package org.tallystick.internal.block;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.model.AccountId;
 
 /**
  * Fair scheduler for block space: the next transaction always comes from the payer with the lowest usage. Usage is the largest
@@ -32,6 +35,12 @@ final class BlockSpaceScheduler {
         }
     }
 
+    /**
+     * An account that has paid for this fraction of a block's steps waits for the next block. A payer's accounts take turns, so
+     * one with expensive calls would otherwise fill the block after a few calls of each other account.
+     */
+    private static final double MAX_STEPS_OF_ACCOUNT = 0.25;
+
     private static final class Share {
         final int position;
         final Iterator<EncodedTransaction> waiting;
@@ -48,7 +57,9 @@ final class BlockSpaceScheduler {
             Comparator.<Share>comparingDouble(share -> share.part).thenComparingInt(share -> share.position));
     private final Resources limit;
     private final double maxLead;
+    private final Map<AccountId, Long> stepsByAccount = new HashMap<>(); // a sponsored call counts for its sponsor
     private Share current;
+    private AccountId currentAccount;
     private double largestFinished;
     private boolean hasTransaction;
 
@@ -70,11 +81,24 @@ final class BlockSpaceScheduler {
             queue.add(current);
         }
         for (current = queue.poll(); current != null; current = queue.poll()) {
-            if (current.waiting.hasNext()) {
+            EncodedTransaction next = nextOf(current);
+            if (next != null) {
                 boolean tooFarAhead = hasTransaction && queue.isEmpty() && current.part >= largestFinished + maxLead;
-                return tooFarAhead ? null : current.waiting.next();
+                return tooFarAhead ? null : next;
             }
             largestFinished = Math.max(largestFinished, current.part);
+        }
+        return null;
+    }
+
+    private EncodedTransaction nextOf(Share share) {
+        while (share.waiting.hasNext()) {
+            EncodedTransaction next = share.waiting.next();
+            currentAccount = next.transaction().body().feePayer();
+            Long steps = stepsByAccount.get(currentAccount);
+            if (steps == null || steps < MAX_STEPS_OF_ACCOUNT * limit.steps()) {
+                return next;
+            }
         }
         return null;
     }
@@ -82,6 +106,9 @@ final class BlockSpaceScheduler {
     /** Charges the payer of the transaction last returned by {@link #next}. */
     void charge(Resources used) {
         hasTransaction |= used.transactions() > 0;
+        if (used.steps() > 0) {
+            stepsByAccount.merge(currentAccount, used.steps(), Long::sum);
+        }
         current.used = current.used.plus(used);
         current.part = current.used.dominantShareOf(limit);
     }

@@ -21,6 +21,7 @@ import org.tallystick.internal.execution.TokenBalances;
 import org.tallystick.internal.mempool.MempoolFairShares.MempoolEntry;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateReads;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Transaction;
@@ -42,6 +43,9 @@ final class FeeMarket {
 
     /** Counting stops here, since a transaction this far back would wait too long anyway. */
     private static final int MAX_COUNTED = 4_096;
+
+    /** Calls whose resource limits are small compared to this keep their order of arrival. */
+    private static final long UNITS_PER_TURN = 128_000;
 
     /** One payer's pending transactions in arrival order, and the sum of their maximum fees. */
     private static final class PayerBids {
@@ -276,16 +280,22 @@ final class FeeMarket {
         return higher == MAX_COUNTED ? ready.size() : higher + equal;
     }
 
-    /** Stably sorts transactions by tip. The input must be in lane order, which is preserved. */
+    /**
+     * Stably sorts transactions by tip. At equal tips, senders take turns by requested resource units, so that expensive calls do
+     * not delay cheap ones. The input must be in lane order, which is preserved.
+     */
     static List<EncodedTransaction> byTip(List<EncodedTransaction> transactions) {
-        record Ranked(EncodedTransaction transaction, long rank) {}
+        record Ranked(EncodedTransaction transaction, long rank, long turn) {}
+        Map<AccountId, Long> requested = new HashMap<>();
         Map<PendingLane.Key, Long> lowest = new HashMap<>();
         List<Ranked> ranked = new ArrayList<>(transactions.size());
         for (EncodedTransaction transaction : transactions) {
-            long tip = tipOf(transaction.transaction().body());
-            ranked.add(new Ranked(transaction, lowest.merge(PendingLane.Key.of(transaction), tip, Math::min)));
+            Transaction body = transaction.transaction().body();
+            long rank = lowest.merge(PendingLane.Key.of(transaction), tipOf(body), Math::min);
+            long units = requested.merge(body.sender(), body.fee().isPresent() ? body.resourceLimit() : 0, Fee::units);
+            ranked.add(new Ranked(transaction, rank, units / UNITS_PER_TURN));
         }
-        ranked.sort(Comparator.comparingLong(Ranked::rank).reversed());
+        ranked.sort(Comparator.comparingLong(Ranked::rank).reversed().thenComparingLong(Ranked::turn));
         return ranked.stream().map(Ranked::transaction).toList();
     }
 }
