@@ -43,4 +43,19 @@ public record Proven<T extends Event>(
     public Bytes eventData() {
         return CopiedRecord.encode(event);
     }
+
+    /** Compares the fields in declaration order, so that a contract pays the same on every JDK. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Proven<?> that
+                && Objects.equals(ledger, that.ledger)
+                && Objects.equals(event, that.event)
+                && index == that.index
+                && Objects.equals(proof, that.proof);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(ledger, event, index, proof);
+    }
 }

@@ -29,4 +29,20 @@ public record Signed<T extends Statement>(
         Objects.requireNonNull(statement, "statement");
         signatures = List.copyOf(signatures);
     }
+
+    /** Compares the fields in declaration order, so that a contract pays the same on every JDK. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Signed<?> that
+                && Objects.equals(ledger, that.ledger)
+                && Objects.equals(contract, that.contract)
+                && Objects.equals(statement, that.statement)
+                && Objects.equals(signer, that.signer)
+                && Objects.equals(signatures, that.signatures);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(ledger, contract, statement, signer, signatures);
+    }
 }

@@ -2,6 +2,7 @@ package org.tallystick.contract;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -37,7 +38,20 @@ public final class StateMap<K, V> {
     }
 
     /** A key-value pair. */
-    public record Entry<K, V>(K key, V value) {}
+    public record Entry<K, V>(K key, V value) {
+        /** Compares the fields in declaration order, so that a contract pays the same on every JDK. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Entry<?, ?> that
+                    && Objects.equals(key, that.key)
+                    && Objects.equals(value, that.value);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(key, value);
+        }
+    }
 
     /** Returns the value for a key, or empty if absent. */
     public Optional<V> get(StateReader state, K key) {

@@ -16,9 +16,7 @@ import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.Execution;
-import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.mempool.Mempool;
-import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -44,7 +42,6 @@ public record BlockBuilder(
         NodeId self,
         Set<PublicKey> keys,
         LongSupplier nanoTime,
-        SenderProbation probation,
         ToIntFunction<Parameters> intervalMillis) {
     /** Number of blocks' worth of candidates to consider, since some are already in non-final ancestors. */
     private static final int LOOK_AHEAD = 4;
@@ -178,7 +175,7 @@ public record BlockBuilder(
             long unitsBefore = execution.unitsUsed();
             long stepsBefore = execution.stepsUsed();
             long before = now;
-            Violation violation = add(execution, transaction, now).orElse(null);
+            Violation violation = execution.add(transaction).orElse(null);
             now = nanoTime.getAsLong();
             if (violation == null) {
                 picked.add(transaction);
@@ -203,19 +200,5 @@ public record BlockBuilder(
             }
         }
         return picked;
-    }
-
-    /** Executes a transaction, with reduced limits if the execution limiter recently aborted a call of its sender or sponsor. */
-    private Optional<Violation> add(Execution execution, EncodedTransaction transaction, long now) {
-        AccountId payer = transaction.transaction().body().feePayer(); // sponsored senders are free to create
-        boolean isOnProbation = probation.isActive(payer, now);
-        Optional<Violation> violation =
-                execution.add(transaction, isOnProbation ? ExecutionLimits.PROBATION : ExecutionLimits.LEADER);
-        if (!(violation.orElse(null) instanceof Violation.ContractError error) || !error.isLimitExceeded()) {
-            return violation;
-        }
-        probation.start(payer, now);
-        String hint = "; the limits are low for a minute after a call of the same sender or sponsor was stopped";
-        return isOnProbation ? Optional.of(new Violation.ContractError(error.message() + hint, true)) : violation;
     }
 }

@@ -14,7 +14,6 @@ import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.Execution;
-import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.mempool.TransactionValidator;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
@@ -151,7 +150,7 @@ public record BlockValidator(Hash chainId, ContractResolver contracts, Transacti
     /**
      * Executes a block whose structure and signatures are valid, and compares the result with the header.
      *
-     * @param certified whether a quorum has executed the block; if so, no execution limits apply
+     * @param certified whether a quorum has executed the block
      */
     public Verdict execute(
             ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions, boolean certified) {
@@ -159,11 +158,7 @@ public record BlockValidator(Hash chainId, ContractResolver contracts, Transacti
         if (!parent.history().root().equals(header.historyRoot())) {
             return new Verdict.Invalid("the history root does not match the parent's chain");
         }
-        Execution execution = new Execution(
-                contracts.executing(parent),
-                parent,
-                header.timestamp(),
-                certified ? ExecutionLimits.NONE : ExecutionLimits.VOTER);
+        Execution execution = new Execution(contracts.executing(parent), parent, header.timestamp());
         for (EncodedTransaction transaction : transactions) {
             Optional<AccountValidator.Violation> violation = execution.add(transaction);
             if (violation.isPresent() && violation.get() instanceof AccountValidator.Violation.ContractError error) {

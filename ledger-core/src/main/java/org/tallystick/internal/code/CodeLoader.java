@@ -50,6 +50,7 @@ final class CodeLoader extends ClassLoader {
         List<Class<?>> classes = linkAll();
         for (Class<?> type : classes) {
             Class.forName(type.getName(), true, this);
+            var unused = type.getEnumConstants(); // the JDK calls values() once and caches the result
         }
         return classes;
     }

@@ -9,7 +9,6 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.tallystick.contract.Contract;
-import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
@@ -73,7 +72,7 @@ public final class CodePackager {
         ContractCode draft = draft(type.getName(), ClassSource.of(type.getClassLoader()));
         ContractConstructors.of(type, draft.classes().get(type.getName())).requireSettingsKept(contract);
         ContractCode code = LoadedCode.describe(contract, draft);
-        LoadedCode.load(code, ExecutionLimits.LEADER);
+        LoadedCode.load(code);
         return code;
     }
 
@@ -117,7 +116,7 @@ public final class CodePackager {
      */
     public static ContractCode ofJar(ContractJar jar, String name, Optional<String> settings) {
         ContractCode code = LoadedCode.complete(draft(jar.contract(name), jar::find), settings);
-        LoadedCode.load(code, ExecutionLimits.LEADER);
+        LoadedCode.load(code);
         return code;
     }
 

@@ -36,11 +36,7 @@ public final class LoadedCode {
      * @throws InvalidCodeException with all problems of the first step that finds any
      */
     public static Contract<?> load(ContractCode code) {
-        return load(code, ExecutionLimits.VOTER);
-    }
-
-    static Contract<?> load(ContractCode code, ExecutionLimits limits) {
-        return open(code, limits, (constructors, classes) -> {
+        return open(code, (constructors, classes) -> {
             Contract<?> contract = construct(constructors, code.settings(), classes);
             requireAsDeclared(code, describe(contract, code));
             DeclaredSettings.requireConsistent(code, constructors);
@@ -132,7 +128,7 @@ public final class LoadedCode {
      * @param settings as JSON; if empty, the constructor without parameters chooses them
      */
     static ContractCode complete(ContractCode draft, Optional<String> settings) {
-        return open(draft, ExecutionLimits.LEADER, (constructors, classes) -> {
+        return open(draft, (constructors, classes) -> {
             if (settings.isPresent()) {
                 Bytes encoded = constructors
                         .settingsCodec()
@@ -177,10 +173,10 @@ public final class LoadedCode {
                 throws ReflectiveOperationException, MalformedException;
     }
 
-    private static <T> T open(ContractCode code, ExecutionLimits limits, Work<T> work) {
+    private static <T> T open(ContractCode code, Work<T> work) {
         CodeLoader loader = checkedLoader(code);
         try {
-            return new ExecutionLimiter(limits).run(() -> {
+            return ExecutionLimiter.forConstruction().run(() -> {
                 List<Class<?>> classes = loader.initialiseAll();
                 return work.run(constructorsIn(loader), classes);
             });

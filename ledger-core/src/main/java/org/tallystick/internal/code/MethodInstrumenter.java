@@ -13,6 +13,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.tallystick.internal.code.check.Charge;
 import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.limiter.RecordMethods;
 import org.tallystick.internal.limiter.Replacements;
 import org.tallystick.internal.limiter.Sizes;
 
@@ -39,6 +40,7 @@ final class MethodInstrumenter extends StepCounter {
 
     private static final int ADDED_STACK = 8;
     private static final String REPLACEMENTS = Type.getInternalName(Replacements.class);
+    private static final String RECORD_METHODS = Type.getInternalName(RecordMethods.class);
 
     private final ClassInstrumenter owner;
     private final StepCounter totals;
@@ -54,6 +56,7 @@ final class MethodInstrumenter extends StepCounter {
     private final Map<Label, Frame> handlerFrames = new HashMap<>();
     private Label lastLabel;
     private int line;
+    private boolean isGenerated;
 
     private record Frame(List<Object> locals, List<Object> stack) {}
 
@@ -177,7 +180,11 @@ final class MethodInstrumenter extends StepCounter {
 
     @Override
     public void visitInsn(int opcode) {
-        if (opcode == Opcodes.ARETURN && name.equals("toString") && descriptor.equals("()Ljava/lang/String;")) {
+        // The text that a record generates may contain identity hash codes, so its length must not be charged.
+        if (opcode == Opcodes.ARETURN
+                && !isGenerated
+                && name.equals("toString")
+                && descriptor.equals("()Ljava/lang/String;")) {
             charges.copyOfText(); // the JDK copies the string when printing a list of such objects
         }
         if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
@@ -225,6 +232,7 @@ final class MethodInstrumenter extends StepCounter {
             charges.invocation(
                     charge,
                     hasReceiver,
+                    type,
                     method,
                     signature,
                     () -> super.visitMethodInsn(opcode, type, method, signature, isInterface));
@@ -234,16 +242,24 @@ final class MethodInstrumenter extends StepCounter {
     @Override
     public void visitInvokeDynamicInsn(String method, String signature, Handle bootstrap, Object... arguments) {
         Object[] passed = arguments;
+        Handle linker = bootstrap;
         switch (bootstrap.getOwner()) {
             case "java/lang/invoke/StringConcatFactory" -> charges.concatenation(signature, arguments);
-            case "java/lang/runtime/ObjectMethods" -> charges.recordMethod(method, signature, arguments);
+            case "java/lang/runtime/ObjectMethods" -> {
+                charges.recordMethod(method, signature, arguments);
+                isGenerated = true;
+                if (!method.equals("hashCode")) { // which contract code cannot reach
+                    linker =
+                            new Handle(Opcodes.H_INVOKESTATIC, RECORD_METHODS, "bootstrap", bootstrap.getDesc(), false);
+                }
+            }
             case "java/lang/invoke/LambdaMetafactory" -> {
                 passed = arguments.clone();
                 passed[1] = owner.counted((Handle) arguments[1], signature, line);
             }
             default -> throw new IllegalArgumentException("it has the bootstrap method " + bootstrap.getName());
         }
-        super.visitInvokeDynamicInsn(method, signature, bootstrap, passed);
+        super.visitInvokeDynamicInsn(method, signature, linker, passed);
     }
 
     @Override

@@ -94,12 +94,19 @@ final class SizeCharges {
      *
      * @param call writes the call itself
      */
-    void invocation(Charge charge, boolean hasReceiver, String name, String descriptor, Runnable call) {
+    void invocation(Charge charge, boolean hasReceiver, String owner, String name, String descriptor, Runnable call) {
         if (charge == Charge.NONE) {
             call.run();
             return;
         }
         List<Operand> arguments = store(Type.getArgumentTypes(descriptor));
+        if (charge == Charge.STAGE) {
+            stage(owner, arguments, call);
+            return;
+        } else if (charge == Charge.VIEW) {
+            loadLimiter();
+            call("beforeRangeView", "()V");
+        }
         List<Operand> operands = new ArrayList<>(arguments);
         if (hasReceiver) {
             out.visitInsn(Opcodes.DUP);
@@ -111,12 +118,26 @@ final class SizeCharges {
         arguments.forEach(this::load);
         call.run();
         if (charge == Charge.LINK) {
-            out.visitInsn(Opcodes.DUP);
             loadLimiter();
             out.visitInsn(Opcodes.SWAP);
             sum(operands, "links");
-            call("link", "(Ljava/lang/Object;J)V");
+            call("link", "(Ljava/lang/Object;J)Ljava/lang/Object;");
+            out.visitTypeInsn(Opcodes.CHECKCAST, Type.getReturnType(descriptor).getInternalName());
         }
+    }
+
+    /** Adds a stage to the stream on top of the stack. */
+    private void stage(String streamType, List<Operand> arguments, Runnable call) {
+        loadLimiter();
+        out.visitInsn(Opcodes.SWAP);
+        call("beforeStage", "(Ljava/lang/Object;)Ljava/lang/Object;");
+        out.visitTypeInsn(Opcodes.CHECKCAST, streamType);
+        arguments.forEach(this::load);
+        call.run();
+        out.visitInsn(Opcodes.DUP);
+        loadLimiter();
+        out.visitInsn(Opcodes.SWAP);
+        call("afterStage", "(Ljava/lang/Object;)V");
     }
 
     private void chargeOperands(Charge charge, String name, List<Operand> operands, List<Operand> arguments) {
@@ -125,7 +146,7 @@ final class SizeCharges {
         switch (charge) {
             case SIZE -> sum(operands, "shallowSize");
             case DEEP -> sum(operands, deepSize);
-            case ARGUMENTS -> sum(arguments, "deepSize");
+            case ARGUMENTS, VIEW -> sum(arguments, USES_EQUALS.contains(name) ? "keySize" : "deepSize");
             case PRODUCT -> product(operands, deepSize);
             case COUNT -> {
                 out.visitLdcInsn((long) Sizes.ELEMENT);
@@ -163,7 +184,7 @@ final class SizeCharges {
     void recordMethod(String name, String descriptor, Object[] bootstrapArguments) {
         List<Operand> operands = store(Type.getArgumentTypes(descriptor));
         loadLimiter();
-        out.visitLdcInsn((long) Sizes.ELEMENT * bootstrapArguments.length);
+        out.visitLdcInsn((long) Sizes.BOXED_ELEMENT * bootstrapArguments.length);
         for (Object argument : bootstrapArguments) {
             if (argument instanceof Handle field && field.getDesc().length() > 1) { // otherwise it is a primitive
                 loadLimiter();
@@ -173,7 +194,7 @@ final class SizeCharges {
                 out.visitInsn(Opcodes.LADD);
             }
         }
-        call(name.equals("toString") ? "allocate" : "scan", "(J)V");
+        call(name.equals("toString") ? "print" : "scan", "(J)V");
         operands.forEach(this::load);
     }
 

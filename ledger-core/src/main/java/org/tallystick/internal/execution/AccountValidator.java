@@ -53,10 +53,8 @@ public final class AccountValidator {
         /**
          * It has no outcome on this node: it threw an Error, which may not occur on other nodes, or it is valid only if it
          * succeeds.
-         *
-         * @param isLimitExceeded whether the execution limiter aborted the call
          */
-        record ContractError(String message, boolean isLimitExceeded) implements Violation {}
+        record ContractError(String message) implements Violation {}
 
         /** The sender has no write access. */
         record NotAdmitted(String message) implements Violation {}

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.StateKeys;
@@ -24,7 +25,7 @@ import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.contract.Decision;
 import org.tallystick.internal.execution.FeeRules.Charge;
-import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
@@ -63,8 +64,8 @@ public final class Execution {
 
     static final int MIN_CHANGED_BYTES = 4 << 20;
 
-    /** A block's execution steps are limited to about this multiple of the per-transaction limit. */
-    private static final int BLOCK_STEPS_FACTOR = 4;
+    /** A block is full once its contracts have taken this many steps, however high the resource limit is. */
+    private static final long MAX_BLOCK_STEPS = 3 * ExecutionLimits.MAX.steps();
 
     private static final int RECEIPT_OVERHEAD = 128;
 
@@ -81,25 +82,14 @@ public final class Execution {
     private StateKeys.Hasher keys = new StateKeys.Hasher();
     private final long blockLimit;
     private final long maxChangedBytes;
-    private final ExecutionLimits limits;
-    private final long stepLimit;
     private long steps;
     private Throwable lastThrown;
     private long used;
     private long receiptBytes;
     private long changedBytes;
 
-    /** Creates the execution of a block that this node proposes. */
+    /** Creates the execution of a block. */
     public Execution(ContractSet contracts, BlockState parent, long timestamp) {
-        this(contracts, parent, timestamp, ExecutionLimits.LEADER);
-    }
-
-    /** @param limits the per-transaction limits, from which the block limits are derived */
-    public Execution(ContractSet contracts, BlockState parent, long timestamp, ExecutionLimits limits) {
-        this.limits = limits;
-        // The last transaction may still use its full step budget.
-        this.stepLimit =
-                limits.equals(ExecutionLimits.NONE) ? Long.MAX_VALUE : (BLOCK_STEPS_FACTOR - 1) * limits.steps();
         Parameters parameters = parent.epochInfo().config().parameters();
         this.contracts = contracts;
         this.rules = new AccountValidator(() -> parameters, contracts.has(MembersContract.ID));
@@ -122,11 +112,15 @@ public final class Execution {
      * @throws org.tallystick.spi.storage.StorageException if the state cannot be read
      */
     public Optional<AccountValidator.Violation> add(EncodedTransaction transaction) {
-        return add(transaction, limits);
+        return add(transaction, OptionalLong.empty());
     }
 
-    /** Executes the next transaction with lower limits than the block's other transactions. */
-    public Optional<AccountValidator.Violation> add(EncodedTransaction transaction, ExecutionLimits own) {
+    /**
+     * Like {@link #add(EncodedTransaction)}, for the test harness, which repeats a call in uninstrumented classes.
+     *
+     * @param knownSteps if present, these steps are billed, and none are counted
+     */
+    public Optional<AccountValidator.Violation> add(EncodedTransaction transaction, OptionalLong knownSteps) {
         if (parent.epochInfo().isEnding()) {
             return Optional.of(new AccountValidator.Violation.BlockFull(
                     "the epoch ends with block " + parent.epochInfo().boundary() + "; until then blocks are empty"));
@@ -135,9 +129,9 @@ public final class Execution {
             return Optional.of(new AccountValidator.Violation.BlockFull(
                     "the block has used " + used + " resource units; its limit is " + blockLimit));
         }
-        if (steps >= stepLimit) {
+        if (steps >= MAX_BLOCK_STEPS) {
             return Optional.of(new AccountValidator.Violation.BlockFull(
-                    "the contracts have executed " + steps + " steps in the block; its limit is " + stepLimit));
+                    "the contracts have executed " + steps + " steps in the block; its limit is " + MAX_BLOCK_STEPS));
         }
         if (receiptBytes >= MAX_RECEIPT_BYTES || changedBytes >= maxChangedBytes) {
             return Optional.of(new AccountValidator.Violation.BlockFull("the block has " + receiptBytes
@@ -162,7 +156,7 @@ public final class Execution {
         Optional<String> shortfall = quotaCharge.shortfall(body, transaction.size());
         return shortfall.isPresent()
                 ? Optional.of(new AccountValidator.Violation.OverQuota(shortfall.get()))
-                : execute(transaction, lane, quotaCharge, charge, own);
+                : execute(transaction, lane, quotaCharge, charge, knownSteps);
     }
 
     private Optional<AccountValidator.Violation> execute(
@@ -170,7 +164,7 @@ public final class Execution {
             HashedKey lane,
             QuotaCharge quotaCharge,
             Charge charge,
-            ExecutionLimits executionLimits) {
+            OptionalLong knownSteps) {
         Transaction body = transaction.transaction().body();
         ResourceMeter meter = new ResourceMeter(body.resourceLimit());
         StateOverlay own = new StateOverlay(block);
@@ -180,19 +174,15 @@ public final class Execution {
         ContractCallContext call =
                 new ContractCallContext(contracts, transaction.id(), body, parent, timestamp, own, meter, keys);
         Optional<Contract<?>> contract = contracts.find(body.contract());
-        boolean needsLimiter = contract.isPresent() && !BuiltInContracts.runsOnlyOwnCode(contract.get());
-        Optional<ExecutionLimiter> limiter =
-                needsLimiter ? Optional.of(new ExecutionLimiter(executionLimits)) : Optional.empty();
         Outcome outcome = contract.isEmpty()
                 ? new Outcome.Failed(Outcome.Cause.UNKNOWN_CONTRACT)
-                : outcome(contract.get(), transaction.transaction(), call, meter, limiter);
+                : outcome(contract.get(), transaction.transaction(), call, meter, knownSteps);
         Throwable error = call.error();
         if (error != null) {
             keys = new StateKeys.Hasher(); // the Error may have interrupted a hash computation
             logFailure(body, transaction.id(), error);
             return Optional.of(new AccountValidator.Violation.ContractError(
-                    "contract " + body.contract() + " failed with " + ContractSet.describe(error) + " on this node",
-                    limiter.flatMap(ExecutionLimiter::abortCause).isPresent()));
+                    "contract " + body.contract() + " failed with " + ContractSet.describe(error) + " on this node"));
         }
         long growth = 0;
         if (outcome instanceof Outcome.Succeeded && !quotaCharge.quotas().isEmpty()) {
@@ -201,7 +191,7 @@ public final class Execution {
         }
         if (!(outcome instanceof Outcome.Succeeded) && rules.mustSucceed(body, block)) {
             return Optional.of(new AccountValidator.Violation.ContractError(
-                    "this call is valid only if it succeeds, but its outcome is " + outcome, false));
+                    "this call is valid only if it succeeds, but its outcome is " + outcome));
         }
         block.put(lane, AccountValidator.encodeSequence(body.sequence() + 1));
         boolean succeeded = outcome instanceof Outcome.Succeeded;
@@ -210,7 +200,7 @@ public final class Execution {
             block.merge(own);
         }
         changedBytes += written;
-        steps += limiter.isPresent() ? limiter.get().steps() : 0;
+        steps += meter.steps();
         List<ContractEvent> events = succeeded ? call.events() : List.of();
         Optional<Fee.Paid> paid = fees == null ? Optional.empty() : fees.settle(charge, transaction, succeeded, meter);
         Receipt receipt = new Receipt(
@@ -246,14 +236,14 @@ public final class Execution {
                 QuotaCharge.laneGrowth(body) + (succeeded ? growth : 0));
     }
 
-    /** Returns the execution steps used in the block so far, as counted by this node. */
+    /** Returns the execution steps used in the block so far. */
     public long stepsUsed() {
         return steps;
     }
 
     /** Returns the number of steps at which the block is full. */
     public long stepLimit() {
-        return stepLimit;
+        return MAX_BLOCK_STEPS;
     }
 
     /** Returns the resource units used by the block so far, with group operations weighted. */
@@ -287,7 +277,7 @@ public final class Execution {
                 contracts, Hash.ZERO, body, block, time.toEpochMilli(), own, meter, new StateKeys.Hasher());
         Decision decision =
                 Decision.inPreview(proposal, time, new ContractStateReader(contracts, GovernanceContract.ID, own::get));
-        return ExecutionLimiter.forQuery().run(() -> {
+        return meter.run(() -> {
             context.callAll(proposal.calls(), decision);
             return own.changes();
         });
@@ -311,7 +301,7 @@ public final class Execution {
             SignedTransaction signed,
             ContractCallContext call,
             ResourceMeter meter,
-            Optional<ExecutionLimiter> limiter) {
+            OptionalLong knownSteps) {
         Transaction body = signed.body();
         lastThrown = null;
         Outcome outcome;
@@ -322,10 +312,11 @@ public final class Execution {
                     meter.verification(0);
                 }
             }
+            meter.use(ResourceMeter.unitsOf(knownSteps.orElse(0)));
             outcome = new Outcome.Succeeded(
-                    limiter.isEmpty()
+                    knownSteps.isPresent() || BuiltInContracts.runsOnlyOwnCode(contract)
                             ? ContractSet.run(contract, body.call(), call)
-                            : limiter.get().run(() -> ContractSet.run(contract, body.call(), call)));
+                            : meter.run(() -> ContractSet.run(contract, body.call(), call)));
         } catch (ContractRevert rejection) {
             lastThrown = rejection;
             outcome = reverted(body.contract(), rejection);
@@ -338,8 +329,12 @@ public final class Execution {
             outcome = new Outcome.Failed(Outcome.Cause.EXCEPTION);
         } catch (Throwable e) {
             lastThrown = e;
-            call.recordLocalFailure(e);
-            return null;
+            if (!(e instanceof ExecutionLimitError && meter.isAborted())) {
+                call.recordLocalFailure(e);
+                return null;
+            }
+            logFailure(body, call.transactionId(), e);
+            outcome = new Outcome.Failed(Outcome.Cause.EXCEPTION);
         }
         return meter.exhausted() ? new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES) : outcome;
     }

@@ -9,7 +9,6 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.internal.execution.FeeRules.Charge;
 import org.tallystick.internal.execution.FeeRules.Prices;
-import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -76,7 +75,7 @@ public record FeeQuoter(ContractSet contracts, BlockState head, StateReads state
         try {
             Contract<?> contract = contracts.find(body.contract()).orElseThrow();
             meter.call(body.call().size());
-            ExecutionLimiter.forQuery().run(() -> ContractSet.run(contract, body.call(), context));
+            meter.run(() -> ContractSet.run(contract, body.call(), context));
             return true;
         } catch (ContractRevert | RuntimeException | Error e) { // thrown by the contract, as in block execution
             context.error(); // throws if the store has failed

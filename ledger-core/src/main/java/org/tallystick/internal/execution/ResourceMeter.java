@@ -1,9 +1,13 @@
 package org.tallystick.internal.execution;
 
+import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.limiter.ExecutionLimits;
+
 /**
  * Meters the resource units (gas) of one execution. The prices are part of the protocol: a read costs 10 plus one per 32 bytes;
  * a write 20 plus one per 16 bytes of key and value; an event 10 plus one per 16 bytes; a call 100 plus one per 32 bytes of
- * call data. Once the limit is exceeded the outcome is fixed, even if the contract catches the exception.
+ * call data; contract code one per {@link #STEPS_PER_UNIT} steps. Once the limit is exceeded the outcome is fixed, and contract
+ * code cannot take another step, not even into an exception handler.
  */
 public final class ResourceMeter {
     /** Unwinds the contract when the resource limit is exceeded. */
@@ -21,12 +25,37 @@ public final class ResourceMeter {
      */
     private static final int GROUP_WEIGHT = 4;
 
+    /** At this price, the default resource limit pays for the maximum steps of a transaction. */
+    public static final int STEPS_PER_UNIT = 20;
+
     private final long limit;
-    private long used;
+    private ExecutionLimiter limiter; // null unless steps are billed
+    private long used; // excludes the limiter's steps
     private long usedByGroup;
 
     ResourceMeter(long limit) {
         this.limit = limit;
+    }
+
+    /** Runs a task that may reach contract code, and bills its steps. Call it at most once. */
+    <T, E extends Exception> T run(ExecutionLimiter.Work<T, E> work) throws E {
+        limiter = new ExecutionLimiter(ExecutionLimits.MAX);
+        use(0);
+        return limiter.run(work);
+    }
+
+    /** Returns the steps billed so far. An aborted call is billed all the steps that it could have taken. */
+    long steps() {
+        return limiter == null ? 0 : limiter.steps();
+    }
+
+    /** Returns whether the limiter has aborted the call, which it does at the same point on every node. */
+    boolean isAborted() {
+        return limiter != null && limiter.abortCause().isPresent();
+    }
+
+    static long unitsOf(long steps) {
+        return (steps + STEPS_PER_UNIT - 1) / STEPS_PER_UNIT;
     }
 
     void call(int bytes) {
@@ -57,18 +86,22 @@ public final class ResourceMeter {
 
     void use(long units) {
         used = exhausted() ? used : used + units;
-        if (used > limit) {
+        if (limiter != null) {
+            long affordableSteps = STEPS_PER_UNIT * Math.min(Math.max(limit - used, 0), Integer.MAX_VALUE);
+            limiter.limitRemainingSteps(Math.max(affordableSteps - steps(), 0));
+        }
+        if (exhausted()) {
             throw new Exhausted();
         }
     }
 
     boolean exhausted() {
-        return used > limit;
+        return used + unitsOf(steps()) > limit || (limiter != null && limiter.isExhausted());
     }
 
     /** Returns the units used, capped at the limit. */
     long used() {
-        return Math.min(used, limit);
+        return Math.min(used + unitsOf(steps()), limit);
     }
 
     /** The units that count towards the limit of the block. */

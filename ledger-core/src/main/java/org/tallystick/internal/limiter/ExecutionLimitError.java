@@ -1,8 +1,8 @@
 package org.tallystick.internal.limiter;
 
 /**
- * Aborts contract code that exceeds a limit of the {@link ExecutionLimiter}. It is an Error, and never a transaction outcome,
- * because another node may count differently. Its stack trace is text only, so it does not retain a class loader.
+ * Aborts contract code that exceeds a limit of the {@link ExecutionLimiter}. It is an Error, so that contract code cannot
+ * catch it. Its stack trace is text only, so it does not retain a class loader.
  */
 public final class ExecutionLimitError extends Error {
     /** Name prefix of contract class loaders. */

@@ -1,12 +1,15 @@
 package org.tallystick.internal.limiter;
 
-import java.util.IdentityHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Meters the steps, call depth and allocation of loaded contracts, and aborts them with a {@link ExecutionLimitError} at a
  * limit. Loaded code can run only inside {@link #run}, and throws elsewhere. After an abort, every further step throws again.
+ *
+ * <p>The counts are part of the protocol, since a transaction pays for its steps. They must not depend on the JDK, on a cache, or
+ * on what ran earlier in the JVM.
  *
  * <p>One limiter covers one transaction or query, including all contracts that it reaches. Not thread-safe. The methods from
  * {@link #enter} onwards are called by instrumented bytecode.
@@ -25,12 +28,15 @@ public final class ExecutionLimiter {
     private static final ThreadLocal<ExecutionLimiter> CURRENT = new ThreadLocal<>();
 
     private final ExecutionLimits limits;
+    private final boolean isConstruction;
+    private long maxSteps;
     private long stepsLeft;
     private long bytesLeft;
     private int depth;
     private int maxDepth;
-    private IdentityHashMap<Object, Long> chains; // created lazily
+    private StreamPipelines pipelines; // created lazily
     private ExecutionLimitError abortCause;
+    private boolean isExhausted;
 
     /** A task that may run contract code. */
     @FunctionalInterface
@@ -41,7 +47,13 @@ public final class ExecutionLimiter {
 
     /** Creates a limiter with a full budget. */
     public ExecutionLimiter(ExecutionLimits limits) {
+        this(limits, false);
+    }
+
+    private ExecutionLimiter(ExecutionLimits limits, boolean isConstruction) {
         this.limits = limits;
+        this.isConstruction = isConstruction;
+        this.maxSteps = limits.steps();
         this.stepsLeft = limits.steps();
         this.bytesLeft = limits.bytes();
         this.maxDepth = limits.depth();
@@ -49,7 +61,12 @@ public final class ExecutionLimiter {
 
     /** Creates a limiter for a query, a preview, or other contract execution outside a block. */
     public static ExecutionLimiter forQuery() {
-        return new ExecutionLimiter(ExecutionLimits.LEADER);
+        return new ExecutionLimiter(ExecutionLimits.MAX);
+    }
+
+    /** Creates a limiter for static initialisers and a contract's constructor, whose objects outlive the limiter. */
+    public static ExecutionLimiter forConstruction() {
+        return new ExecutionLimiter(ExecutionLimits.MAX, true);
     }
 
     /**
@@ -106,7 +123,20 @@ public final class ExecutionLimiter {
 
     /** Returns the steps used so far; the full budget after an abort. */
     public long steps() {
-        return limits.steps() - Math.max(stepsLeft, 0);
+        return maxSteps - Math.max(stepsLeft, 0);
+    }
+
+    /** Lowers the step budget, so that at most {@code steps} remain. */
+    public void limitRemainingSteps(long steps) {
+        if (steps < stepsLeft) {
+            maxSteps -= stepsLeft - steps;
+            stepsLeft = steps;
+        }
+    }
+
+    /** Returns whether execution was aborted at a limit, rather than for a forbidden operation. */
+    public boolean isExhausted() {
+        return isExhausted;
     }
 
     /** Returns the error that aborted execution, if any. */
@@ -196,19 +226,49 @@ public final class ExecutionLimiter {
         return Sizes.deep(value, this, 1, true);
     }
 
-    /** Returns the number of JDK stream stages, comparators, predicates or collectors chained in an object. */
-    public long links(Object chain) {
-        return chains == null ? 0 : chains.getOrDefault(chain, 0L);
+    /** Returns the deep size of the key of a lookup. An entry set compares the value of an entry with {@code equals}. */
+    public long keySize(Object value) {
+        return Sizes.deep(value, this, 1, value instanceof Map.Entry<?, ?>);
     }
 
-    /** Records that a call has extended a chain by one link. */
-    public void link(Object chain, long others) {
+    /** Charges for the text of a record's fields, which each enclosing record copies again. */
+    public void print(long bytes) {
+        allocate(bytes * (1 + depth / LINKS_PER_FRAME));
+    }
+
+    /** Returns the number of comparators, predicates or collectors that an object is composed of. */
+    public long links(Object function) {
+        return function instanceof ComposedFunction composed ? composed.links() : 0;
+    }
+
+    /** Returns the metered form of a function that the JDK has composed of {@code others} links and one more. */
+    public Object link(Object function, long others) {
         allocate(BYTES_PER_LINK);
-        if (chains == null) {
-            chains = new IdentityHashMap<>();
+        nest(others + 1);
+        return ComposedFunction.of(function, others + 1);
+    }
+
+    /** Called before a stage is added to a stream; returns the stream to add it to. */
+    public Object beforeStage(Object stream) {
+        allocate(BYTES_PER_LINK);
+        if (pipelines == null) {
+            pipelines = new StreamPipelines(this);
         }
-        if (chains.putIfAbsent(chain, others + 1) == null) { // reversing a comparator twice returns the original
-            nest(others + 1);
+        return pipelines.beforeStage(stream);
+    }
+
+    /** Called with the stream that results from adding the stage. */
+    public void afterStage(Object stream) {
+        pipelines.afterStage(stream);
+    }
+
+    /**
+     * Called before a range view of a sorted collection is created. The JDK caches such a view's size, so a constant would call
+     * its comparator only in the first transaction after a restart.
+     */
+    public void beforeRangeView() {
+        if (isConstruction) {
+            throw abort("takes a range of a sorted collection in a constructor or initialiser; take it in the call");
         }
     }
 
@@ -253,10 +313,11 @@ public final class ExecutionLimiter {
     }
 
     private ExecutionLimitError tooManySteps() {
-        return abort("takes more than %,d steps", limits.steps());
+        return abort("takes more than %,d steps", maxSteps);
     }
 
     private ExecutionLimitError abort(String format, long limit) {
+        isExhausted |= abortCause == null;
         return abort(String.format(Locale.ROOT, format, limit));
     }
 

@@ -52,30 +52,27 @@ public final class Replacements {
 
     /** For {@link Comparator#reverseOrder}. */
     public static Comparator<Object> reverseOrder() {
-        return NATURAL_ORDER.reversed();
+        return linked(NATURAL_ORDER.reversed());
     }
 
     /** For {@link Comparator#comparing(Function)}. */
     public static <T> Comparator<T> comparing(Function<T, ?> key) {
-        return Comparator.comparing(key, NATURAL_ORDER);
+        return linked(Comparator.comparing(key, NATURAL_ORDER));
     }
 
     /** For {@link Comparator#thenComparing(Function)}. */
     public static <T, K extends Comparable<K>> Comparator<T> thenComparing(Comparator<T> first, Function<T, K> key) {
-        Comparator<T> both = first.thenComparing(comparedResults(key));
-        ExecutionLimiter limiter = ExecutionLimiter.current();
-        limiter.link(both, limiter.links(first));
-        return both;
+        return linked(first.thenComparing(comparedResults(key)), first);
     }
 
     /** For {@link Map.Entry#comparingByKey()}. */
     public static <K, V> Comparator<Map.Entry<K, V>> comparingByKey() {
-        return Map.Entry.comparingByKey(NATURAL_ORDER);
+        return linked(Map.Entry.comparingByKey(NATURAL_ORDER));
     }
 
     /** For {@link Map.Entry#comparingByValue()}. */
     public static <K, V> Comparator<Map.Entry<K, V>> comparingByValue() {
-        return Map.Entry.comparingByValue(NATURAL_ORDER);
+        return linked(Map.Entry.comparingByValue(NATURAL_ORDER));
     }
 
     /** For {@link java.util.Collections#sort(List)}. */
@@ -129,16 +126,20 @@ public final class Replacements {
         return linked(Collectors.groupingBy(comparedResults(key), maps, charging), next);
     }
 
-    private static <T> Collector<T, ?, ?> linked(Collector<T, ?, ?> outer, Collector<?, ?, ?> inner) {
+    private static <F> F linked(F function) {
+        return linked(function, null);
+    }
+
+    @SuppressWarnings("unchecked") // the decorator implements the same interface
+    private static <F> F linked(F outer, Object inner) {
         ExecutionLimiter limiter = ExecutionLimiter.current();
-        limiter.link(outer, limiter.links(inner));
-        return outer;
+        return (F) limiter.link(outer, limiter.links(inner));
     }
 
     /** Replaces {@link Collectors#toMap(Function, Function, BinaryOperator, Supplier)}. */
     public static <T, K, V> Collector<T, ?, ?> toMap(
             Function<T, K> key, Function<T, V> value, BinaryOperator<V> merge, Supplier<Map<K, V>> maps) {
-        return Collectors.toMap(comparedResults(key), value, merge, maps);
+        return linked(Collectors.toMap(comparedResults(key), value, merge, maps));
     }
 
     /** For {@link Collectors#joining()}. */
@@ -150,12 +151,12 @@ public final class Replacements {
     public static Collector<CharSequence, ?, String> joining(CharSequence separator) {
         String between = separator.toString();
         ExecutionLimiter.current().allocate(between.length());
-        return Collectors.mapping(
+        return linked(Collectors.mapping(
                 text -> {
                     ExecutionLimiter.current().allocate(Sizes.shallow(text) + between.length());
                     return text;
                 },
-                Collectors.joining(between));
+                Collectors.joining(between)));
     }
 
     /** Replaces {@link List#subList}; see {@link SubList}. ArrayList is the only growable list available to contracts. */

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.BaseStream;
-import java.util.stream.Collector;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -98,9 +97,7 @@ public final class Sizes {
             throw limiter.noValue("an exception");
         } else if (value.getClass().isArray()) {
             throw limiter.noValue("an array");
-        } else if (value.getClass().isHidden()
-                || value instanceof Comparator<?>
-                || value instanceof Collector<?, ?, ?>) {
+        } else if (value.getClass().isHidden() || value instanceof Comparator<?> || value instanceof ComposedFunction) {
             throw limiter.noValue("a function");
         } else if (value instanceof Iterator<?> || value instanceof BaseStream<?, ?>) {
             throw limiter.noValue("an iterator or a stream");

@@ -20,7 +20,6 @@ import org.tallystick.internal.block.BlockValidator;
 import org.tallystick.internal.block.CertifiedBlockImporter;
 import org.tallystick.internal.block.GovernanceRecovery;
 import org.tallystick.internal.block.ParallelSignatureVerifier;
-import org.tallystick.internal.block.SenderProbation;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.SnapshotStagingArea;
@@ -245,7 +244,6 @@ public final class NodeFactory {
                         self,
                         config.validatorKeys().stream().map(Signer::publicKey).collect(Collectors.toSet()),
                         runtime::nanoTime,
-                        new SenderProbation(),
                         config.engine()::blockIntervalMillis),
                 config.engine()::headerRule,
                 config.engine().headerRule(genesis.parameters()).certificatesAttestExecution(),

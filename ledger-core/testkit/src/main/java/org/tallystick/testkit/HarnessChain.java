@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.tallystick.codec.AccountCodec;
@@ -138,7 +139,8 @@ final class HarnessChain {
         Transaction.Builder body = Transaction.builder(chainId, sender)
                 .laneAndSequence(0, AccountValidator.nextSequence(state::get, sender, 0))
                 .validUntil(now().plus(VALIDITY))
-                .call(contract, call);
+                .call(contract, call)
+                .resourceLimit(config.parameters().maxResourceLimit());
         new FeeQuoter(contracts.running(), parent(), this::stored, now().toEpochMilli())
                 .quote(sender, contract, call)
                 .ifPresent(quote -> body.resourceLimit(quote.resourceLimit())
@@ -161,13 +163,15 @@ final class HarnessChain {
         if (!rules.verifySignatures(List.of(encoded))[0]) {
             throw new IllegalStateException("the ledger rejects the call: a signature is wrong");
         }
-        HarnessRun run = run(contracts.running(), encoded);
+        HarnessRun run = run(contracts.running(), encoded, OptionalLong.empty());
         run.violation().ifPresent(violation -> {
             throw new IllegalStateException(
                     "the ledger leaves the call out: " + violation, run.thrown().orElse(null));
         });
         // The test's own classes have no execution limiter, so they run only calls that terminated under it.
-        contracts.twins().ifPresent(twins -> run.requireSame(run(twins, encoded)));
+        if (!run.wasAborted()) {
+            contracts.twins().ifPresent(twins -> run.requireSame(run(twins, encoded, OptionalLong.of(run.steps()))));
+        }
         skip(1);
         tree = run.executed().tree();
         store(run.executed().changes());
@@ -175,9 +179,13 @@ final class HarnessChain {
     }
 
     /** Executes a transaction on a synthetic parent block, without changing the state. */
-    private HarnessRun run(ContractSet executing, EncodedTransaction transaction) {
+    private HarnessRun run(ContractSet executing, EncodedTransaction transaction, OptionalLong knownSteps) {
         Execution execution = new Execution(executing, parent(), now().toEpochMilli());
-        return new HarnessRun(execution.add(transaction), execution.finish(), execution.lastThrown());
+        // Twins may include loaded code, which runs only under a limiter.
+        var violation = knownSteps.isEmpty()
+                ? execution.add(transaction)
+                : ExecutionLimiter.forQuery().run(() -> execution.add(transaction, knownSteps));
+        return new HarnessRun(violation, execution.finish(), execution.lastThrown(), execution.stepsUsed());
     }
 
     private BlockState parent() {

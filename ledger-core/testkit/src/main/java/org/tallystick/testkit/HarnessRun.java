@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
 /**
@@ -18,11 +20,18 @@ import org.tallystick.model.Receipt;
  * @param violation why the ledger would leave the transaction out of a block, if it would
  * @param executed the receipt and the changes of the state
  * @param thrown why the call did not succeed, with the stack trace of the contract
+ * @param steps the steps that were billed
  */
-record HarnessRun(Optional<Violation> violation, BlockState.Executed executed, Optional<Throwable> thrown) {
+record HarnessRun(Optional<Violation> violation, BlockState.Executed executed, Optional<Throwable> thrown, long steps) {
     /** The receipt; present only if there was no violation. */
     Receipt receipt() {
         return executed.receipts().receipts().get(0);
+    }
+
+    /** Whether a limit ended the call, which might therefore not end in uninstrumented classes. */
+    boolean wasAborted() {
+        return thrown.orElse(null) instanceof ExecutionLimitError
+                || receipt().outcome().equals(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES));
     }
 
     /** The named results that must be identical on every node. */

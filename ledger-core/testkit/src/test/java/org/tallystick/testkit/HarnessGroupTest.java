@@ -136,7 +136,9 @@ class HarnessGroupTest {
         long without = harness.receipt().resourcesUsed();
         harness.call(sender, new Schnorr.Inspect(Bytes.EMPTY, 7));
 
-        assertThat(harness.receipt().resourcesUsed() - without).isEqualTo(7L * Group.DECODE_UNITS);
+        assertThat(harness.receipt().resourcesUsed() - without)
+                .as("seven decodings, and the steps of the loop")
+                .isBetween(7L * Group.DECODE_UNITS, 7L * (Group.DECODE_UNITS + 5));
     }
 
     @Test

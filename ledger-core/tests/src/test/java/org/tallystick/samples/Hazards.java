@@ -2,10 +2,17 @@ package org.tallystick.samples;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collector;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
@@ -25,6 +32,13 @@ public final class Hazards extends RecordContract {
         LOOP_THAT_CATCHES,
         LOOP_OVER_JDK_WORK,
         LOOP_OVER_EQUAL_RECORDS,
+        HEAVY_COMPARATOR,
+        HEAVY_COMPARATOR_OF_A_TREE,
+        CONSTANT_COMPARATOR,
+        COMPARATOR_OF_CONSTANTS,
+        STREAM_STAGES,
+        COMPOSED_PREDICATE,
+        COMPOSED_COLLECTOR,
         RECURSION,
         RECURSION_THROUGH_A_STREAM,
         RECURSION_WITH_FINALLY,
@@ -66,6 +80,9 @@ public final class Hazards extends RecordContract {
     /** Small in memory, and huge when it is printed. */
     public record Wordy(@MaxItems(1) List<@MaxBytes(1) String> words) implements Reason {}
 
+    private static final Comparator<Integer> HEAVY = Comparator.comparingLong(number -> number + spin(10_000));
+    private static final Comparator<Integer> LONG_CHAIN = chainOf((first, second) -> 0);
+
     private final StateMap<Long, Texts> table = lookup("table", Long.class, Texts.class);
 
     /** Registers the rules. */
@@ -84,6 +101,21 @@ public final class Hazards extends RecordContract {
             case LOOP_THAT_CATCHES -> retry();
             case LOOP_OVER_JDK_WORK -> search();
             case LOOP_OVER_EQUAL_RECORDS -> compare();
+            case HEAVY_COMPARATOR -> numbers().sorted(HEAVY).toList().size();
+            case HEAVY_COMPARATOR_OF_A_TREE ->
+                numbers()
+                        .collect(Collectors.toCollection(() -> new TreeSet<>(HEAVY)))
+                        .size();
+            case CONSTANT_COMPARATOR -> numbers().max(LONG_CHAIN).orElseThrow();
+            case COMPARATOR_OF_CONSTANTS -> chainOf(LONG_CHAIN).compare(1, 2);
+            case STREAM_STAGES ->
+                repeated(numbers(), stream -> stream.skip(1)).toList().size();
+            case COMPOSED_PREDICATE ->
+                numbers().anyMatch(Hazards.<Predicate<Integer>>repeated(n -> false, Predicate::negate)) ? 1 : 0;
+            case COMPOSED_COLLECTOR ->
+                numbers()
+                        .collect(Hazards.<Collector<Integer, ?, Long>>repeated(
+                                Collectors.counting(), inner -> Collectors.mapping(n -> n, inner)));
             case RECURSION -> descend(0);
             case RECURSION_THROUGH_A_STREAM -> descendInStream(0);
             case RECURSION_WITH_FINALLY -> descendTwice();
@@ -101,6 +133,22 @@ public final class Hazards extends RecordContract {
             case ENCODING -> table.encode(new Texts(manyTimes(longText()))).size();
             case REASON -> throw new ContractRevert(new Wordy(manyTimes(longText())));
         };
+    }
+
+    private static Stream<Integer> numbers() {
+        return IntStream.range(0, 100_000).boxed();
+    }
+
+    private static Comparator<Integer> chainOf(Comparator<Integer> link) {
+        return repeated(link, chain -> chain.thenComparing(link));
+    }
+
+    private static <T> T repeated(T first, UnaryOperator<T> extend) {
+        T last = first;
+        for (int i = 0; i < 64; i++) {
+            last = extend.apply(last);
+        }
+        return last;
     }
 
     private static long spin(long rounds) {

@@ -38,20 +38,30 @@ record PollCosts(Terms terms) {
     private long ballotUnits() {
         long words = Election.ballotSize(terms.protocolQuestions()) / Words.SIZE;
         long branches = (words - 2 * choices()) / 2;
-        return words * UNITS_PER_WORD + choices() * 2 * (DECODE_UNITS + ENCODE_UNITS + 2 * ADD_UNITS)
+        return words * UNITS_PER_WORD
+                + choices() * 2 * (DECODE_UNITS + ENCODE_UNITS + 2 * ADD_UNITS)
                 + branches * (2 * COMBINE_UNITS + 5 * TERM_UNITS + 2 * ADD_UNITS + 12 * SCALAR_UNITS)
                 + terms.questions().size() * (2L * DECODE_UNITS + 2 * ENCODE_UNITS + 6 * COMPUTED_TERM_UNITS);
     }
 
     /** Decodes each choice's alpha and factor twice: for the per-choice proof and for the combined proof. */
     private long decryptionUnits() {
-        return choices() * (4 * DECODE_UNITS + 2 * COMBINE_UNITS + 6 * TERM_UNITS + ENCODE_UNITS + 12 * SCALAR_UNITS + 2 * UNITS_PER_WORD);
+        return choices()
+                * (4 * DECODE_UNITS
+                        + 2 * COMBINE_UNITS
+                        + 6 * TERM_UNITS
+                        + ENCODE_UNITS
+                        + 12 * SCALAR_UNITS
+                        + 2 * UNITS_PER_WORD);
     }
 
     /** For each choice, decodes and multiplies one factor per trustee, plus the count. */
     private long announcementUnits() {
         long points = terms.threshold() + 1L;
-        return choices() * (points * (DECODE_UNITS + TERM_UNITS + 5 * SCALAR_UNITS + UNITS_PER_WORD) + 2 * COMBINE_UNITS + ENCODE_UNITS);
+        return choices()
+                * (points * (DECODE_UNITS + TERM_UNITS + 5 * SCALAR_UNITS + UNITS_PER_WORD)
+                        + 2 * COMBINE_UNITS
+                        + ENCODE_UNITS);
     }
 
     private long batchUnits() {
@@ -60,7 +70,9 @@ record PollCosts(Terms terms) {
 
     /** Cost of the last verification key, which decodes every commitment, and each trustee's first commitment again. */
     private long ceremonyUnits() {
-        return (terms.trustees().size() + 1L) * (terms.threshold() + 1) * (DECODE_UNITS + ADD_UNITS + TERM_UNITS + UNITS_PER_WORD);
+        return (terms.trustees().size() + 1L)
+                * (terms.threshold() + 1)
+                * (DECODE_UNITS + ADD_UNITS + TERM_UNITS + UNITS_PER_WORD);
     }
 
     /** A decryption is shorter than a ballot, and the commitments are no longer than a share. */

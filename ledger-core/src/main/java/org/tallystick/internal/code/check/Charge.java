@@ -16,8 +16,12 @@ public enum Charge {
     COUNT,
     /** The second argument minus the first. */
     RANGE,
-    /** The result delegates to its operands, like a stream stage. The chain length counts towards the depth limit. */
+    /** Like {@link #ARGUMENTS}, for a range view of a sorted collection, which must not become a constant. */
+    VIEW,
+    /** The result is a comparator, predicate or collector. Each invocation is charged, and its length counts towards the depth. */
     LINK,
+    /** The result is a stream with one more stage. Each element is charged for it, and it counts towards the depth. */
+    STAGE,
     /** No charge in advance: the method of the same name in {@code Replacements} is called instead, and charges incrementally. */
     REPLACED
 }

@@ -21,6 +21,7 @@ import org.objectweb.asm.Type;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.internal.code.check.AllowList.Listed;
 import org.tallystick.internal.code.check.AllowList.Trait;
+import org.tallystick.internal.limiter.ComposedFunction;
 
 /**
  * Checks that a constructed contract is deeply immutable. A restarted node has new objects, and must produce the same receipts
@@ -203,7 +204,7 @@ public final class ImmutabilityCheck {
 
     private void reject(Reachable reachable) {
         Class<?> type = reachable.value().getClass();
-        if (type.isHidden()) {
+        if (type.isHidden() || reachable.value() instanceof ComposedFunction) {
             problems.add(reachable.holder()
                     + " holds a function of the JDK, which hides what it has captured: write a lambda");
         } else {

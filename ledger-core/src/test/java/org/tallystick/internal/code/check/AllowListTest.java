@@ -140,17 +140,17 @@ class AllowListTest {
 
     /**
      * Nodes of one protocol must accept the same code. So once the library is released with a protocol, its digest here is
-     * final: a change of the list needs a new protocol, and a new line. Charges are left out, since no receipt depends on them.
+     * final: a change of the list needs a new protocol, and a new line. That includes the charges, which are billed.
      */
     @Test
     void theListChangesOnlyWithTheProtocol() {
-        Map<Integer, String> digestsByProtocol = Map.of(2, "e853094878e0");
+        Map<Integer, String> digestsByProtocol = Map.of(2, "6fd3685e864f");
         Set<String> lines = new TreeSet<>();
         AllowList.types().forEach((owner, listed) -> {
             lines.add(owner + " " + new TreeSet<>(listed.traits()) + " " + listed.parent());
             listed.members()
-                    .forEach((member, rule) -> lines.add(
-                            List.of(owner, member, rule.pure(), rule.condition(), rule.charge() == Charge.REPLACED)
+                    .forEach((member, rule) ->
+                            lines.add(List.of(owner, member, rule.pure(), rule.condition(), rule.charge())
                                     .toString()));
         });
 

@@ -116,7 +116,6 @@ class BlockBuilderTest {
                 self.node(),
                 Set.of(self.key()),
                 () -> 0,
-                new SenderProbation(),
                 active -> intervalMillis);
         try (LedgerStore store = new InMemoryStorage().open(chain, 1)) {
             return builder.build(FinalChain.open(store, genesis).head(), now, Bytes.EMPTY, false)

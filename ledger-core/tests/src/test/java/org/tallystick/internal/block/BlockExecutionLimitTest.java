@@ -3,20 +3,19 @@ package org.tallystick.internal.block;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
-import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.block.BlockValidator.Verdict;
@@ -25,21 +24,17 @@ import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.execution.LoadedVersions;
-import org.tallystick.internal.limiter.ExecutionLimits;
-import org.tallystick.model.AccountId;
-import org.tallystick.model.Amount;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Economy;
-import org.tallystick.model.Fee;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
-import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Outcome;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
 import org.tallystick.samples.Hazards;
 import org.tallystick.spi.consensus.ProposedBlock;
@@ -49,12 +44,16 @@ import org.tallystick.testkit.MockVerifier;
 import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-/** A leader allows half of what voters allow, and a certified block runs whatever a node counts. */
+/** Computation is billed, and a call that exceeds a limit gets a failed receipt on which all nodes agree. */
 class BlockExecutionLimitTest {
-    private static final long STEPS_OF_A_ROUND = 13;
+    private static final Outcome EXHAUSTED = new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES);
+    private static final long LIMIT = 1_000_000;
     private static final Hazards HAZARDS = new Hazards();
-    private static final Genesis GENESIS =
-            new SoloLedger().code(CodePackager.of(HAZARDS)).genesis();
+    private static final Genesis GENESIS = new SoloLedger()
+            .code(CodePackager.of(HAZARDS))
+            .parameters(
+                    Parameters.DEFAULT.toBuilder().maxResourceLimit(100 * LIMIT).build())
+            .genesis();
     private static final Hash CHAIN = GenesisCodec.chainId(GENESIS);
     private static final LedgerStore STORE = new InMemoryStorage().open(CHAIN, 1);
     private static final BlockState PARENT = FinalChain.open(STORE, GENESIS).head();
@@ -74,31 +73,32 @@ class BlockExecutionLimitTest {
         STORE.close();
     }
 
-    /** Calls of different senders, each of which takes a part of the steps that voters allow. */
-    private static List<EncodedTransaction> calls(int count, double part) {
-        long rounds = (long) (part * (double) ExecutionLimits.VOTER.steps()) / STEPS_OF_A_ROUND;
-        return IntStream.range(0, count)
-                .mapToObj(MockSigner::numbered)
-                .map(signer -> TransactionCodec.sign(
-                        Transaction.builder(CHAIN, AccountCodec.idOf(signer.publicKey()))
-                                .laneAndSequence(0, 0)
-                                .validUntil(Instant.ofEpochMilli(TIME))
-                                .call(HAZARDS.id(), HAZARDS.codec().encode(new Hazards.Spin(rounds)))
-                                .build(),
-                        List.of(signer)))
-                .map(EncodedTransaction::of)
-                .toList();
+    private static EncodedTransaction transaction(int sender, Call<?> call, long limit) {
+        Signer signer = MockSigner.numbered(sender);
+        Transaction body = Transaction.builder(CHAIN, AccountCodec.idOf(signer.publicKey()))
+                .laneAndSequence(0, 0)
+                .validUntil(Instant.ofEpochMilli(TIME))
+                .call(HAZARDS.id(), HAZARDS.codec().encode(call))
+                .resourceLimit(limit)
+                .build();
+        return EncodedTransaction.of(TransactionCodec.sign(body, List.of(signer)));
     }
 
-    private static Execution execution(ExecutionLimits limits) {
-        return new Execution(CONTRACTS.executing(PARENT), PARENT, TIME, limits);
+    private static Execution execution() {
+        return new Execution(CONTRACTS.executing(PARENT), PARENT, TIME);
     }
 
-    /** A node's verdict on a block from a leader without an execution limiter. */
+    private static Receipt receiptOf(Call<?> call, long limit) {
+        Execution execution = execution();
+        assertThat(execution.add(transaction(1, call, limit))).isEmpty();
+        return execution.finish().receipts().receipts().get(0);
+    }
+
+    /** A node's verdict on a block with these calls, whether or not they all fit. */
     private static Verdict verdictOn(List<EncodedTransaction> calls, boolean certified) {
-        Execution noLimits = execution(ExecutionLimits.NONE);
-        calls.forEach(call -> assertThat(noLimits.add(call)).isEmpty());
-        BlockState.Executed executed = noLimits.finish();
+        Execution leader = execution();
+        calls.forEach(leader::add);
+        BlockState.Executed executed = leader.finish();
         BlockHeader header = new BlockHeader(
                 CHAIN,
                 1,
@@ -118,98 +118,58 @@ class BlockExecutionLimitTest {
     }
 
     @Test
-    void votersAcceptACallThatTheyWouldLeaveOutThemselves() {
-        List<EncodedTransaction> call = calls(1, 0.75);
+    void aLoopCostsInProportionToItsRounds() {
+        long once = receiptOf(new Hazards.Spin(1), LIMIT).resourcesUsed();
+        long often = receiptOf(new Hazards.Spin(400_001), LIMIT).resourcesUsed();
 
-        assertThat(execution(ExecutionLimits.LEADER).add(call.get(0)))
-                .containsInstanceOf(Violation.ContractError.class);
-        assertThat(verdictOn(call, false)).isInstanceOf(Verdict.Valid.class);
+        assertThat(often - once).as("13 steps a round, 20 steps a unit").isEqualTo(400_000 * 13 / 20);
     }
 
     @Test
-    void votersRejectACallAboveTheLimitUnlessAQuorumHasExecutedIt() {
-        List<EncodedTransaction> call = calls(1, 1.25);
+    void theUnitsOfAReceiptAreExactlySufficient() {
+        Call<?> call = new Hazards.Spin(1_000);
+        long needed = receiptOf(call, LIMIT).resourcesUsed();
 
-        assertThat(verdictOn(call, false)).isInstanceOf(Verdict.ContractError.class);
-        assertThat(verdictOn(call, true)).isInstanceOf(Verdict.Valid.class);
+        assertThat(receiptOf(call, needed).succeeded()).isTrue();
+        assertThat(receiptOf(call, needed - 1).outcome()).isEqualTo(EXHAUSTED);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("slow")
+    void everyWayToExceedALimitIsAFailedReceiptForTheWholeResourceLimit(Hazards.Hazard hazard) {
+        Receipt receipt = receiptOf(new Hazards.Run(hazard), LIMIT / 4);
+
+        assertThat(receipt.outcome()).isEqualTo(EXHAUSTED);
+        assertThat(receipt.resourcesUsed()).isEqualTo(LIMIT / 4);
     }
 
     @Test
-    void manyCallsBelowTheLimitFillABlock() {
-        List<EncodedTransaction> calls = calls(10, 0.45);
-        Execution leader = execution(ExecutionLimits.LEADER);
+    void aCallTakesNoMoreStepsThanItsLimitPaysFor() {
+        Execution execution = execution();
 
-        Optional<Violation> first =
-                calls.stream().flatMap(call -> leader.add(call).stream()).findFirst();
+        assertThat(execution.add(transaction(1, new Hazards.Spin(Long.MAX_VALUE), 1_100)))
+                .isEmpty();
 
-        assertThat(first).containsInstanceOf(Violation.BlockFull.class);
-        assertThat(leader.stepsUsed()).isLessThan(2 * ExecutionLimits.VOTER.steps());
-        assertThat(verdictOn(calls.subList(0, leader.size()), false)).isInstanceOf(Verdict.Valid.class);
+        assertThat(execution.stepsUsed()).isEqualTo(20_000);
+    }
+
+    @Test
+    void aResourceLimitAboveTheStepLimitBuysNoFreeCall() {
+        Receipt receipt = receiptOf(new Hazards.Spin(Long.MAX_VALUE), 100 * LIMIT);
+
+        assertThat(receipt.outcome()).isEqualTo(EXHAUSTED);
+        assertThat(receipt.resourcesUsed()).isEqualTo(LIMIT + 100);
+    }
+
+    @Test
+    void votersAcceptExhaustedCallsUntilTheBlockIsFull() {
+        List<EncodedTransaction> calls = IntStream.range(0, 4)
+                .mapToObj(sender -> transaction(sender, new Hazards.Run(Hazards.Hazard.RECURSION), 100 * LIMIT))
+                .toList();
+
+        assertThat(verdictOn(calls.subList(0, 3), false)).isInstanceOf(Verdict.Valid.class);
+        assertThat(verdictOn(calls.subList(0, 3), true)).isInstanceOf(Verdict.Valid.class);
         assertThat(verdictOn(calls, false)).isInstanceOf(Verdict.Invalid.class);
-        assertThat(verdictOn(calls, true)).isInstanceOf(Verdict.Valid.class);
-    }
-
-    @Test
-    void stepsAreNoPartOfAReceipt() {
-        Execution light = execution(ExecutionLimits.LEADER);
-        Execution heavy = execution(ExecutionLimits.LEADER);
-
-        assertThat(light.add(calls(1, 0).get(0))).isEmpty();
-        assertThat(heavy.add(calls(1, 0.1).get(0))).isEmpty();
-
-        assertThat(heavy.unitsUsed()).isEqualTo(light.unitsUsed());
-    }
-
-    @Test
-    void aSponsorGetsNoFurtherStopByPayingForAnotherSender() {
-        Signer sponsor = MockSigner.numbered(100);
-        AccountId payer = AccountCodec.idOf(sponsor.publicKey());
-        Genesis genesis = new SoloLedger()
-                .code(CodePackager.of(HAZARDS))
-                .economy(Economy.of("FEE", Map.of(payer, Amount.UNLIMITED)))
-                .genesis();
-        Hash chain = GenesisCodec.chainId(genesis);
-        List<EncodedTransaction> endless = new ArrayList<>();
-        for (Signer sender : List.of(MockSigner.numbered(1), MockSigner.numbered(2))) {
-            Transaction body = Transaction.builder(chain, AccountCodec.idOf(sender.publicKey()))
-                    .laneAndSequence(0, 0)
-                    .validUntil(Instant.ofEpochMilli(genesis.timestamp() + 1_000))
-                    .call(HAZARDS.id(), HAZARDS.codec().encode(new Hazards.Spin(Long.MAX_VALUE)))
-                    .fee(new Fee(Amount.UNLIMITED, 0, Optional.of(payer)))
-                    .build();
-            SignedTransaction signed = TransactionCodec.sign(body, List.of(sender));
-            endless.add(EncodedTransaction.of(TransactionCodec.sponsor(signed, List.of(sponsor))));
-        }
-        ContractResolver contracts = carried(genesis, new TokenContract(), new FeesContract());
-        List<String> stops = new ArrayList<>();
-        BlockBuilder builder = new BlockBuilder(
-                chain,
-                contracts,
-                null,
-                (id, why) -> stops.add(why.message()),
-                null,
-                Set.of(),
-                () -> 0,
-                new SenderProbation(),
-                parameters -> 0);
-
-        try (LedgerStore store = new InMemoryStorage().open(chain, 1)) {
-            builder.dryRun(FinalChain.open(store, genesis).head(), 0, List.of(endless));
-        }
-
-        assertThat(stops).hasSize(2).last().asString().contains("the limits are low");
-    }
-
-    @Test
-    void aProbationEndsAfterItsTimeThoughMoreCallsAreStopped() {
-        SenderProbation probation = new SenderProbation();
-        AccountId sender = new AccountId(Hash.ZERO);
-        long end = SenderProbation.DURATION.toNanos();
-
-        probation.start(sender, 0);
-        probation.start(sender, end - 1);
-
-        assertThat(probation.isActive(sender, end - 1)).isTrue();
-        assertThat(probation.isActive(sender, end)).isFalse();
     }
 }

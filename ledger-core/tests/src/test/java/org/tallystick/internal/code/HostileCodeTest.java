@@ -39,7 +39,7 @@ class HostileCodeTest {
     private static String ask(String name) throws Exception {
         Bytes query = Bytes.utf8("Ask\0" + name + "\0");
         Bytes answer =
-                new ExecutionLimiter(ExecutionLimits.LEADER).run(() -> HOSTILE.query(query, key -> Optional.empty()));
+                new ExecutionLimiter(ExecutionLimits.MAX).run(() -> HOSTILE.query(query, key -> Optional.empty()));
         return CanonicalReader.of(answer).string("answer", 200);
     }
 

@@ -44,6 +44,13 @@ class InstrumentedCodeLimitsTest {
         "LOOP_THAT_CATCHES, steps",
         "LOOP_OVER_JDK_WORK, steps",
         "LOOP_OVER_EQUAL_RECORDS, steps",
+        "HEAVY_COMPARATOR, steps",
+        "HEAVY_COMPARATOR_OF_A_TREE, steps",
+        "CONSTANT_COMPARATOR, steps",
+        "STREAM_STAGES, steps",
+        "COMPOSED_PREDICATE, steps",
+        "COMPOSED_COLLECTOR, steps",
+        "COMPARATOR_OF_CONSTANTS, calls",
         "RECURSION, calls",
         "RECURSION_THROUGH_A_STREAM, calls",
         "RECURSION_WITH_FINALLY, calls",
@@ -64,7 +71,7 @@ class InstrumentedCodeLimitsTest {
     @Tag("slow")
     void stopsAndNamesTheLimitAndTheLine(Hazard hazard, String limit) {
         ExecutionLimiter limiter =
-                new ExecutionLimiter(new ExecutionLimits(5_000_000, 8 << 20, ExecutionLimits.VOTER.depth()));
+                new ExecutionLimiter(new ExecutionLimits(5_000_000, 8 << 20, ExecutionLimits.MAX.depth()));
 
         assertThatExceptionOfType(ExecutionLimitError.class)
                 .isThrownBy(() -> limiter.run(() -> ask(hazard)))
@@ -111,7 +118,7 @@ class InstrumentedCodeLimitsTest {
     @Test
     void returningGivesTheDepthBack() throws Exception {
         ExecutionLimiter limiter = ExecutionLimiter.forQuery();
-        for (int i = 0; i < 2 * ExecutionLimits.LEADER.depth(); i++) {
+        for (int i = 0; i < 2 * ExecutionLimits.MAX.depth(); i++) {
             limiter.run(() -> decodeSlowly(1));
         }
 

@@ -20,6 +20,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Outcome;
 import org.tallystick.model.Transaction;
 import org.tallystick.samples.Hazards;
 import org.tallystick.samples.Hazards.Hazard;
@@ -58,23 +59,12 @@ class ExecutionLimiterOnNodeTest {
         return ledger.submit(TransactionCodec.sign(body, List.of(signer))).join();
     }
 
-    private static void assertLeftOut(SubmitResult result, String... reasons) {
-        assertThat(result)
-                .isInstanceOfSatisfying(
-                        SubmitResult.Indeterminate.class,
-                        told -> assertThat(told.reason()).contains(reasons));
-    }
-
     @Test
-    void aCallThatLoopsIsLeftOutAndItsSenderMakesOnlyOrdinaryCallsForAWhile() {
-        Call<?> heavy = new Hazards.Spin(500_000);
-
-        assertLeftOut(submit(11, new Hazards.Run(Hazard.LOOP)), STOP, "20,000,000 steps", "Hazards.java:");
-        assertLeftOut(submit(11, heavy), "400,000 steps", "low for a minute");
-
-        assertThat(submit(11, new Hazards.Spin(1_000)).receiptOrThrow().succeeded())
+    void aCallThatLoopsGetsAFailedReceipt() {
+        assertThat(submit(11, new Hazards.Run(Hazard.LOOP)).receiptOrThrow().outcome())
+                .isEqualTo(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES));
+        assertThat(submit(12, new Hazards.Spin(500_000)).receiptOrThrow().succeeded())
                 .isTrue();
-        assertThat(submit(12, heavy).receiptOrThrow().succeeded()).isTrue();
     }
 
     @Test
