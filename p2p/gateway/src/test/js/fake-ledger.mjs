@@ -182,6 +182,14 @@ export function receiptClaim(receipt, path) {
 }
 
 /**
+ * @param {Block} block
+ * @param {Buffer[]} path
+ */
+export function linkClaim(block, path) {
+  return concat(u8(5), u64(block.height), block.hash, encodePath(path));
+}
+
+/**
  * @param {string} key
  * @param {string | null} value
  * @param {string} keyProof in hexadecimal

@@ -1,10 +1,12 @@
 package org.tallystick.api;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
+import org.tallystick.proof.Checkpoint;
 
 /**
  * A request for {@link Ledger#prove}.
@@ -12,10 +14,23 @@ import org.tallystick.model.Hash;
  * @param subject the claim to prove
  * @param sinceEpoch the epoch that the verifier already trusts, from 0. The proof starts there, so a later checkpoint gives a
  *     shorter proof, and an older block is attested by that epoch's validators
+ * @param links at most {@link #MAX_LINKS} heights whose block hashes the proof also shows; it is attested at or above all of them
  */
-public record ProofRequest(Subject subject, long sinceEpoch) {
-    /** Rejects null and a negative epoch. */
+public record ProofRequest(Subject subject, long sinceEpoch, List<Long> links) {
+    /** The maximum number of links in a request. */
+    public static final int MAX_LINKS = 16;
+
+    /** Creates a request without links. */
+    public ProofRequest(Subject subject, long sinceEpoch) {
+        this(subject, sinceEpoch, List.of());
+    }
+
+    /** Rejects null, a negative epoch or height, and too many links. */
     public ProofRequest {
+        links = links.stream().distinct().sorted().toList();
+        if (links.size() > MAX_LINKS || links.stream().anyMatch(height -> height < 0)) {
+            throw new IllegalArgumentException("a proof links at most " + MAX_LINKS + " heights, none negative");
+        }
         Objects.requireNonNull(subject, "what");
         if (sinceEpoch < 0) {
             throw new IllegalArgumentException("the epoch must not be negative: " + sinceEpoch);
@@ -122,6 +137,17 @@ public record ProofRequest(Subject subject, long sinceEpoch) {
 
     /** Returns a copy for a verifier that already trusts the given epoch. */
     public ProofRequest since(long epoch) {
-        return new ProofRequest(subject, epoch);
+        return new ProofRequest(subject, epoch, links);
+    }
+
+    /** Returns a copy that also proves which blocks the chain has at these heights, for a verifier that knows one of them. */
+    public ProofRequest linking(long... heights) {
+        return new ProofRequest(
+                subject, sinceEpoch, Arrays.stream(heights).boxed().toList());
+    }
+
+    /** Returns a copy that starts in a checkpoint's epoch and links its block, for a client that requires continuity. */
+    public ProofRequest continuing(Checkpoint trusted) {
+        return since(trusted.config().epoch()).linking(trusted.height());
     }
 }

@@ -90,6 +90,24 @@ public sealed interface Claim {
         }
     }
 
+    /**
+     * Claims that the {@linkplain Proof#attested() attested block} descends from an older block. It connects a proof to a block
+     * that the verifier already knows, or shows that the two are on different branches.
+     *
+     * @param height the older block's height
+     * @param block the older block's hash
+     * @param path RFC 6962 inclusion of that hash in the attested block's history root
+     */
+    record Link(long height, Hash block, List<Hash> path) implements Claim {
+        public Link {
+            Objects.requireNonNull(block, "block");
+            path = checked(path);
+            if (height < 0) {
+                throw new IllegalArgumentException("a height is at least 0, not " + height);
+            }
+        }
+    }
+
     /** Checks the path length and returns a copy. */
     static List<Hash> checked(List<Hash> path) {
         if (path.size() > MAX_PATH) {

@@ -18,9 +18,11 @@ import org.tallystick.proof.VerificationResult.Reason;
 /** Verifies claims against the Merkle roots of a header that is known to be final. */
 final class ClaimCheck {
     private final BlockHeader header;
+    private final BlockHeader attested;
 
-    ClaimCheck(BlockHeader header) {
-        this.header = header;
+    ClaimCheck(Proof proof) {
+        this.header = proof.subject();
+        this.attested = proof.attested();
     }
 
     /** Whether the history root of an attested block contains a hash at the older block's height. */
@@ -66,6 +68,13 @@ final class ClaimCheck {
                             continues.path()),
                     "the history of the first " + continues.size() + " blocks with root " + continues.root()
                             + " is not proven to be a prefix of its history");
+        } else if (claim instanceof Claim.Link link) {
+            Hash leaf = MerkleTree.leafHash(link.block().toBytes());
+            LightClient.require(
+                    MerkleProofs.verifyInclusion(
+                            leaf, link.height(), attested.height(), link.path(), attested.historyRoot()),
+                    Reason.BAD_ANCESTOR,
+                    "block " + attested.height() + " is not proven to descend from " + link.block());
         } else {
             throw new AssertionError(claim);
         }

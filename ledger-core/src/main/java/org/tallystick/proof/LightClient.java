@@ -57,13 +57,16 @@ public final class LightClient {
     private final SignatureVerifier signatures;
     private final Set<Hash> accepted;
     private final InstantSource clock;
+    private final boolean requiresContinuity;
 
     private LightClient(
             Checkpoint trusted,
             Function<Parameters, FinalityVerifier> finality,
             SignatureVerifier signatures,
             Set<Hash> accepted,
-            InstantSource clock) {
+            InstantSource clock,
+            boolean requiresContinuity) {
+        this.requiresContinuity = requiresContinuity;
         this.clock = Objects.requireNonNull(clock, "clock");
         this.accepted = Set.copyOf(accepted);
         this.trusted = Objects.requireNonNull(trusted, "trusted");
@@ -83,7 +86,7 @@ public final class LightClient {
 
     /** Creates a client that trusts a checkpoint; otherwise like {@link #of}. */
     public static LightClient at(Checkpoint checkpoint, Function<Parameters, FinalityVerifier> finality) {
-        return new LightClient(checkpoint, finality, new Ed25519Verifier(), Set.of(), SystemRuntime.CLOCK);
+        return new LightClient(checkpoint, finality, new Ed25519Verifier(), Set.of(), SystemRuntime.CLOCK, false);
     }
 
     /**
@@ -93,22 +96,30 @@ public final class LightClient {
     public LightClient acceptingRecoveries(Collection<Hash> ids) {
         Set<Hash> all = new HashSet<>(accepted);
         all.addAll(ids);
-        return new LightClient(trusted, finality, signatures, all, clock);
+        return new LightClient(trusted, finality, signatures, all, clock, requiresContinuity);
     }
 
     /** Returns a copy that trusts the given checkpoint instead. */
     public LightClient movedTo(Checkpoint checkpoint) {
-        return new LightClient(checkpoint, finality, signatures, accepted, clock);
+        return new LightClient(checkpoint, finality, signatures, accepted, clock, requiresContinuity);
+    }
+
+    /**
+     * Returns a copy that accepts a proof only if its chain is shown to contain the trusted block, as with
+     * {@code ProofRequest.continuing}. A client that also moves to each result's checkpoint never accepts two branches of a fork.
+     */
+    public LightClient requiringContinuity() {
+        return new LightClient(trusted, finality, signatures, accepted, clock, true);
     }
 
     /** Returns a copy that uses the given signature verifier. */
     public LightClient with(SignatureVerifier verifier) {
-        return new LightClient(trusted, finality, verifier, accepted, clock);
+        return new LightClient(trusted, finality, verifier, accepted, clock, requiresContinuity);
     }
 
     /** Returns a copy that uses the given clock. The clock is read only if the checkpoint has a trusting period. */
     public LightClient with(InstantSource time) {
-        return new LightClient(trusted, finality, signatures, accepted, time);
+        return new LightClient(trusted, finality, signatures, accepted, time, requiresContinuity);
     }
 
     /** Returns a copy with a fixed clock, such as the time of the block in which a contract verifies a proof. */
@@ -174,12 +185,12 @@ public final class LightClient {
         Hash subject = hash;
         if (proof.ancestor().isPresent()) {
             subject = checkAncestor(proof.ancestor().get(), attested);
-            checkAgainstTrusted(proof.subject(), subject);
         }
-        ClaimCheck claims = new ClaimCheck(proof.subject());
+        ClaimCheck claims = new ClaimCheck(proof);
         for (Claim claim : proof.claims()) {
             claims.check(claim);
         }
+        checkContinuity(proof);
         for (RecoveryNotice recovery : recoveries) {
             require(
                     accepted.contains(recovery.id()),
@@ -247,7 +258,7 @@ public final class LightClient {
                         + validators.quorum() + " of the " + validators.totalPower()
                         + (validators.hasPowers() ? " units of voting power" : " validators") + " of epoch "
                         + config.epoch());
-        checkAgainstTrusted(header, hash);
+        checkAgainstTrusted(header.height(), hash);
         return hash;
     }
 
@@ -309,13 +320,25 @@ public final class LightClient {
         }
     }
 
-    private void checkAgainstTrusted(BlockHeader header, Hash hash) throws InvalidProofException {
+    private void checkContinuity(Proof proof) throws InvalidProofException {
+        Optional<Hash> shown = proof.blockAt(trusted.height());
+        if (shown.isPresent()) {
+            checkAgainstTrusted(trusted.height(), shown.get());
+        }
+        require(
+                !requiresContinuity || shown.isPresent() || trusted.height() == 0,
+                Reason.NOT_LINKED,
+                "the proof does not show that it continues the trusted block; request it with a link to height "
+                        + trusted.height());
+    }
+
+    private void checkAgainstTrusted(long height, Hash hash) throws InvalidProofException {
         boolean same = trusted.block().equals(Hash.ZERO) || trusted.block().equals(hash);
         require(
-                same || header.height() != trusted.height(),
+                same || height != trusted.height(),
                 Reason.CONTRADICTION,
-                "two blocks are attested at height " + header.height() + ": " + hash + " by this proof, and "
-                        + trusted.block() + ", which is trusted; keep both as evidence of equivocation");
+                "two blocks are attested at height " + height + ": " + hash + " by this proof, and " + trusted.block()
+                        + ", which is trusted; keep both as evidence of equivocation");
     }
 
     /** Returns the configuration that takes effect after an epoch's attested last block. */

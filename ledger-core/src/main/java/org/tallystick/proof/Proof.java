@@ -3,6 +3,8 @@ package org.tallystick.proof;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.tallystick.codec.HeaderCodec;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -43,6 +45,29 @@ public record Proof(
     /** The block that the claims are about. */
     public BlockHeader subject() {
         return ancestor.map(Ancestor::header).orElse(attested);
+    }
+
+    /** Returns the links among the claims. */
+    public List<Claim.Link> links() {
+        return claims.stream()
+                .filter(Claim.Link.class::isInstance)
+                .map(Claim.Link.class::cast)
+                .toList();
+    }
+
+    /**
+     * Returns the hash that the attested block's chain has at a height, if this proof shows it: as the attested block, the
+     * ancestor or a link. It is reliable only after the proof is verified.
+     */
+    public Optional<Hash> blockAt(long height) {
+        return Stream.of(attested, subject())
+                .filter(header -> header.height() == height)
+                .map(HeaderCodec::hash)
+                .findFirst()
+                .or(() -> links().stream()
+                        .filter(link -> link.height() == height)
+                        .map(Claim.Link::block)
+                        .findFirst());
     }
 
     /** The proof as one self-contained file; see {@code ledger-core/docs/reference/formats.md}. */

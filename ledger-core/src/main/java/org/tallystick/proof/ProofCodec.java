@@ -32,6 +32,7 @@ final class ProofCodec {
     private static final int ENDED = 2;
     private static final int HELD = 3;
     private static final int CONTINUES = 4;
+    private static final int LINK = 5;
 
     private ProofCodec() {}
 
@@ -115,6 +116,9 @@ final class ProofCodec {
         } else if (claim instanceof Claim.Continues continues) {
             out.u8(CONTINUES).u64(continues.size()).hash(continues.root());
             writePath(out, continues.path());
+        } else if (claim instanceof Claim.Link link) {
+            out.u8(LINK).u64(link.height()).hash(link.block());
+            writePath(out, link.path());
         } else {
             throw new AssertionError(claim);
         }
@@ -133,7 +137,8 @@ final class ProofCodec {
                 new Claim.Ended(ReceiptCodec.decode(in.bytes32("receipt", ReceiptCodec.MAX_BYTES)), readPath(in));
             case HELD -> readHeld(in);
             case CONTINUES -> new Claim.Continues(in.u64("size of the history"), in.hash("history root"), readPath(in));
-            default -> throw new MalformedException("claim " + tag + " is not known; 1 to 4 are");
+            case LINK -> new Claim.Link(in.u64("linked height"), in.hash("linked block"), readPath(in));
+            default -> throw new MalformedException("claim " + tag + " is not known; 1 to 5 are");
         };
     }
 

@@ -146,6 +146,8 @@ public sealed interface VerificationResult {
         BAD_CLAIM,
         /** The attested block conflicts with the trusted one: the chain has forked, or the trusted block is not on it. */
         CONTRADICTION,
+        /** The client requires continuity, and the proof has no link to the trusted block. */
+        NOT_LINKED,
         /** The checkpoint's trusting period has expired; a recent checkpoint is required. */
         EXPIRED,
         /** The attested block's timestamp is too far ahead of the client's clock. Checked only if there is a trusting period. */

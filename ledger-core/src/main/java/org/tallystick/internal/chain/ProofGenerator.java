@@ -90,6 +90,9 @@ public final class ProofGenerator {
             return new ProofResult.NotFinalYet(
                     "no block above the genesis block is final here; retry after a call is final");
         }
+        if (highestLink(request) > head) {
+            return notFinalYet(highestLink(request));
+        }
         Subject what = request.subject();
         if (what instanceof Subject.BlockAt block) {
             return block.height() > head
@@ -109,6 +112,28 @@ public final class ProofGenerator {
             return older.height() > head ? notFinalYet(older.height()) : history(request, older.height());
         }
         throw new AssertionError(what);
+    }
+
+    private static long highestLink(ProofRequest request) {
+        return request.links().stream().reduce(0L, Math::max);
+    }
+
+    /** Appends the requested links to a proof's claims. */
+    private ProofResult withLinks(ProofRequest request, Proof proof) {
+        List<Claim> claims = new ArrayList<>(proof.claims());
+        for (long height : request.links()) {
+            if (proof.blockAt(height).isEmpty()) {
+                Optional<Hash> block = reader.hash(height);
+                Optional<List<Hash>> path =
+                        history.inclusion(height, proof.attested().height());
+                if (block.isEmpty() || path.isEmpty()) {
+                    return new ProofResult.Pruned("the history up to block " + height + " is not stored on this node");
+                }
+                claims.add(new Claim.Link(height, block.get(), path.get()));
+            }
+        }
+        return new ProofResult.Created(
+                new Proof(proof.steps(), proof.attested(), proof.certificate(), proof.ancestor(), claims));
     }
 
     private ProofResult notFinalYet(long height) {
@@ -164,7 +189,7 @@ public final class ProofGenerator {
     }
 
     private ProofResult values(ProofRequest request, Collection<HashedKey> keys) {
-        if (keys.size() > Proof.MAX_CLAIMS) {
+        if (keys.size() + request.links().size() > Proof.MAX_CLAIMS) {
             return new ProofResult.Unknown("the query result depends on " + keys.size()
                     + " values, and a proof has at most " + Proof.MAX_CLAIMS + "; narrow the query");
         }
@@ -255,7 +280,8 @@ public final class ProofGenerator {
             return new ProofResult.NotFinalYet("no block of epoch " + request.sinceEpoch()
                     + " is final here; an idle ledger produces no blocks, so retry after the next call is final");
         }
-        long attested = attestedFrom(height == 0 ? view.head().height() : Math.max(height, trustedFrom.getAsLong()));
+        long lowest = Math.max(highestLink(request), trustedFrom.getAsLong());
+        long attested = attestedFrom(height == 0 ? view.head().height() : Math.max(height, lowest));
         if (attested == NONE && RecoveryCertificate.isRecoveryBlock(view.head().header())) {
             return new ProofResult.NotFinalYet(
                     "the last final block is a recovery block; the validators attest it with the next block");
@@ -278,7 +304,6 @@ public final class ProofGenerator {
             return new ProofResult.Pruned(
                     "the validator changes since epoch " + request.sinceEpoch() + " are not stored on this node");
         }
-        return new ProofResult.Created(
-                new Proof(steps.get(), header.get(), reader.certificate(attested), ancestor, claims));
+        return withLinks(request, new Proof(steps.get(), header.get(), reader.certificate(attested), ancestor, claims));
     }
 }

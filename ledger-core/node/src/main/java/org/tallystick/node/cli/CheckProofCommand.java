@@ -93,6 +93,11 @@ final class CheckProofCommand {
     private Path nextCheckpointFile;
 
     @Option(
+            names = "--require-continuity",
+            description = "Reject a proof that is not linked to the checkpoint's block; see prove --link.")
+    private boolean requiresContinuity;
+
+    @Option(
             names = "--trusting-days",
             paramLabel = "DAYS",
             description =
@@ -147,6 +152,9 @@ final class CheckProofCommand {
         LightClient client = lightClient(genesis, Optional.ofNullable(checkpointFile), recoveries);
         if (trustingDays != null) {
             client = client.movedTo(withPeriod(genesis, client.trusted()));
+        }
+        if (requiresContinuity) {
+            client = client.requiringContinuity();
         }
         Bytes content = read(file);
         try {

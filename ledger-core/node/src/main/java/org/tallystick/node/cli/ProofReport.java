@@ -151,6 +151,8 @@ final class ProofReport {
         } else if (claim instanceof Claim.Continues continues) {
             lines.add("- The history of its first " + continues.size() + " blocks still has the root "
                     + continues.root() + "; nothing of it was changed.");
+        } else if (claim instanceof Claim.Link link) {
+            lines.add("- Its chain has the block " + link.block() + " at height " + link.height() + ".");
         }
     }
 

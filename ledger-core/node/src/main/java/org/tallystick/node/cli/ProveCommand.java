@@ -30,6 +30,9 @@ final class ProveCommand implements Remote {
     @Option(names = "--since", paramLabel = "EPOCH", description = "The epoch of the verifier's checkpoint.")
     private long sinceEpoch;
 
+    @Option(names = "--link", paramLabel = "HEIGHT", description = "The height of the verifier's checkpoint.")
+    private long[] links = {};
+
     @Option(names = "--anchor", description = "Include the earliest covering anchor; add-anchor can add it later.")
     private boolean withAnchor;
 
@@ -45,8 +48,9 @@ final class ProveCommand implements Remote {
 
     @Override
     public Reply run(RunningNode node) throws IOException, MalformedException {
-        ProofResult result =
-                node.ledger().prove(request(node).since(sinceEpoch)).join();
+        ProofResult result = node.ledger()
+                .prove(request(node).since(sinceEpoch).linking(links))
+                .join();
         if (!(result instanceof ProofResult.Created made)) {
             throw Exit.REJECTED.because("there is no proof: " + reason(result));
         }
@@ -90,7 +94,8 @@ final class ProveCommand implements Remote {
         if (released.isEmpty()) {
             return Optional.empty();
         }
-        ProofRequest request = ProofRequest.schemas(height, released).since(sinceEpoch);
+        ProofRequest request =
+                ProofRequest.schemas(height, released).since(sinceEpoch).linking(links);
         return Optional.of(ledger.prove(request).join().resultOrThrow());
     }
 

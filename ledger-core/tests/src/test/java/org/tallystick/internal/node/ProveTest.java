@@ -24,6 +24,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
@@ -124,5 +125,41 @@ class ProveTest {
         assertThat(prove(ProofRequest.history(100))).isInstanceOf(ProofResult.NotFinalYet.class);
         assertThat(prove(ProofRequest.transaction(asset))).isInstanceOf(ProofResult.Unknown.class);
         assertThat(prove(ProofRequest.block(1).since(1))).isInstanceOf(ProofResult.NotFinalYet.class);
+    }
+
+    @Test
+    void aClientThatRequiresContinuityAcceptsOneBranchOnly() throws Exception {
+        try (Ledger fork = new SoloLedger().open()) {
+            for (int i = 1; i <= 4; i++) {
+                issue(i);
+                fork.account(alice)
+                        .call(TokenContract.ID, TokenCalls.issue("USD", aliceId, i))
+                        .join()
+                        .receiptOrThrow();
+            }
+            Checkpoint known = proven(ProofRequest.block(2)).checkpoint();
+            LightClient strict = client.requiringContinuity().movedTo(known);
+            for (long height : new long[] {1, 3, 4}) {
+                ProofRequest bare = ProofRequest.block(height);
+                ProofRequest linked = bare.continuing(known);
+                assertThat(strict.verify(prove(linked).resultOrThrow().toBytes()))
+                        .isInstanceOf(VerificationResult.Verified.class);
+                assertThat(reasonOf(strict, fork.prove(bare).join().resultOrThrow()))
+                        .isEqualTo(VerificationResult.Reason.NOT_LINKED);
+                assertThat(reasonOf(strict, fork.prove(linked).join().resultOrThrow()))
+                        .isEqualTo(VerificationResult.Reason.CONTRADICTION);
+            }
+            Proof other = fork.prove(ProofRequest.block(4)).join().resultOrThrow();
+            List<Claim> realLink = prove(ProofRequest.block(4).continuing(known))
+                    .resultOrThrow()
+                    .claims();
+            Proof forged = new Proof(List.of(), other.attested(), other.certificate(), Optional.empty(), realLink);
+            assertThat(reasonOf(strict, forged)).isEqualTo(VerificationResult.Reason.BAD_ANCESTOR);
+            assertThat(prove(ProofRequest.block(1).linking(100))).isInstanceOf(ProofResult.NotFinalYet.class);
+        }
+    }
+
+    private static VerificationResult.Reason reasonOf(LightClient verifier, Proof proof) {
+        return ((VerificationResult.Rejected) verifier.verify(proof)).reason();
     }
 }

@@ -30,6 +30,7 @@ final class OpenApiPaths {
                     "The field to sort by, prefixed with - for descending order; - alone reverses the order of keys or events"),
             Map.entry("after", "The pagination cursor: the value of next in the previous page"),
             Map.entry("since", "The epoch of the client's checkpoint, at which the proof starts; default: 0"),
+            Map.entry("link", "The height of a block that the client knows, whose hash the proof then includes"),
             Map.entry("above", "Skips anchors that cover at most this many blocks; default: 0"),
             Map.entry("from", "A height, or the id of the last message that was handled; default: the next block"),
             Map.entry("ballots", "Ends the record after this many ballots; default: the whole record"),

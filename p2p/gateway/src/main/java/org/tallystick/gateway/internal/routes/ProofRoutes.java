@@ -47,7 +47,7 @@ public final class ProofRoutes {
                 proof("/v1/proofs/schemas/{contract}")
                         .id("proveSchema")
                         .summary("A proof file that a contract has a schema, or had one at a height")
-                        .query("since", "height")
+                        .query("since", "link", "height")
                         .access(RouteAccess.CLIENT)
                         .respondBytes(request -> proveSchema(request.parameters())),
                 proof("/v1/proofs/history/{height}")
@@ -66,7 +66,7 @@ public final class ProofRoutes {
     }
 
     private static Route.RouteBuilder proof(String path) {
-        return Route.get(path).query("since").on(RouteWorker.BLOCKS);
+        return Route.get(path).query("since", "link").on(RouteWorker.BLOCKS);
     }
 
     private Bytes proveBlock(RequestParameters parameters) {
@@ -116,7 +116,11 @@ public final class ProofRoutes {
     /** Builds the proof file, starting at the epoch given by the {@code since} parameter. */
     Bytes prove(ProofRequest claim, RequestParameters parameters) {
         long sinceEpoch = parameters.number("since", 0, Integer.MAX_VALUE).orElse(0L);
-        ProofResult result = ledger.prove(claim.since(sinceEpoch)).join();
+        long[] links = parameters.number("link", 0, Long.MAX_VALUE).stream()
+                .mapToLong(Long::longValue)
+                .toArray();
+        ProofResult result =
+                ledger.prove(claim.since(sinceEpoch).linking(links)).join();
         if (result instanceof ProofResult.Pruned pruned) {
             throw HttpProblem.pruned(pruned.message());
         } else if (result instanceof ProofResult.NotFinalYet early) {

@@ -91,10 +91,10 @@ public final class RelayRoutes {
                         .on(RouteWorker.BALLOTS)
                         .respondAsync(ResponseFormat.json(BallotAnswer.class), this::cast),
                 get(POLL + "/voters/{credential}", "proveVoter", "A proof file of what a credential has cast")
-                        .query("since")
+                        .query("since", "link")
                         .respondBytes(request -> proveVoter(request.parameters())),
                 get(POLL + "/record.proof", "provePoll", "A proof file of a poll's head, terms and election")
-                        .query("since")
+                        .query("since", "link")
                         .respondBytes(request -> provePoll(request.parameters())),
                 get(POLL + "/record.bel", "exportPoll", "The record of a poll so far, as a Belenios archive")
                         .query("ballots")
@@ -125,11 +125,11 @@ public final class RelayRoutes {
                 get("/v1/contracts", "getPollSchema", "The schema of the contract poll")
                         .respondJson(SchemaList.class, request -> schema()),
                 get("/v1/proofs/schemas/poll", "provePollSchema", "A proof file of that schema")
-                        .query("since")
+                        .query("since", "link")
                         .respondBytes(request -> proofs.prove(
                                 ProofRequest.ledgerValue(StateKeys.schema(codec.id())), request.parameters())),
                 get("/v1/proofs/state/poll/{key}", "provePollState", "A proof file of a row of the contract poll")
-                        .query("since")
+                        .query("since", "link")
                         .respondBytes(request -> proveRow(request.parameters())));
     }
 

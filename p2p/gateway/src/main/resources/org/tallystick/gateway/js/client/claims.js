@@ -27,7 +27,13 @@ import { VERSION_WITH_FEE, transactionId } from './signing.js';
  * @property {Uint8Array | null} value null if the key has none
  */
 
-/** @typedef {{transactions: ClaimedTransaction[], receipts: ClaimedReceipt[], values: ClaimedValue[]}} Claims */
+/**
+ * @typedef {object} Claims
+ * @property {ClaimedTransaction[]} transactions
+ * @property {ClaimedReceipt[]} receipts
+ * @property {ClaimedValue[]} values
+ * @property {{height: number, hash: string}[]} links older blocks from which the attested block descends
+ */
 
 const MAX_CLAIMS = 1_000;
 const MAX_PATH_LENGTH = 64;
@@ -42,7 +48,7 @@ const SALT_KEY = { kind: 0x62, size: 5 };
 
 /** The domain separation byte for hashing Merkle tree and state trie nodes. */
 const NodeKind = { LEAF: 0, INNER: 1 };
-const ClaimKind = { TRANSACTION: 1, RECEIPT: 2, VALUE: 3 };
+const ClaimKind = { TRANSACTION: 1, RECEIPT: 2, VALUE: 3, LINK: 5 };
 const OutcomeKind = { SUCCEEDED: 1, REVERTED: 2, FAILED: 3, REVERTED_IN_BATCH: 4 };
 const PathEnd = { EMPTY_SUBTREE: 0, OWN_LEAF: 1, OTHER_LEAF: 2 };
 
@@ -328,11 +334,12 @@ async function checkValueClaim(input, block) {
  * Reads the claims of a proof, and checks each against the roots of a block.
  * @param {ByteReader} input
  * @param {Header} block known to be final
+ * @param {Header} attested that block, or the descendant that proves it final
  * @returns {Promise<Claims>}
  */
-export async function checkClaims(input, block) {
+export async function checkClaims(input, block, attested) {
   /** @type {Claims} */
-  const claims = { transactions: [], receipts: [], values: [] };
+  const claims = { transactions: [], receipts: [], values: [], links: [] };
   const count = input.uint(U16, MAX_CLAIMS);
   for (let index = 0; index < count; index++) {
     const kind = input.uint(U8);
@@ -340,6 +347,10 @@ export async function checkClaims(input, block) {
       claims.transactions.push(await checkTransactionClaim(input, block));
     } else if (kind === ClaimKind.RECEIPT) {
       claims.receipts.push(await checkReceiptClaim(input, block));
+    } else if (kind === ClaimKind.LINK) {
+      const link = { height: input.uint(U64), hash: input.hash() };
+      await checkIncluded(input, link.hash, { index: link.height, size: attested.height, root: attested.historyRoot });
+      claims.links.push(link);
     } else {
       checkProven(kind === ClaimKind.VALUE, 'this client checks claims about transactions, receipts and state');
       claims.values.push(await checkValueClaim(input, block));

@@ -8,7 +8,7 @@ import { readGenesis, trustAnchor } from './genesis.js';
 import { requireCrypto } from './keys.js';
 import { bindMethods, copyOptions, deepFreeze, snapshot } from './objects.js';
 import { readSteps } from './orders.js';
-import { basisOf, renewingTrust, verifyProof } from './proofs.js';
+import { basisOf, fetchProof, renewingTrust } from './proofs.js';
 import { BATCH, decodeParts, decodeRecord, provenSchema, rowKey, rowValue } from './records.js';
 import { ResumingStream } from './streams.js';
 import { Lanes, signAndSubmit, submitUntilFinal } from './submission.js';
@@ -36,6 +36,7 @@ import { encodeCall } from './values.js';
  * @property {boolean} [takesGatewayTime] adopts the gateway's clock if a token is rejected for clock skew. The gateway can
  *   then get signatures that are valid much later, so this is for pages that it has served itself.
  * @property {Uint8Array} [checkpoint] as `verifyProof` takes it, for all proofs of this client
+ * @property {boolean} [requireContinuity] accepts only proofs that continue the checkpoint, which each proof then moves
  * @property {number} [trustingPeriodMs] as `verifyProof` takes it
  * @property {readonly string[]} [acceptRecoveries] as `verifyProof` takes them, for all proofs of this client
  * @property {string} [authorities] as `verifyProof` takes them, for all proofs of this client
@@ -130,6 +131,9 @@ export class Client {
 
   /** @type {Map<string, {schema: Schema, basis: string}>} by name; each is safe to sign with while its basis is trusted */
   #trustedSchemas = new Map();
+
+  /** @type {Promise<Proof> | undefined} */
+  #lastProof;
 
   /**
    * @param {Caller} caller
@@ -394,18 +398,15 @@ export class Client {
   }
 
   /**
-   * Uses the trust settings at arrival time, because a gateway could delay a proof until its signers are no longer
-   * trusted.
+   * With `requireContinuity`, each proof waits for the previous one, whose checkpoint it must continue.
    * @param {string} path below `/v1/proofs`
    * @param {QueryParameters} [parameters]
    * @returns {Promise<Proof>}
    */
-  async #prove(path, parameters = {}) {
-    const trustedEpoch = () => trustAnchor(this.genesis, this.trust.checkpoint).config.epoch;
-    const epoch = trustedEpoch();
-    const query = queryString({ ...parameters, since: epoch > 0 ? epoch : undefined });
-    const file = await this.bytes(`/v1/proofs/${path}${query === '?' ? '' : query}`);
-    return epoch === trustedEpoch() ? verifyProof(this.genesis, file, this.trust) : this.#prove(path, parameters);
+  #prove(path, parameters = {}) {
+    const request = () => fetchProof(this, path, parameters);
+    this.#lastProof = (this.trust.requireContinuity && this.#lastProof?.then(request, request)) || request();
+    return this.#lastProof;
   }
 
   /**

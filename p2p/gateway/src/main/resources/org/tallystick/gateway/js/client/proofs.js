@@ -2,6 +2,7 @@
 import { checkAnchor, historyIn, keepsAllOf, splitAnchor } from './anchors.js';
 import { ByteReader, HASH_SIZE, U16, U32, ZERO_HASH, join, sha256, tag, toHex } from './bytes.js';
 import { checkClaims, checkIncluded } from './claims.js';
+import { queryString } from './connection.js';
 import { isSameBytes } from './der.js';
 import { LedgerError, check, checkProven } from './errors.js';
 import { checkCertificate, checkRecovery, isRecovery, readHeader } from './finality.js';
@@ -21,6 +22,7 @@ import { readPem } from './x509.js';
  * @property {Uint8Array} [checkpoint] trusted in place of the genesis; no key of an earlier epoch counts then
  * @property {readonly string[]} [acceptRecoveries] ids of the recoveries to follow, as the present governors confirm them
  * @property {string} [authorities] the root certificates of the time-stamping authorities to trust, in PEM
+ * @property {boolean} [requireContinuity] rejects a proof that is not linked to the checkpoint's block, and renews after each proof
  * @property {number} [trustingPeriodMs] in place of that of the checkpoint or the genesis
  * @property {(checkpoint: Uint8Array) => void} [renew] gets the checkpoint of a valid proof once half of the trusting period is over,
  *   unless `checkpoint` was replaced while the proof was verified
@@ -172,10 +174,10 @@ function renewedTrust({ trust }, { height, timestamp }, now) {
 /**
  * @param {Checkpoint} trusted
  * @param {Uint8Array} file
- * @param {number} now
+ * @param {{now: number, requireContinuity?: boolean}} options
  * @returns {Promise<Proof>}
  */
-async function checkProof(trusted, file, now) {
+async function checkProof(trusted, file, { now, requireContinuity }) {
   const input = await openProof(file);
   const { epoch, recoveries } = await followEpochs(input, trusted);
   const { config } = epoch;
@@ -185,8 +187,11 @@ async function checkProof(trusted, file, now) {
   const signers = await checkCertificate(attested, input.bytes(U32), config);
 
   const subject = input.flag() ? await checkAncestor(input, attested, trusted) : attested;
-  const claims = await checkClaims(input, subject);
+  const claims = await checkClaims(input, subject, attested);
   checkProven(input.isAtEnd, 'trailing bytes after the proof');
+  claims.links.forEach(({ height, hash }) => checkAgainstTrusted(trusted, height, hash));
+  const isLinked = [attested, subject, ...claims.links].some(({ height }) => height === trusted.height);
+  checkProven(!requireContinuity || isLinked || trusted.height === 0, `it has no link to block ${trusted.height}`);
 
   const trust = renewedTrust(trusted, attested, now);
   const reached = { chainId: trusted.chainId, height: attested.height, block: attested.hash, config, trust };
@@ -208,11 +213,12 @@ async function checkProof(trusted, file, now) {
  * @param {Checkpoint} trusted
  * @param {Uint8Array} file
  * @param {Parameters<typeof checkAnchor>[2]} witnesses
+ * @param {boolean} [requireContinuity]
  * @returns {Promise<Proof>}
  */
-async function checkWithAnchor(trusted, file, witnesses) {
+async function checkWithAnchor(trusted, file, witnesses, requireContinuity) {
   const parts = splitAnchor(file);
-  const proof = await checkProof(trusted, parts.proof, witnesses.now);
+  const proof = await checkProof(trusted, parts.proof, { now: witnesses.now, requireContinuity });
   if (parts.anchor === null) {
     return proof;
   }
@@ -242,7 +248,7 @@ export async function verifyProof(genesis, file, trust = {}) {
   const witnesses = { authorities: authorities ? readPem(authorities) : [], now: now() };
   const trusted = trustAnchor(genesis, checkpoint, trustingPeriodMs);
   checkNotExpired(trusted, witnesses.now);
-  const proof = await checkWithAnchor(trusted, file, witnesses).catch((cause) => {
+  const proof = await checkWithAnchor(trusted, file, witnesses, trust.requireContinuity).catch((cause) => {
     throw new LedgerError('BAD_PROOF', cause.message, { cause });
   });
   const recovery = proof.recoveries.find(({ id }) => !acceptRecoveries.includes(id));
@@ -253,7 +259,7 @@ export async function verifyProof(genesis, file, trust = {}) {
     throw new LedgerError('RECOVERY_NOT_ACCEPTED', message, { recovery });
   }
   const isHalfOver = trusted.trust && witnesses.now >= trusted.trust.since + trusted.trust.periodMs / 2;
-  if (isHalfOver && isSameCheckpoint(trust.checkpoint, checkpoint)) {
+  if ((isHalfOver || trust.requireContinuity) && isSameCheckpoint(trust.checkpoint, checkpoint)) {
     renew?.(proof.checkpoint); // not earlier, as renewal drops the epochs that attest older proof files
   }
   return proof;
@@ -273,13 +279,46 @@ export function basisOf({ checkpoint, acceptRecoveries = [] }) {
  * @param {Trust} options
  * @returns {Trust}
  */
-export function renewingTrust({ checkpoint, acceptRecoveries = [], authorities, trustingPeriodMs, now }) {
+export function renewingTrust(options) {
+  const { checkpoint, acceptRecoveries = [], authorities, trustingPeriodMs, now } = options;
   /** @type {Trust} */
   const trust = { checkpoint, acceptRecoveries: [...acceptRecoveries], authorities, trustingPeriodMs, now };
+  trust.requireContinuity = options.requireContinuity;
   trust.renew = (next) => {
     trust.checkpoint = next;
   };
   return trust;
+}
+
+/**
+ * Fetches and verifies a proof. Uses the trust settings at arrival time, because a gateway could delay a proof until
+ * its signers are no longer trusted.
+ * @param {Client} client
+ * @param {string} path below `/v1/proofs`
+ * @param {Parameters<typeof queryString>[0]} parameters
+ * @returns {Promise<Proof>}
+ */
+export async function fetchProof(client, path, parameters) {
+  const currentQuery = () => {
+    const { config, height } = trustAnchor(client.genesis, client.trust.checkpoint);
+    const link = client.trust.requireContinuity && height > 0 ? height : undefined;
+    return queryString({ ...parameters, since: config.epoch > 0 ? config.epoch : undefined, link });
+  };
+  const query = currentQuery();
+  const file = await client.bytes(`/v1/proofs/${path}${query === '?' ? '' : query}`);
+  if (query !== currentQuery()) {
+    return fetchProof(client, path, parameters);
+  }
+  return verifyProof(client.genesis, file, client.trust);
+}
+
+/**
+ * The trust settings for a saved file, which cannot have a link to a later checkpoint and so must not move it.
+ * @param {Trust} trust
+ * @returns {Trust}
+ */
+function forSavedFile(trust) {
+  return trust?.requireContinuity ? { ...trust, requireContinuity: false, renew: undefined } : trust;
 }
 
 /**
@@ -293,11 +332,11 @@ export function renewingTrust({ checkpoint, acceptRecoveries = [], authorities, 
  */
 export async function addAnchor(client, file, { above = 0 } = {}) {
   const { proof, anchor: kept } = splitAnchor(file);
-  const { height } = await verifyProof(client.genesis, proof, client.trust);
+  const { height } = await verifyProof(client.genesis, proof, forSavedFile(client.trust));
   const keptSize = kept ? historyIn(kept).size : 0;
   const renewed = keptSize > Number(above) ? kept : null;
   const fetched = await client.bytes(`/v1/proofs/anchors/${height}?above=${renewed ? keptSize - 1 : Number(above)}`);
-  const anchored = await verifyProof(client.genesis, join(proof, fetched), client.trust);
+  const anchored = await verifyProof(client.genesis, join(proof, fetched), forSavedFile(client.trust));
   const { anchor } = splitAnchor(anchored.file);
   checkProven(anchor, 'the gateway has sent no anchor');
   check(!renewed || keepsAllOf(anchor, renewed), 'this ledger lacks the anchor that the file has', 'OTHER_ANCHOR');
