@@ -1,6 +1,7 @@
 package org.tallystick.api;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -50,7 +51,13 @@ public sealed interface Health {
 
     /** A problem reported by a {@link Running} node. Later versions may add warning types. */
     sealed interface Warning
-            permits ValidatorsOffline, StoreCorruption, ClockDifference, MissingVersion, Projection.Lag, Notice {
+            permits ValidatorsOffline,
+                    StoreCorruption,
+                    ClockDifference,
+                    MissingVersion,
+                    ReleasePending,
+                    Projection.Lag,
+                    Notice {
         /** Describes the cause and the suggested fix, for operators. */
         String suggestion();
     }
@@ -79,6 +86,28 @@ public sealed interface Health {
      * gateway.
      */
     record Notice(String suggestion) implements Warning {}
+
+    /**
+     * An approved release is waiting for validators to announce that they can run it.
+     *
+     * @param awaited the names of those validators; never empty
+     * @param until the end of the grace period, in ledger time; empty once a quorum suffices
+     */
+    record ReleasePending(Release release, List<String> awaited, Optional<Instant> until) implements Warning {
+        /** Copies the list. */
+        public ReleasePending {
+            awaited = List.copyOf(awaited);
+        }
+
+        @Override
+        public String suggestion() {
+            return "The release of " + release.name() + " " + release.version() + " is waiting for "
+                    + String.join(", ", awaited)
+                    + until.map(time -> " until " + time + "; then a quorum suffices")
+                            .orElse("; a quorum suffices")
+                    + ". Ask their operators to check their health status.";
+        }
+    }
 
     /**
      * A released contract or protocol version that this node will not run. When the version takes effect, the node stops
@@ -110,14 +139,17 @@ public sealed interface Health {
                     .map(time -> ", in about " + time.toString().substring(2).toLowerCase(Locale.ROOT))
                     .orElse("");
             return "Version " + version + " of " + name + " is needed "
-                    + (height == 0 ? "as soon as a quorum has announced it" : "from block " + height + left)
+                    + (height == 0
+                            ? "once the validators are ready or its grace period has ended"
+                            : "from block " + height + left)
                     + ". Without it this node stops executing blocks, and only serves reads. " + remedy();
         }
 
         private String remedy() {
             if (awaitsConsent()) {
                 return "Its operator has not consented to the code " + code.orElseThrow()
-                        + ". Review it, then accept that hash (LedgerGovernance.acceptCode); no restart is needed.";
+                        + ". Review it, then approve its proposal through this node, or accept that hash"
+                        + " (LedgerGovernance.acceptCode); no restart is needed.";
             }
             return problem.map(
                             why -> "Its code " + code.orElseThrow() + " cannot be loaded here: " + why

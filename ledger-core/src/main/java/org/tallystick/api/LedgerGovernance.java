@@ -159,7 +159,8 @@ public interface LedgerGovernance {
     CompletableFuture<Preview> preview(Proposal proposal, Locale locale);
 
     /**
-     * Approves a proposal if its effects still match the preview. Fails like {@link CallResult#resultOrThrow}.
+     * Approves a proposal if its effects still match the preview. If it has meanwhile executed and released code, the approval
+     * is consent to that code. Fails like {@link CallResult#resultOrThrow}.
      *
      * @return empty when the approval is final; else nothing was sent, and this is the {@link Preview#since difference}
      * @throws IllegalArgumentException when the preview is of another proposal

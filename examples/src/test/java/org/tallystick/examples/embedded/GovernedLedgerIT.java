@@ -222,7 +222,7 @@ class GovernedLedgerIT {
         Release release = ledger.governance()
                 .upload(ledger.account(cluster.governorKey(0)), second)
                 .get();
-        cluster.decide(release.from(height));
+        cluster.decide(release.from(height).withGracePeriod(Duration.ZERO));
         await().atMost(TIMEOUT)
                 .until(() -> late.health().warningsOf(Health.MissingVersion.class).stream()
                         .map(Health.Warning::suggestion)

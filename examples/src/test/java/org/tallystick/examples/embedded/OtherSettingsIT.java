@@ -64,7 +64,8 @@ class OtherSettingsIT {
             ContractCode second = LedgerGovernance.codeOf(fee(2, 2));
             cluster.decide(first.governance()
                     .upload(first.account(cluster.governorKey(0)), second)
-                    .join());
+                    .join()
+                    .withGracePeriod(Duration.ZERO));
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> !cluster.node(2)
                             .health()

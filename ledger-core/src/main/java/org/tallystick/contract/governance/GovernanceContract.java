@@ -63,9 +63,9 @@ public final class GovernanceContract extends RecordContract {
     public record Propose(Proposal proposal) implements Call<Hash> {}
 
     /**
-     * Approves a proposal.
+     * Approves a proposal. A proposal with a release can still be approved after it has executed, which is consent to its code.
      *
-     * @param proposer the proposing governor
+     * @param proposer the proposing governor; ignored once the proposal has executed
      * @param proposal the proposal id
      */
     public record Approve(AccountId proposer, Hash proposal) implements Call<Void> {}
@@ -313,7 +313,12 @@ public final class GovernanceContract extends RecordContract {
     }
 
     private void approve(Approve call, CallContext context) throws ContractRevert {
-        requireGovernor(context);
+        require(GovernanceState.governance(context).find(context.sender()).isPresent(), new NotAGovernor());
+        if (((SystemContext) context).approveReleases(call.proposal())) {
+            context.emit(new Approved(call.proposal()));
+            return;
+        }
+        requireNoPendingChange(context);
         OpenProposal open = findOpen(call.proposer(), call.proposal(), context);
         if (!open.approvals().contains(context.sender())) {
             context.emit(new Approved(open.id()));

@@ -14,6 +14,7 @@ import org.tallystick.internal.text.PosixTimeZone;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.ValidatorSet;
 
@@ -99,6 +100,17 @@ public final class GovernanceState {
             return TABLES.codec().call(call);
         } catch (MalformedException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /** Returns the id of the proposal that an encoded call approves; empty for any other bytes. */
+    public static Optional<Hash> approvedProposal(Bytes call) {
+        try {
+            return TABLES.codec().call(call) instanceof GovernanceContract.Approve approve
+                    ? Optional.of(approve.proposal())
+                    : Optional.empty();
+        } catch (MalformedException e) {
+            return Optional.empty();
         }
     }
 

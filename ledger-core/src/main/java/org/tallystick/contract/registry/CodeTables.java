@@ -138,7 +138,7 @@ record CodeTables(StateValue<Uploads> uploads, StateMap<PartKey, Bytes> parts, S
      *
      * @param approvers the governors that approved the release, the proposer first
      */
-    ContractCode take(Hash code, List<AccountId> approvers, CallContext context) throws ContractRevert {
+    ContractCode take(Hash code, Hash proposal, List<AccountId> approvers, CallContext context) throws ContractRevert {
         Upload upload = unreleased(context).stream()
                 .filter(candidate -> candidate.code().equals(code))
                 .max(Comparator.comparing(Upload::isComplete)
@@ -148,8 +148,19 @@ record CodeTables(StateValue<Uploads> uploads, StateMap<PartKey, Bytes> parts, S
             throw new ContractRevert(new CodeIncomplete(code, upload.received(), upload.size()));
         }
         unlist(upload, context);
-        released.put(context, code, new ReleasedCode(upload, approvers));
+        released.put(context, code, new ReleasedCode(upload, proposal, approvers));
         return requireCode(join(context, upload).orElseThrow(), code);
+    }
+
+    /** Adds a governor to the approvers of code, unless the code has been cancelled or replaced. */
+    void addApprover(Hash code, AccountId governor, CallContext context) {
+        released.get(context, code)
+                .filter(found -> !found.approvers().contains(governor))
+                .ifPresent(found -> {
+                    List<AccountId> approvers = new ArrayList<>(found.approvers());
+                    approvers.add(governor);
+                    released.put(context, code, new ReleasedCode(found.upload(), found.proposal(), approvers));
+                });
     }
 
     /** Reads released or fully uploaded code by hash. Never returns mismatching bytes, even if the state changes concurrently. */

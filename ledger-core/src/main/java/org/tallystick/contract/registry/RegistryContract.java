@@ -1,5 +1,6 @@
 package org.tallystick.contract.registry;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.internal.contract.Decision;
 import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.schema.SchemaEvolution;
@@ -28,14 +30,15 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
 /**
  * Built-in contract for deploying and upgrading contracts, and upgrading the protocol, on a running ledger.
  *
  * <p>A governor uploads the code in {@linkplain UploadPart parts}, and the governors approve a {@link Release} with its hash.
- * No code runs before that. Each consenting validator node then loads the code and announces it automatically. Once a quorum
- * has announced it and the height is reached, the version takes effect with the next block.
+ * No code runs before that. Each consenting validator node then loads the code and announces it automatically. The version
+ * takes effect at its height once all validators have announced it, or a quorum after the release's grace period.
  */
 public final class RegistryContract extends RecordContract {
     /** The contract id. */
@@ -142,9 +145,19 @@ public final class RegistryContract extends RecordContract {
      * Pending or active code.
      *
      * @param upload where its parts are
-     * @param approvers the governors that approved the release, the proposer first; their nodes need no further consent
+     * @param proposal the id of the proposal that released it
+     * @param approvers the governors that approved the release, even after it passed; their nodes need no further consent
      */
-    public record ReleasedCode(Upload upload, List<AccountId> approvers) {}
+    public record ReleasedCode(Upload upload, Hash proposal, List<AccountId> approvers) {}
+
+    /** The releases of an executed proposal. */
+    public record Releases(List<Release> all) {}
+
+    /** Returns the releases of an executed proposal, which governors can still approve; empty for any other id. */
+    public record ReleasesOf(Hash proposal) implements Query<List<Release>> {}
+
+    /** Returns the id of the proposal that released pending or active code. */
+    public record ProposalOfCode(Hash code) implements Query<Optional<Hash>> {}
 
     /** Cancels a pending release. Allowed only in a proposal. */
     @Label(in = "en", value = "Cancel the pending version of {name}.")
@@ -159,6 +172,12 @@ public final class RegistryContract extends RecordContract {
      */
     public record Announce(Release release, boolean carries) implements Call<Void> {}
 
+    /**
+     * Records that a grace period has elapsed. Validators send it automatically, because an idle ledger would otherwise produce
+     * no block that activates the release.
+     */
+    public record EndGracePeriod(Release release) implements Call<Void> {}
+
     /** Returns the active and pending versions. */
     public record AllVersions() implements Query<Versions> {}
 
@@ -170,9 +189,24 @@ public final class RegistryContract extends RecordContract {
      *
      * @param carriers the voting keys of the validators that have announced it
      * @param withdrawals the voting keys that have retracted an announcement, once per retraction and at most twice
+     * @param graceEndsAt the block time from which a quorum suffices; empty without a grace period, or after {@link EndGracePeriod}
      */
-    public record Progress(List<PublicKey> carriers, List<PublicKey> withdrawals) {
-        static final Progress NONE = new Progress(List.of(), List.of());
+    public record Progress(List<PublicKey> carriers, List<PublicKey> withdrawals, Optional<Instant> graceEndsAt) {
+        static final Progress NONE = new Progress(List.of(), List.of(), Optional.empty());
+
+        /** Returns whether the release still needs all validators at the given block time. */
+        public boolean isInGracePeriod(Instant time) {
+            return graceEndsAt.filter(time::isBefore).isPresent();
+        }
+
+        /** Returns the sorted names of the validators that have not announced the version. */
+        public List<String> awaited(ValidatorSet validators) {
+            return validators.validators().stream()
+                    .filter(validator -> !carriers.contains(validator.key()))
+                    .map(Validator::name)
+                    .sorted()
+                    .toList();
+        }
 
         boolean mayWithdraw(PublicKey key) {
             return withdrawals.stream().filter(key::equals).count() < MAX_WITHDRAWALS;
@@ -183,14 +217,15 @@ public final class RegistryContract extends RecordContract {
             Predicate<PublicKey> votes = key -> validators.indexOf(key).isPresent();
             return new Progress(
                     carriers.stream().filter(votes).toList(),
-                    withdrawals.stream().filter(votes).toList());
+                    withdrawals.stream().filter(votes).toList(),
+                    graceEndsAt);
         }
 
         Progress announcedBy(PublicKey key) {
             List<PublicKey> nextCarriers = new ArrayList<>(carriers);
             nextCarriers.remove(key);
             nextCarriers.add(key);
-            return new Progress(nextCarriers, withdrawals);
+            return new Progress(nextCarriers, withdrawals, graceEndsAt);
         }
 
         Progress withdrawnBy(PublicKey key) {
@@ -200,7 +235,7 @@ public final class RegistryContract extends RecordContract {
             if (wasCarrier && mayWithdraw(key)) {
                 nextWithdrawals.add(key);
             }
-            return new Progress(nextCarriers, nextWithdrawals);
+            return new Progress(nextCarriers, nextWithdrawals, graceEndsAt);
         }
     }
 
@@ -243,6 +278,11 @@ public final class RegistryContract extends RecordContract {
     @Label(in = "en", value = "No such version of {name} is pending.")
     @Label(in = "nl", value = "Zo een versie van {name} komt er niet aan.")
     public record UnknownRelease(@MaxBytes(64) String name) implements Reason {}
+
+    /** The grace period has not elapsed yet. */
+    @Label(in = "en", value = "The grace period of {name} has not elapsed yet.")
+    @Label(in = "nl", value = "De wachttijd van {name} is nog niet verstreken.")
+    public record InGracePeriod(@MaxBytes(64) String name) implements Reason {}
 
     /** No governor has uploaded code with this hash, or the upload was removed. */
     @Label(in = "en", value = "The code {code} is not uploaded.")
@@ -309,6 +349,7 @@ public final class RegistryContract extends RecordContract {
             value("uploads", Uploads.class),
             lookup("parts", PartKey.class, Bytes.class),
             lookup("released", Hash.class, ReleasedCode.class));
+    final StateMap<Hash, Releases> proposals = lookup("proposals", Hash.class, Releases.class);
 
     /** Creates the contract. Instances are stateless. */
     public RegistryContract() {
@@ -320,6 +361,11 @@ public final class RegistryContract extends RecordContract {
         act(Release.class, this::release);
         act(CancelRelease.class, this::cancel);
         act(Announce.class, this::announce);
+        act(EndGracePeriod.class, this::endGracePeriod);
+        query(ReleasesOf.class, (of, state) -> RegistryState.releasesOf(state, of.proposal()));
+        query(
+                ProposalOfCode.class,
+                (of, state) -> code.released().get(state, of.code()).map(ReleasedCode::proposal));
         query(AllVersions.class, (all, state) -> RegistryState.versions(state));
         query(ProgressOf.class, (of, state) -> RegistryState.progress(state, of.name()));
         query(
@@ -368,12 +414,24 @@ public final class RegistryContract extends RecordContract {
         boolean hasCapacity = all.inForce().size() + all.coming().size() < Genesis.MAX_CONTRACTS;
         require(!addsContract || hasCapacity, new RegistryFull());
         require(all.coming().size() < MAX_PENDING, new RegistryFull());
+        Optional<Hash> proposal = ((SystemContext) context).decision().map(Decision::id);
         if (release.code().isPresent()) {
-            takeCode(release, (SystemContext) context);
+            takeCode(release, proposal.orElse(Hash.ZERO), (SystemContext) context);
         }
+        proposal.ifPresent(id -> addToProposal(id, release, context));
+        Optional<Instant> graceEndsAt = Optional.of(release.gracePeriod().orElse(Release.DEFAULT_GRACE_PERIOD))
+                .filter(period -> !period.isZero())
+                .map(context.timestamp()::plus);
+        progress.put(context, new Name(release.name()), new Progress(List.of(), List.of(), graceEndsAt));
         versions.set(context, all.with(release));
         context.noteAct(RELEASE, Bytes.utf8(release.name()));
         context.emit(new Released(release));
+    }
+
+    private void addToProposal(Hash proposal, Release release, CallContext context) {
+        List<Release> releases = new ArrayList<>(RegistryState.releasesOf(context, proposal));
+        releases.add(release);
+        proposals.put(context, proposal, new Releases(releases));
     }
 
     private static void requireGovernors(CallContext context) throws ContractRevert {
@@ -391,8 +449,8 @@ public final class RegistryContract extends RecordContract {
     }
 
     /** Deliberately skips the code check: a later library version may give a different result, and receipts must not change. */
-    private void takeCode(Release release, SystemContext context) throws ContractRevert {
-        ContractCode taken = code.take(release.code().orElseThrow(), context.approvers(), context);
+    private void takeCode(Release release, Hash proposal, SystemContext context) throws ContractRevert {
+        ContractCode taken = code.take(release.code().orElseThrow(), proposal, context.approvers(), context);
         require(release.isOf(taken), new OtherCode(taken.id().name(), taken.version()));
         List<Bytes> past = context.schemaHistory(taken.id());
         require(past.size() < ReleaseRules.MAX_VERSIONS, new RegistryFull());
@@ -415,9 +473,9 @@ public final class RegistryContract extends RecordContract {
         context.emit(new Cancelled(release));
     }
 
-    /** Excludes the height. A cancellation does not invalidate a proposal for different code, which may be the fix. */
+    /** Excludes the timing. A cancellation does not invalidate a proposal for different code, which may be the fix. */
     private Bytes subjectOf(Release release) {
-        return codec().encode(release.from(0));
+        return codec().encode(new Release(release.name(), release.version(), release.code(), 0));
     }
 
     private void announce(Announce call, CallContext context) throws ContractRevert {
@@ -428,5 +486,13 @@ public final class RegistryContract extends RecordContract {
         require(RegistryState.versions(context).coming().contains(call.release()), new UnknownRelease(name));
         Progress before = RegistryState.progress(context, name).countingOnly(validators);
         progress.put(context, new Name(name), call.carries() ? before.announcedBy(key) : before.withdrawnBy(key));
+    }
+
+    private void endGracePeriod(EndGracePeriod call, CallContext context) throws ContractRevert {
+        String name = call.release().name();
+        require(RegistryState.versions(context).coming().contains(call.release()), new UnknownRelease(name));
+        Progress before = RegistryState.progress(context, name);
+        require(!before.isInGracePeriod(context.timestamp()), new InGracePeriod(name));
+        progress.put(context, new Name(name), new Progress(before.carriers(), before.withdrawals(), Optional.empty()));
     }
 }

@@ -5,23 +5,27 @@ final class RegistryLabels {
     static final String ENGLISH = """
             Announce = Report that this validator {carries} version {release.version} of {release.name}.
             Cancelled = Version {release.version} of {release.name} was cancelled.
+            EndGracePeriod = Report that the grace period of version {release.version} of {release.name} has elapsed.
             Released = Version {release.version} of {release.name} was released.
             carries.true = can run
             carries.false = can no longer run
 
             Announce.release = version
             Cancelled.release = version
+            EndGracePeriod.release = version
             Released.release = version
             allVersions = all versions
             announce = announce code
             bytes = content
             carriers = validators with the code
             carries = has the code
+            graceEndsAt = end of the grace period
             height = block
             index = part
             offset = starts at byte
             progressOf = progress of a release
             received = bytes received
+            releasesOf = releases of a proposal
             size = size in bytes
             uploadsOf = uploads of a governor
             withdrawals = validators that withdrew
@@ -30,12 +34,14 @@ final class RegistryLabels {
     static final String DUTCH = """
             Announce = Meld dat deze validator versie {release.version} van {release.name} {carries}.
             Cancelled = Versie {release.version} van {release.name} is geannuleerd.
+            EndGracePeriod = Meld dat de wachttijd van versie {release.version} van {release.name} is verstreken.
             Released = Versie {release.version} van {release.name} is uitgebracht.
             carries.true = kan uitvoeren
             carries.false = niet meer kan uitvoeren
 
             Announce.release = versie
             Cancelled.release = versie
+            EndGracePeriod.release = versie
             Released.release = versie
             all = alle
             allVersions = alle versies
@@ -48,7 +54,10 @@ final class RegistryLabels {
             carries = heeft de code
             code = code
             coming = komend
+            endGracePeriod = wachttijd beëindigen
             found = gevonden hash
+            graceEndsAt = einde van de wachttijd
+            gracePeriod = wachttijd
             height = blok
             inForce = van kracht
             index = deel
@@ -57,9 +66,13 @@ final class RegistryLabels {
             parts = delen
             progress = voortgang
             progressOf = voortgang van een versie
+            proposal = voorstel
+            proposalOfCode = voorstel van code
+            proposals = voorstellen
             received = ontvangen bytes
             release = versie uitbrengen
             released = uitgebracht
+            releasesOf = versies van een voorstel
             removeUpload = upload verwijderen
             replaced = vervangen
             since = sinds

@@ -1,5 +1,6 @@
 package org.tallystick.contract.registry;
 
+import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,9 +10,11 @@ import java.util.TreeMap;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.CallContext;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.registry.RegistryContract.Announce;
+import org.tallystick.contract.registry.RegistryContract.EndGracePeriod;
 import org.tallystick.contract.registry.RegistryContract.Name;
 import org.tallystick.contract.registry.RegistryContract.Progress;
 import org.tallystick.model.AccountId;
@@ -57,9 +60,26 @@ public final class RegistryState {
         return TABLES.code.released().get(state, hash).map(RegistryContract.ReleasedCode::approvers);
     }
 
-    /** Returns whether a state key stores code or its location. */
-    public static boolean isCodeKey(Bytes key) {
-        return key.get(0) >= TABLES.code.uploads().stateKey().get(0);
+    /** Returns the releases of an executed proposal; empty for any other id. */
+    public static List<Release> releasesOf(StateReader state, Hash proposal) {
+        return TABLES.proposals
+                .get(state, proposal)
+                .map(RegistryContract.Releases::all)
+                .orElse(List.of());
+    }
+
+    /** Records a governor's consent to the code of an executed proposal. Returns whether that proposal released anything. */
+    public static boolean approveLate(CallContext registry, Hash proposal, AccountId governor) {
+        List<Release> releases = releasesOf(registry, proposal);
+        for (Release release : releases) {
+            release.code().ifPresent(hash -> TABLES.code.addApprover(hash, governor, registry));
+        }
+        return !releases.isEmpty();
+    }
+
+    /** Returns whether a state key stores the code, approvals or progress of a release. */
+    public static boolean isReleaseDetail(Bytes key) {
+        return key.get(0) > VERSIONS.get(0);
     }
 
     /** Returns the state changes that activate a release at a height; an empty value removes its key. */
@@ -108,14 +128,20 @@ public final class RegistryState {
     }
 
     /**
-     * Returns whether a call is an announcement that changes a pending version's progress. Such a call contains no
+     * Returns whether a validator's call changes a pending version's progress. Such a call contains no
      * validator-chosen bytes, and a validator can send only a few per version.
      *
      * @param pending the result of {@link #pendingReleases}
      */
     public static boolean changesProgress(Map<Release, Progress> pending, PublicKey key, Bytes call) {
         try {
-            return TABLES.codec().call(call) instanceof Announce announce && changesProgress(pending, key, announce);
+            Call<?> decoded = TABLES.codec().call(call);
+            if (decoded instanceof EndGracePeriod end) {
+                return pending.getOrDefault(end.release(), Progress.NONE)
+                        .graceEndsAt()
+                        .isPresent();
+            }
+            return decoded instanceof Announce announce && changesProgress(pending, key, announce);
         } catch (MalformedException e) {
             return false;
         }
@@ -128,6 +154,16 @@ public final class RegistryState {
         }
         boolean isCarrier = before.carriers().contains(key);
         return announce.carries() ? !isCarrier : isCarrier && before.mayWithdraw(key);
+    }
+
+    /** Returns whether a call tries to end a grace period that has not elapsed at the given time. */
+    public static boolean isPremature(Map<Release, Progress> pending, Bytes call, Instant time) {
+        try {
+            return TABLES.codec().call(call) instanceof EndGracePeriod end
+                    && pending.getOrDefault(end.release(), Progress.NONE).isInGracePeriod(time);
+        } catch (MalformedException e) {
+            return false;
+        }
     }
 
     /** Returns the voting key that corresponds to an account. */

@@ -1,5 +1,6 @@
 package org.tallystick.contract.registry;
 
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import org.tallystick.contract.Call;
@@ -17,24 +18,40 @@ import org.tallystick.model.Parameters;
  * @param name the contract's id, or {@link #PROTOCOL}
  * @param version higher than the active version
  * @param code the {@linkplain ContractCode#hash hash} of the code; empty for a built-in contract and for the protocol
- * @param height of the first block that it executes; later if a quorum of validators has not announced it by then
+ * @param height of the first block that it executes; later if the validators are not ready by then
+ * @param gracePeriod how long after its approval it waits for all validators to announce it; afterwards a quorum suffices.
+ *     From zero to {@link #DEFAULT_GRACE_PERIOD}, which applies if it is empty
  */
 @Label(in = "en", value = "Activate version {version} of {name} from block {height}.")
 @Label(in = "nl", value = "Laat versie {version} van {name} ingaan vanaf blok {height}.")
-public record Release(@MaxBytes(64) String name, int version, Optional<Hash> code, long height) implements Call<Void> {
+public record Release(
+        @MaxBytes(64) String name, int version, Optional<Hash> code, long height, Optional<Duration> gracePeriod)
+        implements Call<Void> {
     /** The name that denotes the protocol; no contract can have it. */
     public static final String PROTOCOL = "the protocol";
 
-    /** Checks name and height. */
+    /** The default and maximum grace period: one day. */
+    public static final Duration DEFAULT_GRACE_PERIOD = Duration.ofDays(1);
+
+    /** Checks name, height and grace period. */
     public Release {
         Objects.requireNonNull(code, "code");
         name = name.equals(PROTOCOL) ? name : new ContractId(name).name();
         if (height < 0) {
             throw new IllegalArgumentException("a height is at least 0, not " + height);
         }
+        Duration period = gracePeriod.orElse(DEFAULT_GRACE_PERIOD);
+        if (period.isNegative() || period.compareTo(DEFAULT_GRACE_PERIOD) > 0) {
+            throw new IllegalArgumentException("a grace period is between zero and 24 hours, not " + period);
+        }
     }
 
-    /** Creates a release that takes effect as soon as a quorum of validators has announced it. */
+    /** Creates a release with the default grace period. */
+    public Release(String name, int version, Optional<Hash> code, long height) {
+        this(name, version, code, height, Optional.empty());
+    }
+
+    /** Creates a release that takes effect once all validators have announced it, or a quorum after one day. */
     public static Release of(ContractCode code) {
         return new Release(code.id().name(), code.version(), Optional.of(code.hash()), 0);
     }
@@ -51,7 +68,16 @@ public record Release(@MaxBytes(64) String name, int version, Optional<Hash> cod
 
     /** Returns a copy that does not take effect below the given height. */
     public Release from(long firstBlock) {
-        return new Release(name, version, code, firstBlock);
+        return new Release(name, version, code, firstBlock, gracePeriod);
+    }
+
+    /**
+     * Returns a copy with a shorter grace period, for an urgent release. Nodes that are not ready when it ends stall.
+     *
+     * @throws IllegalArgumentException if the period is negative or exceeds {@link #DEFAULT_GRACE_PERIOD}
+     */
+    public Release withGracePeriod(Duration period) {
+        return new Release(name, version, code, height, Optional.of(period));
     }
 
     /** Whether the code's name and version match this release. */

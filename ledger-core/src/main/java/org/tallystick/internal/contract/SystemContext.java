@@ -12,6 +12,7 @@ import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 
 /**
@@ -40,6 +41,13 @@ public interface SystemContext extends CallContext {
      * @throws ContractRevert if any call reverts, in which case all are rolled back
      */
     void callAll(List<EncodedCall> calls, Decision decision) throws ContractRevert;
+
+    /**
+     * Records the sender's consent to the code of an executed proposal; for the {@code governance} contract.
+     *
+     * @return whether a proposal with this id has released anything
+     */
+    boolean approveReleases(Hash proposal);
 
     /** Returns an account's native token balance. Requires an economy. Metered. */
     Amount tokenBalance(AccountId account);

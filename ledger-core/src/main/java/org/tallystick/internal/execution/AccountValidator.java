@@ -115,6 +115,9 @@ public final class AccountValidator {
             // number.
             violation = checkSender(transaction, state).orElse(violation);
         }
+        if (violation == null && membersOnly && privileged.isPremature(body, state, time)) {
+            violation = new Violation.NotAdmitted("the grace period of the release has not elapsed yet");
+        }
         if (violation instanceof Violation.SequenceGap gap
                 && body.sequence() > gap.expected() + 1
                 && mustSucceed(body, state)

@@ -31,6 +31,8 @@ import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.group.Group;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersState;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.internal.contract.Decision;
 import org.tallystick.internal.contract.ReleaseRules;
@@ -157,6 +159,14 @@ final class ContractCallContext implements SystemContext {
             throw e;
         }
         state.merge(together);
+    }
+
+    @Override
+    public boolean approveReleases(Hash proposal) {
+        if (!contract.equals(GovernanceContract.ID)) {
+            throw new IllegalStateException("only the contract " + GovernanceContract.ID + " may record approvals");
+        }
+        return RegistryState.approveLate(new ContractCallContext(this, RegistryContract.ID, state), proposal, sender);
     }
 
     @Override

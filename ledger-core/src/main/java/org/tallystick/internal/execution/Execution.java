@@ -371,7 +371,7 @@ public final class Execution {
         if (!receipts.isEmpty()) {
             salts.addToSubtrees(block, receipts.get(receipts.size() - 1), keys);
         }
-        ReleaseActivation.apply(parent, block);
+        ReleaseActivation.apply(parent, block, timestamp);
         Map<HashedKey, Optional<Bytes>> changes = ascending(block.changes());
         return new BlockState.Executed(
                 EncodedReceipts.of(receipts),

@@ -1,5 +1,6 @@
 package org.tallystick.internal.execution;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,13 @@ final class PrivilegedSenders {
         return Optional.ofNullable(validators.in(state).get(body.sender()))
                 .filter(key -> RegistryState.changesProgress(pendingReleases.in(state), key, body.call()))
                 .isPresent();
+    }
+
+    /** Returns whether a transaction tries to end a release's grace period before it has elapsed. */
+    boolean isPremature(Transaction body, StateReads state, long time) {
+        return body.contract().equals(RegistryContract.ID)
+                && !PayerResolver.isUpload(body)
+                && RegistryState.isPremature(pendingReleases.in(state), body.call(), Instant.ofEpochMilli(time));
     }
 
     Roster roster(StateReads state) {

@@ -1,8 +1,10 @@
 package org.tallystick.internal.execution;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
@@ -23,7 +25,7 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.ValidatorSet;
 
-/** The last step of a block: activates the releases that are due at the next block and that a quorum has announced. */
+/** The last step of a block: activates the releases that are due at the next block and whose validators are ready. */
 final class ReleaseActivation {
     private static final HashedKey VERSIONS = key(RegistryContract.ID, RegistryState.VERSIONS);
 
@@ -38,7 +40,7 @@ final class ReleaseActivation {
         return changes.containsKey(VERSIONS);
     }
 
-    static void apply(BlockState parent, StateOverlay block) {
+    static void apply(BlockState parent, StateOverlay block, long timestamp) {
         long next = parent.height() + 2;
         LedgerConfig config = parent.epochInfo().config();
         StateReader registry = block.of(RegistryContract.ID);
@@ -48,7 +50,7 @@ final class ReleaseActivation {
         for (Release release : versions(parent, block.changes()).coming()) {
             long since = release.isProtocol() ? next + 1 : next; // an empty block ends the epoch first
             if (release.height() <= since
-                    && hasQuorum(release, config.validators(), block)
+                    && isReady(release, config.validators(), block, timestamp)
                     && remainsActive(config, block)) {
                 if (release.isProtocol()) {
                     schedule(block, config, release.version(), next);
@@ -71,15 +73,18 @@ final class ReleaseActivation {
         ofRegistry.forEach((key, value) -> block.changes().put(key(RegistryContract.ID, key), value));
     }
 
-    /** A validator whose node was removed executes nothing, so it does not count. */
-    private static boolean hasQuorum(Release release, ValidatorSet validators, StateReads block) {
+    /** Needs a quorum and, during the grace period, all validators. One whose node was removed executes nothing, and is ignored. */
+    private static boolean isReady(Release release, ValidatorSet validators, StateReads block, long timestamp) {
         RegistryContract.Progress progress = RegistryState.progress(block.of(RegistryContract.ID), release.name());
         List<NodeId> admitted =
                 MembersState.directory(block.of(MembersContract.ID)).nodes(); // none without members
-        long carriers = validators.powerOf(i -> progress.carriers()
-                        .contains(validators.get(i).key())
-                && (admitted.isEmpty() || admitted.contains(validators.get(i).node())));
-        return carriers >= validators.quorum();
+        IntPredicate isAdmitted =
+                i -> admitted.isEmpty() || admitted.contains(validators.get(i).node());
+        long announced = validators.powerOf(isAdmitted.and(
+                i -> progress.carriers().contains(validators.get(i).key())));
+        return announced >= validators.quorum()
+                && (announced == validators.powerOf(isAdmitted)
+                        || !progress.isInGracePeriod(Instant.ofEpochMilli(timestamp)));
     }
 
     /** Announcements by validators that are about to be replaced say nothing about those that will execute the version. */

@@ -249,6 +249,7 @@ record HealthMonitor(
             warnings.add(new Health.ClockDifference(CLOCK_STEP.multipliedBy(steps)));
         }
         warnings.addAll(releases.missingVersions());
+        warnings.addAll(releases.pendingReleases());
         warnings.addAll(stakeWarnings.get());
         recoveries
                 .pending(chain.head())

@@ -134,6 +134,10 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
             return CompletableFuture.failedFuture(new LedgerClosedException());
         }
         NodeParts now = node();
+        List<Hash> approved = supervisor.code().approvedWhileStopped(now, transaction);
+        if (!approved.isEmpty()) {
+            return supervisor.acceptCode(approved).thenCompose(resumed -> admit(transaction, client));
+        }
         long headHeight = now.chain().head().ref().height();
         Runnable countFinality = supervisor.meters().finality.start();
         CompletableFuture<SubmitResult> outcome = now.changes()
@@ -299,7 +303,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public CompletableFuture<Void> acceptCode(Hash hash) {
-        return supervisor.acceptCode(Objects.requireNonNull(hash, "hash"));
+        return supervisor.acceptCode(List.of(Objects.requireNonNull(hash, "hash")));
     }
 
     @Override
@@ -316,6 +320,10 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
         return supervisor
                 .read(parts -> parts.queries().preview(open.proposal(), seen.time(), seen.language()))
                 .thenApply(present -> present.since(seen))
+                .thenCompose(difference -> difference.isEmpty() || !genesis().lists(RegistryContract.ID)
+                        ? CompletableFuture.completedFuture(difference)
+                        : query(new RegistryContract.ReleasesOf(open.id()))
+                                .thenApply(released -> released.isEmpty() ? difference : List.<String>of()))
                 .thenCompose(difference -> difference.isEmpty()
                         ? governor.call(new GovernanceContract.Approve(open.proposer(), open.id()))
                                 .thenApply(CallResult::resultOrThrow)

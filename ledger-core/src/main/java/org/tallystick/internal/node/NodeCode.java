@@ -1,21 +1,34 @@
 package org.tallystick.internal.node;
 
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health.Failure;
 import org.tallystick.api.Health.MissingVersion;
 import org.tallystick.contract.Contract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.RegistryState;
+import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.internal.codec.EncodedTransaction;
+import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.LoadedVersions;
+import org.tallystick.internal.mempool.TransactionValidator;
+import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
 import org.tallystick.spi.storage.LedgerStore;
 
 /** The supervisor's contract code state that survives node restarts. Thread-safe. */
@@ -83,6 +96,41 @@ final class NodeCode {
     /** Returns the version for which a stopped node awaits consent. */
     Optional<MissingVersion> awaitedBy(NodeParts node) {
         return stoppedFor(node).or(() -> resumingFrom).filter(MissingVersion::awaitsConsent);
+    }
+
+    /**
+     * Returns the code that the operator's governor approves with a transaction, if the node has stopped for lack of consent.
+     * Such a node executes no blocks, so it authenticates the approval itself, against its last state.
+     */
+    List<Hash> approvedWhileStopped(NodeParts node, SignedTransaction signed) {
+        Transaction body = signed.body();
+        if (!body.contract().equals(GovernanceContract.ID)
+                || !consent.governor().equals(Optional.of(body.sender()))
+                || resumingFrom.isPresent()
+                || awaitedBy(node).isEmpty()) {
+            return List.of();
+        }
+        Optional<Hash> proposal = GovernanceState.approvedProposal(body.call());
+        try (ChainView view = node.chain().view()) {
+            StateReads state = view::state;
+            Parameters parameters = view.head().epochInfo().config().parameters();
+            EncodedTransaction encoded = EncodedTransaction.of(signed);
+            TransactionValidator validator = node.admission().validator();
+            boolean isAuthentic = proposal.isPresent()
+                    && validator.fitsBlock(encoded, parameters)
+                    && new AccountValidator(parameters)
+                            .check(signed, state, node.clock().now())
+                            .filter(violation -> !(violation instanceof AccountValidator.Violation.SequenceGap))
+                            .isEmpty()
+                    && validator.allSignaturesValid(List.of(encoded));
+            if (!isAuthentic) {
+                return List.of();
+            }
+            return RegistryState.releasesOf(state.of(RegistryContract.ID), proposal.get()).stream()
+                    .flatMap(release -> release.code().stream())
+                    .filter(hash -> !consent.hasAccepted(hash))
+                    .toList();
+        }
     }
 
     /** Replaces a stopped node. The health status is unchanged in the meantime, and does not report a disk failure. */

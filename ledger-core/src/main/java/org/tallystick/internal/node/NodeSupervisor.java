@@ -227,9 +227,9 @@ public final class NodeSupervisor {
     }
 
     /** Records the operator's consent to code, and restarts a node that stopped for lack of it. */
-    CompletableFuture<Void> acceptCode(Hash hash) {
+    CompletableFuture<Void> acceptCode(List<Hash> hashes) {
         return delayDispatcher.submit(() -> CompletableFuture.runAsync(
-                        () -> code.consent().accept(hash, node.store()), supervisorThread)
+                        () -> hashes.forEach(hash -> code.consent().accept(hash, node.store())), supervisorThread)
                 .thenRunAsync(this::resumeIfPossible, supervisorThread));
     }
 

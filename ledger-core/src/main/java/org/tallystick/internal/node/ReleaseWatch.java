@@ -3,6 +3,8 @@ package org.tallystick.internal.node;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +16,12 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health.MissingVersion;
+import org.tallystick.api.Health.ReleasePending;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.RegistryContract.Progress;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
@@ -29,12 +34,13 @@ import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.mempool.TransactionAdmission;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.PublicKey;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.ValidatorSet;
 
 /**
  * Background task for pending releases: preloads their code, reports those that this node will not run, and on a validator
- * announces the others. Also unloads code that is no longer needed.
+ * announces the others and ends their grace periods. Also unloads code that is no longer needed.
  */
 final class ReleaseWatch {
     private static final Logger LOG = LoggerFactory.getLogger(ReleaseWatch.class);
@@ -54,6 +60,8 @@ final class ReleaseWatch {
     private final AtomicBoolean checking = new AtomicBoolean();
     /** For each checked pending release, the reason why this node will not run it; empty if it will. */
     private volatile Map<Release, Optional<MissingVersion>> verdicts = Map.of();
+
+    private volatile Map<Release, Progress> progressByRelease = Map.of();
 
     private record Sample(long height, long millis) {}
 
@@ -88,6 +96,24 @@ final class ReleaseWatch {
                         missing.code(),
                         missing.problem()))
                 .toList();
+    }
+
+    /** Returns a warning for each pending release that some validator has not announced. */
+    List<ReleasePending> pendingReleases() {
+        BlockState head = chain.head();
+        List<ReleasePending> warnings = new ArrayList<>();
+        progressByRelease.forEach((release, progress) -> {
+            List<String> awaited = progress.awaited(head.epochInfo().config().validators());
+            if (!awaited.isEmpty() && head.versions().coming().contains(release)) {
+                warnings.add(new ReleasePending(
+                        release, awaited, progress.graceEndsAt().filter(now()::isBefore)));
+            }
+        });
+        return warnings;
+    }
+
+    private Instant now() {
+        return Instant.ofEpochMilli(clock.now());
     }
 
     /** Rounded to one digit of the largest unit, so that the health status does not change with every block. */
@@ -147,6 +173,8 @@ final class ReleaseWatch {
                 found.put(release, missing);
             }
             verdicts = found;
+            StateReads state = view::state;
+            progressByRelease = RegistryState.pendingReleases(state.of(RegistryContract.ID));
             seen = view.head().versions();
         }
         contracts.dropUnused(chain.head());
@@ -164,7 +192,16 @@ final class ReleaseWatch {
                 });
     }
 
-    /** Sends an announcement for the first release whose on-chain readiness for this validator is out of date. */
+    /** Returns the call with which a validator updates a release's progress, if that is out of date. */
+    private Optional<Call<?>> dueCall(Release release, Progress progress, PublicKey key, boolean carries) {
+        if (carries != progress.carriers().contains(key)) {
+            return Optional.of(new RegistryContract.Announce(release, carries));
+        }
+        boolean hasElapsed = progress.graceEndsAt().isPresent() && !progress.isInGracePeriod(now());
+        return carries && hasElapsed ? Optional.of(new RegistryContract.EndGracePeriod(release)) : Optional.empty();
+    }
+
+    /** Sends the first call that is due from this validator. */
     private CompletableFuture<Bytes> announce() {
         try (ChainView view = chain.view()) {
             StateReads state = view::state;
@@ -174,13 +211,11 @@ final class ReleaseWatch {
                 if (missing == null) {
                     continue; // only just released
                 }
-                RegistryContract.Progress progress =
-                        RegistryState.progress(state.of(RegistryContract.ID), release.name());
-                boolean carries = missing.isEmpty();
+                Progress progress = RegistryState.progress(state.of(RegistryContract.ID), release.name());
                 for (Signer key : keys) {
-                    if (validators.indexOf(key.publicKey()).isPresent()
-                            && carries != progress.carriers().contains(key.publicKey())) {
-                        Bytes call = RegistryState.encode(new RegistryContract.Announce(release, carries));
+                    Optional<Call<?>> due = dueCall(release, progress, key.publicKey(), missing.isEmpty());
+                    if (validators.indexOf(key.publicKey()).isPresent() && due.isPresent()) {
+                        Bytes call = RegistryState.encode(due.get());
                         Transaction body =
                                 ValidatorCalls.of(view, key.publicKey(), RegistryContract.ID, call, clock.now());
                         return CompletableFuture.supplyAsync(() -> TransactionCodec.sign(body, List.of(key)), thread)

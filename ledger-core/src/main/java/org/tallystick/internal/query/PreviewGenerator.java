@@ -166,8 +166,8 @@ final class PreviewGenerator {
     private void describe(HashedKey hashed, Optional<Bytes> after, List<ValueChange> changes)
             throws MalformedException {
         StateKey key = hashed.key();
-        if (key.space().equals(RegistryContract.ID.name()) && RegistryState.isCodeKey(key.key())) {
-            return; // the hash represents the bytes, wherever they are stored
+        if (key.space().equals(RegistryContract.ID.name()) && RegistryState.isReleaseDetail(key.key())) {
+            return; // implied by the release, which the preview shows
         }
         Optional<Bytes> before = Optional.ofNullable(view.state(hashed));
         Optional<SchemaDecoder> decoder = Optional.of(key.space())

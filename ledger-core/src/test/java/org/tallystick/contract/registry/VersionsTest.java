@@ -3,6 +3,7 @@ package org.tallystick.contract.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,8 @@ class VersionsTest {
 
     @Test
     void aReleaseHasTheIdOfAContractAndNoNegativeHeight() {
+        assertThatIllegalArgumentException().isThrownBy(() -> NEXT_NOTES.withGracePeriod(Duration.ofHours(25)));
+        assertThatIllegalArgumentException().isThrownBy(() -> NEXT_NOTES.withGracePeriod(Duration.ofHours(-1)));
         assertThatIllegalArgumentException().isThrownBy(() -> new Release("No id", 1, Optional.of(CODE), 0));
         assertThatIllegalArgumentException().isThrownBy(() -> Release.protocol(2, -1));
     }

@@ -172,6 +172,9 @@ class GatewayReleaseTest extends GatewayFixture {
 
         await().pollInterval(Duration.ofMillis(20)).untilAsserted(() -> {
             JsonNode versions = json(get("/v1/contracts/pets/versions"));
+            assertThat(versions.at("/coming/awaited").size()).isEqualTo(1);
+            assertThat(versions.at("/coming/graceEndsAt").asString()).endsWith("Z");
+            assertThat(versions.at("/missing/proposal").asString()).hasSize(64);
             assertThat(versions.at("/coming/announcedBy").toString()).isEqualTo("[]");
             assertThat(versions.at("/missing/awaitsConsent").toString()).isEqualTo("true");
         });

@@ -2,6 +2,7 @@ package org.tallystick.consensus.bft.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -94,8 +95,8 @@ class BadDecisionsTest {
 
     /** Returns why the calls do not run, if so. */
     private String approve(GovernanceContract.Approve approval) {
-        call(governor(2), approval);
-        boolean executed = amidFaults(governor(3), approval).get(0).events().stream()
+        call(governor(approval.proposer().equals(id(governor(0))) ? 1 : 0), approval);
+        boolean executed = amidFaults(governor(2), approval).get(0).events().stream()
                 .anyMatch(event -> event.name().equals("Executed"));
         return executed ? DONE : call(alice, new GovernanceContract.Execute(approval.proposer(), approval.proposal()));
     }
@@ -177,9 +178,10 @@ class BadDecisionsTest {
         restart(2, false);
         restart(3, false);
         upload(SimContracts.code(2));
-        decide(SimContracts.release(2, 0));
+        Release release = SimContracts.release(2, 0).withGracePeriod(Duration.ZERO);
+        decide(release);
         assertThat(counterVersion()).isEqualTo(1);
-        assertThat(caller.offer(alice, new RegistryContract.Announce(SimContracts.release(2, 0), true)))
+        assertThat(caller.offer(alice, new RegistryContract.Announce(release, true)))
                 .asString()
                 .contains("NOT_ADMITTED");
 
@@ -188,6 +190,48 @@ class BadDecisionsTest {
         assertThat(cluster.machine(2).ledger().health().code()).isEqualTo("VersionNeeded");
         restart(2, true);
         assertThat(call(alice, new SimCounter.Count())).isEqualTo(DONE);
+    }
+
+    @Test
+    void aReleaseWaitsForTheLastValidatorWhoseGovernorApprovesLate() {
+        restart(3, false);
+        upload(SimContracts.code(2));
+        GovernanceContract.Approve approval = propose(0, SimContracts.release(2, 0));
+        assertThat(approve(approval)).isEqualTo(DONE);
+
+        assertThat(counterVersion()).isEqualTo(1);
+        for (int machine = 0; machine < 4; machine++) {
+            assertThat(cluster.machine(machine).ledger().health().warningsOf(Health.ReleasePending.class))
+                    .singleElement()
+                    .satisfies(pending -> {
+                        assertThat(pending.awaited()).containsExactly("v3");
+                        assertThat(Duration.between(
+                                                caller.now(), pending.until().orElseThrow())
+                                        .toHours())
+                                .isEqualTo(23);
+                    });
+        }
+
+        assertThat(call(governor(3), approval)).isEqualTo(DONE);
+        assertThat(counterVersion()).isEqualTo(2);
+        assertThat(cluster.machine(3).ledger().health().isRunning()).isTrue();
+    }
+
+    @Test
+    void anIdleLedgerActivatesAReleaseWhenItsGracePeriodEnds() {
+        restart(3, false);
+        upload(SimContracts.code(2));
+        Release release = SimContracts.release(2, 0).withGracePeriod(Duration.ofSeconds(60));
+        decide(release);
+        assertThat(counterVersion()).isEqualTo(1);
+        assertThat(caller.offer(SimCrypto.MOCK.validator(0), new RegistryContract.EndGracePeriod(release)))
+                .asString()
+                .contains("has not elapsed");
+
+        cluster.run(30 * SECOND);
+        assertThat(counterVersion()).isEqualTo(2);
+        assertThat(cluster.machine(3).ledger().health().code()).isEqualTo("VersionNeeded");
+        restart(3, true);
     }
 
     @Test

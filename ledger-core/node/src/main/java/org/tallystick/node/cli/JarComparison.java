@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.LedgerGovernance;
-import org.tallystick.api.Preview;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.model.Bytes;
@@ -19,11 +18,9 @@ import org.tallystick.model.SafeText;
  * @param differences empty only if the proposal releases code and the voter's jar contains all of it
  */
 record JarComparison(List<String> differences) {
-    static JarComparison of(LedgerGovernance governance, Preview preview, List<ContractCode> own) {
-        List<Release> releases = preview.releases().stream()
-                .map(Preview.CodeReview::release)
-                .filter(release -> release.code().isPresent())
-                .toList();
+    static JarComparison of(LedgerGovernance governance, List<Release> proposed, List<ContractCode> own) {
+        List<Release> releases =
+                proposed.stream().filter(release -> release.code().isPresent()).toList();
         if (releases.isEmpty()) {
             return new JarComparison(List.of("the proposal releases no code"));
         }

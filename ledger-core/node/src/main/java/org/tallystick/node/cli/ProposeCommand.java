@@ -17,6 +17,7 @@ import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.registry.Release;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.model.AccountId;
@@ -80,6 +81,12 @@ final class ProposeCommand implements Remote {
             description = "Activation height of released code. Default: as soon as possible.")
     private long height;
 
+    @Option(
+            names = "--grace",
+            paramLabel = "TIME",
+            description = "How long a release waits for all validators. Default and maximum: 24h.")
+    private String grace;
+
     @CommandLine.Mixin
     private JarOptions jarOptions;
 
@@ -110,6 +117,14 @@ final class ProposeCommand implements Remote {
         return List.copyOf(LedgerSettings.latestCode(node).values());
     }
 
+    private Optional<Duration> gracePeriod() {
+        Optional<Duration> period = Optional.ofNullable(grace).map(ProposeCommand::time);
+        if (period.isPresent() && period.get().compareTo(Release.DEFAULT_GRACE_PERIOD) > 0) {
+            throw Exit.USAGE.because("--grace is at most 24h");
+        }
+        return period;
+    }
+
     private static boolean isRelease(List<String> args) {
         return args.size() == 2 && args.get(0).equals("release");
     }
@@ -123,6 +138,9 @@ final class ProposeCommand implements Remote {
                 others.addAll(calls(node, args));
             }
             missingCode(node, args).filter(missing -> !code.contains(missing)).ifPresent(code::add);
+        }
+        if (gracePeriod().isPresent() && code.isEmpty()) {
+            throw Exit.USAGE.because("--grace goes with a change that releases code, such as release JAR");
         }
         ReleasePlan plan = ReleasePlan.of(node, code);
         Reply reply;
@@ -163,9 +181,10 @@ final class ProposeCommand implements Remote {
         if (!others.isEmpty() && !plan.changed().isEmpty()) {
             previewOrThrow(node, others); // before anything is uploaded
         }
+        Optional<Duration> gracePeriod = gracePeriod();
         AccountClient governor = signing.at(node);
         List<EncodedCall> calls = new ArrayList<>(others);
-        calls.addAll(encoded(node, plan.upload(node.ledger().governance(), governor, height)));
+        calls.addAll(encoded(node, plan.upload(node.ledger().governance(), governor, height, gracePeriod)));
         Preview preview = previewOrThrow(node, calls);
         CallResult<Hash> result = governor.call(new GovernanceContract.Propose(preview.proposal()))
                 .join();

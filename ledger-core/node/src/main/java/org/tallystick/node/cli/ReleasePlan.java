@@ -2,6 +2,7 @@ package org.tallystick.node.cli;
 
 import static org.tallystick.internal.codec.JsonText.object;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -68,10 +69,12 @@ record ReleasePlan(List<ContractCode> changed, List<Preview.CodeReview> reviews,
                 .toList();
     }
 
-    /** Uploads the changed code and returns the calls that release it at the given height. */
-    List<Release> upload(LedgerGovernance governance, AccountClient governor, long height) {
+    /** Uploads the changed code and returns the calls that release it with the given timing. */
+    List<Release> upload(
+            LedgerGovernance governance, AccountClient governor, long height, Optional<Duration> gracePeriod) {
         return changed.stream()
                 .map(code -> governance.upload(governor, code).join().from(height))
+                .map(release -> gracePeriod.map(release::withGracePeriod).orElse(release))
                 .toList();
     }
 

@@ -14,12 +14,14 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
 import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
@@ -50,6 +52,11 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
             if (!health.isRunning()) {
                 throw Exit.NOT_READY.because("nothing was sent. " + health.describe());
             }
+            return client(node);
+        }
+
+        /** Returns the signing client, whatever the node's health. */
+        AccountClient client(RunningNode node) {
             AccountClient client = key == null
                     ? node.settings().client(node.ledger())
                     : node.ledger().account(signer(node));
@@ -122,6 +129,14 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
         return ledger.genesis().lists(RegistryContract.ID)
                 ? ledger.query(new RegistryContract.AllVersions()).join()
                 : Versions.of(ledger.genesis());
+    }
+
+    /** Returns the releases of an executed proposal; empty for any other text. */
+    List<Release> releasesOf(String proposal) {
+        return proposal.matches("[0-9a-f]{64}") && ledger.genesis().lists(RegistryContract.ID)
+                ? ledger.query(new RegistryContract.ReleasesOf(Hash.fromHex(proposal)))
+                        .join()
+                : List.of();
     }
 
     /** Whether a proposal belongs to the current epoch and has not expired. */

@@ -2,6 +2,7 @@ package org.tallystick.node.cli;
 
 import static org.tallystick.internal.codec.JsonText.object;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,6 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.model.Hash;
-import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
@@ -29,8 +29,11 @@ record VersionReport(List<Versions.InForce> active, List<PendingRelease> pending
      *
      * @param announced the names of the validators that will run it
      * @param quorum the number of validators required; with voting powers, the number that always suffices
+     * @param awaited the names of the other validators
+     * @param graceEndsAt until when all validators are required; empty once a quorum suffices
      */
-    record PendingRelease(Release release, List<String> announced, int quorum) {}
+    record PendingRelease(
+            Release release, List<String> announced, int quorum, List<String> awaited, Optional<Instant> graceEndsAt) {}
 
     static VersionReport of(RunningNode node, Health health) {
         Versions versions = node.versions();
@@ -46,15 +49,19 @@ record VersionReport(List<Versions.InForce> active, List<PendingRelease> pending
 
     private static PendingRelease pendingRelease(Ledger ledger, Release release) {
         ValidatorSet validators = ledger.config().validators();
-        List<PublicKey> carriers = ledger.query(new RegistryContract.ProgressOf(release.name()))
-                .join()
-                .carriers();
+        RegistryContract.Progress progress =
+                ledger.query(new RegistryContract.ProgressOf(release.name())).join();
         List<String> announced = validators.validators().stream()
-                .filter(validator -> carriers.contains(validator.key()))
+                .filter(validator -> progress.carriers().contains(validator.key()))
                 .map(Validator::name)
                 .sorted()
                 .toList();
-        return new PendingRelease(release, announced, validators.sufficientCount());
+        return new PendingRelease(
+                release,
+                announced,
+                validators.sufficientCount(),
+                progress.awaited(validators),
+                progress.graceEndsAt().filter(ledger.now()::isBefore));
     }
 
     /** Omits code that has a problem, since it would not run even with consent. */
@@ -84,6 +91,10 @@ record VersionReport(List<Versions.InForce> active, List<PendingRelease> pending
             String names = next.announced().isEmpty() ? "no validator" : String.join(", ", next.announced());
             lines.add("Coming:     " + release.name() + " " + release.version() + from + withCode(release.code()));
             lines.add("            announced by " + names + "; it needs " + next.quorum());
+            if (!next.awaited().isEmpty()) {
+                lines.add("            waiting for " + String.join(", ", next.awaited())
+                        + next.graceEndsAt().map(time -> " until " + time).orElse(""));
+            }
         }
         if (!withheld.isEmpty()) {
             lines.add("Without your consent this node stops at that version's first block, takes no");
@@ -113,12 +124,22 @@ record VersionReport(List<Versions.InForce> active, List<PendingRelease> pending
     List<Map<String, Object>> pendingAsJson() {
         return pending.stream()
                 .map(next -> object(
-                        "name", next.release().name(),
-                        "version", next.release().version(),
-                        "code", next.release().code().orElse(null),
-                        "height", Long.toString(next.release().height()),
-                        "announced", next.announced(),
-                        "quorum", next.quorum()))
+                        "name",
+                        next.release().name(),
+                        "version",
+                        next.release().version(),
+                        "code",
+                        next.release().code().orElse(null),
+                        "height",
+                        Long.toString(next.release().height()),
+                        "announced",
+                        next.announced(),
+                        "awaited",
+                        next.awaited(),
+                        "graceEndsAt",
+                        next.graceEndsAt().map(Instant::toString).orElse(null),
+                        "quorum",
+                        next.quorum()))
                 .toList();
     }
 }

@@ -36,8 +36,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "vote", description = "Show the open proposals, or approve one.")
 final class VoteCommand implements Remote {
     private static final String CONSENT_NOTE = """
-        Your approval lets your node run this code. A node without consent stops at the
-        code's first block, until its operator types tallystick accept with the hash.
+        Your approval lets your node run this code. The release waits for all
+        validators until its grace period ends; then a node without consent stalls.
         """;
 
     @CommandLine.Mixin
@@ -105,7 +105,7 @@ final class VoteCommand implements Remote {
             String reason = SafeText.quote(open.proposal().reason());
             StringBuilder entry = new StringBuilder(preview + "\nReason: " + reason + "\n");
             Map<String, Object> json = json(open, preview);
-            comparison(node, preview).ifPresent(comparison -> {
+            comparison(node, releasesIn(preview)).ifPresent(comparison -> {
                 entry.append(comparison.describe()).append('\n');
                 json.put("differencesFromJar", comparison.differences());
             });
@@ -134,17 +134,25 @@ final class VoteCommand implements Remote {
                 : CONSENT_NOTE;
     }
 
-    private Optional<JarComparison> comparison(RunningNode node, Preview preview) {
+    private static List<Release> releasesIn(Preview preview) {
+        return preview.releases().stream().map(Preview.CodeReview::release).toList();
+    }
+
+    private Optional<JarComparison> comparison(RunningNode node, List<Release> releases) {
         return jars.isEmpty()
                 ? Optional.empty()
-                : Optional.of(JarComparison.of(node.ledger().governance(), preview, program.packagedCode()));
+                : Optional.of(JarComparison.of(node.ledger().governance(), releases, program.packagedCode()));
     }
 
     private void requireApprovable(RunningNode node, Preview preview) {
         ReleasePlan.requireNoProblems(preview.releases(), "no vote was sent");
         PollCommands.requireCapacityForPolls(node.ledger(), preview, "no vote was sent");
+        requireSameCode(node, releasesIn(preview));
+    }
+
+    private void requireSameCode(RunningNode node, List<Release> releases) {
         List<String> differences =
-                comparison(node, preview).map(JarComparison::differences).orElse(List.of());
+                comparison(node, releases).map(JarComparison::differences).orElse(List.of());
         if (!differences.isEmpty()) {
             throw Exit.CONTRACTS.because("no vote was sent, as your jar does not have the same code:", differences);
         }
@@ -167,13 +175,29 @@ final class VoteCommand implements Remote {
                 return replyAfterVote(node, open.id(), preview, result, approvals);
             }
         }
+        List<Release> released = node.releasesOf(id);
+        if (released.isEmpty() || retract || oppose) {
+            throw Exit.REJECTED.because("this node knows no open proposal " + id + "; tallystick vote lists them");
+        }
+        return approveLate(node, released);
+    }
+
+    /** A node that has stalled for lack of consent accepts its own governor's approval of that code. */
+    private Reply approveLate(RunningNode node, List<Release> released) {
+        requireSameCode(node, released);
         List<Hash> withheld = VersionReport.withheldIn(node.ledger().health());
-        String remedy = withheld.isEmpty()
-                ? " If a release has passed without you, consent with tallystick accept HASH; tallystick status shows the hash"
-                : " A release has passed, and this node lacks your consent. To give it:";
-        throw Exit.REJECTED.because(
-                "this node knows no open proposal " + id + "; tallystick vote lists them." + remedy,
-                withheld.stream().map(code -> "tallystick accept " + code).toList());
+        boolean givesConsent = node.ledger().governance().ownGovernor().equals(Optional.of(signing.account(node)))
+                && released.stream().flatMap(release -> release.code().stream()).anyMatch(withheld::contains);
+        AccountClient governor = givesConsent ? signing.client(node) : signing.at(node);
+        governor.call(new GovernanceContract.Approve(governor.id(), Hash.fromHex(id)))
+                .join()
+                .resultOrThrow();
+        String versions = released.stream()
+                .map(release -> release.name() + " " + release.version())
+                .collect(Collectors.joining(", "));
+        return Reply.ok("It has already been executed. Your approval counts as consent to " + versions + ".")
+                .with("id", id)
+                .with("executed", true);
     }
 
     private static Preview preview(RunningNode node, OpenProposal open) {
@@ -212,7 +236,8 @@ final class VoteCommand implements Remote {
                         .map(open -> progress(open, status))
                         .orElse("It is no longer open.");
         if (executed && !preview.releases().isEmpty()) {
-            state += " It takes effect when a quorum of validators has\nannounced it; tallystick status shows that.";
+            state +=
+                    " It takes effect when all validators have announced it,\nor a quorum after the grace period; tallystick status shows that.";
         }
         return Reply.ok(preview + "\n" + consentAdvice(node, preview, approvals, status.governance()) + state)
                 .with("id", id)
@@ -220,7 +245,7 @@ final class VoteCommand implements Remote {
                 .with("preview", preview);
     }
 
-    /** Lists the validators that the release would halt and the commands their operators can run, as newline-terminated lines. */
+    /** Lists the validators that the release may wait for and the commands their operators can run, as newline-terminated lines. */
     private static String consentAdvice(
             RunningNode node, Preview preview, List<AccountId> approvals, Governance governance) {
         List<String> approving = approvals.stream()
@@ -240,8 +265,8 @@ final class VoteCommand implements Remote {
             return "";
         }
         return "Validators whose approval was not seen: " + silent + ".\n"
-                + "A node without consent stops at the code's first block. To consent without\n"
-                + "a vote, before or after the decision, its operator types:\n" + commands;
+                + "A node without consent stalls after the grace period. Its governor can vote\n"
+                + "even after the decision, or its operator types:\n" + commands;
     }
 
     /** The votes on an open proposal, and the command that a governor would run next. */

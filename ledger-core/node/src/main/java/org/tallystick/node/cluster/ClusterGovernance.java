@@ -40,7 +40,7 @@ record ClusterGovernance(List<PrivateKey> governors, Duration timeout) {
         }
     }
 
-    /** Uploads and releases a version, and waits until it is active on the node. */
+    /** Uploads and releases a version, without a grace period since a test may have stopped nodes, and waits until it is active. */
     ContractCode release(Ledger node, Contract<?> contract) {
         ContractCode code = LedgerGovernance.codeOf(contract);
         Release release = awaitWithTimeout(node.governance().upload(node.account(governors.get(0)), code));
@@ -53,7 +53,7 @@ record ClusterGovernance(List<PrivateKey> governors, Duration timeout) {
             blocks.ended()
                     .whenComplete((ended, fault) -> activated.completeExceptionally(new IllegalStateException(
                             "the node has stopped before " + code + " became active", fault)));
-            decide(node, release);
+            decide(node, release.withGracePeriod(Duration.ZERO));
             awaitWithTimeout(activated);
         }
         return code;

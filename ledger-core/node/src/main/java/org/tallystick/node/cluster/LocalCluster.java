@@ -229,8 +229,8 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Uploads and releases a contract or a new version, and blocks until it is active on the first node in this JVM. Throws the
-     * same exceptions as {@link #decide} and {@link LedgerGovernance#upload}.
+     * Uploads and releases a contract or a new version, and blocks until it is active on the first node in this JVM. The release
+     * has no grace period, so a quorum suffices. Throws the same exceptions as {@link #decide} and {@link LedgerGovernance#upload}.
      */
     public ContractCode release(Contract<?> contract) {
         return releaseThrough(firstNode(), contract);

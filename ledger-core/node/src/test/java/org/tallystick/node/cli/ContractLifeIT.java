@@ -88,12 +88,13 @@ class ContractLifeIT extends Terminal {
         Files.write(directory.resolve(node).resolve(Tallystick.FILE), List.of(lines), StandardOpenOption.APPEND);
     }
 
-    private void decide(String change, String... voters) throws Exception {
+    private String decide(String change, String... voters) throws Exception {
         String id = member("id", "a", "propose " + change);
         for (String voter : voters) {
             until(voter, "vote", id);
             ok(voter, "vote " + id);
         }
+        return id;
     }
 
     private void awaitInEffect(int version, List<String> nodes) {
@@ -229,7 +230,7 @@ class ContractLifeIT extends Terminal {
     private void anOperatorWithholdsConsentAndGivesItLater() throws Exception {
         project.replace("Guestbook", "super(\"guestbook\", 2)", "super(\"guestbook\", 3)");
         project.build(directory.resolve("app.jar"));
-        decide("release app.jar", "b", "d");
+        String id = decide("release app.jar --grace 2s", "b", "d");
         awaitInEffect(3, List.of("a", "b", "d", "e"));
         ok("a", "call guestbook Write text=Meanwhile");
 
@@ -240,7 +241,7 @@ class ContractLifeIT extends Terminal {
         assertThat(ok("c", "query guestbook Read after=0")).contains("Again");
         assertThat(type("c", "call guestbook Write text=No").exit()).isEqualTo(Exit.NOT_READY);
 
-        ok("c", firstGroup("tallystick (accept \\w{64})", told));
+        assertThat(ok("c", "vote " + id)).contains("consent to guestbook 3");
         until("c", "query guestbook Read after=0", "Meanwhile");
         until("c", "status", "The node is finalizing transactions");
         assertThat(member("value", "c", "call guestbook Write text=Back")).isEqualTo("2");

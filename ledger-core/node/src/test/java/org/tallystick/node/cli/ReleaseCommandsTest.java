@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.crypto.KeyFile;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
@@ -97,6 +99,7 @@ class ReleaseCommandsTest extends Terminal {
             whatIsUnchangedOrNotNewerIsNotUploaded(ledger);
             defaultsDoNotReplaceTheSettingsInEffect();
             anOperatorThatHasNotApprovedIsToldWhatToType();
+            aLateVoteIsConsent(ledger);
         }
     }
 
@@ -137,6 +140,8 @@ class ReleaseCommandsTest extends Terminal {
                         .exit())
                 .isEqualTo(Exit.REJECTED);
         assertThat(ok("a", "propose polls --dry-run")).contains("Would release poll 1, code ");
+        fails("propose epoch --grace 1h", Exit.USAGE, "--grace goes with");
+        fails("propose polls --grace 25h", Exit.USAGE, "at most 24h");
         fails("propose epoch --height 7", Exit.USAGE, "goes with release JAR");
         assertThat(ledger.head().height()).isEqualTo(height);
     }
@@ -204,10 +209,13 @@ class ReleaseCommandsTest extends Terminal {
         ok("a", "vote --key c.p12 " + id);
 
         until("a", "status", "tallystick accept " + hash);
-        fails("vote " + id, Exit.REJECTED, "tallystick accept " + hash);
+        fails("vote --oppose " + id, Exit.REJECTED, "no open proposal");
         Typed status = type("a", "status");
         assertThat(status.out())
-                .contains("Coming:     counter 2 from block 3", "announced by no validator; it needs 1");
+                .contains(
+                        "Coming:     counter 2 from block 3",
+                        "announced by no validator; it needs 1",
+                        "waiting for node until ");
         assertThat(status.exit()).isEqualTo(Exit.ATTENTION);
         assertThat(type("a", "status --json").out()).contains("\"needsConsent\":[\"" + hash);
 
@@ -222,5 +230,20 @@ class ReleaseCommandsTest extends Terminal {
         assertThat(ok("a", "accept " + hash)).contains("may run counter 2");
         until("a", "status", "Active:     counter 2");
         assertThat(member("value", "a", "call counter Add times=10")).isEqualTo("30");
+    }
+
+    private void aLateVoteIsConsent(Ledger ledger) throws Exception {
+        String id = member("id", "a", "propose release next.jar --grace 90m --key b.p12");
+        ok("a", "vote --key c.p12 " + id);
+        assertThat(ledger.query(new RegistryContract.AllVersions())
+                        .join()
+                        .coming()
+                        .get(0)
+                        .gracePeriod())
+                .contains(Duration.ofMinutes(90));
+
+        fails("vote " + id + " --jar one.jar", Exit.CONTRACTS, "does not have the same code");
+        assertThat(ok("a", "vote " + id + " --jar next.jar")).contains("consent to fee 2");
+        until("a", "status", "Active:     fee 2");
     }
 }

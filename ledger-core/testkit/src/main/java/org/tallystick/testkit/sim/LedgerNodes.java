@@ -71,7 +71,9 @@ public final class LedgerNodes implements SimNodes {
                             parts.runtime().setUncaught(uncaught);
                             return parts.runtime();
                         },
-                        SimContracts.policy(parts.consents())),
+                        SimContracts.policy(
+                                parts.consents(),
+                                SimClient.accountId(SimOperators.lateGovernor(parts.crypto(), parts.genesis())))),
                 Retention.ARCHIVE,
                 custodian);
     }

@@ -13,10 +13,12 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractEvent;
+import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
@@ -29,6 +31,7 @@ final class RulesAudit {
     private final Map<AccountId, List<PublicKey>> keys = new HashMap<>(); // looked up, never iterated
     private final Set<AccountId> removed = new HashSet<>(); // looked up, never iterated
     private final Map<Integer, Long> releasedFrom = new TreeMap<>(Map.of(1, 0L));
+    private final Set<Hash> releasingProposals = new HashSet<>(); // looked up, never iterated
     private int version = 1;
 
     RulesAudit(Consumer<String> violation) {
@@ -55,6 +58,10 @@ final class RulesAudit {
                 violation.accept("SAFETY: version " + executed + " of the counter is not active for " + receipt);
             }
             version = executed;
+        } else if (call instanceof GovernanceContract.Approve approve
+                && releasingProposals.contains(approve.proposal())
+                && !receipt.succeeded()) {
+            violation.accept("SAFETY: a late approval of a release has reverted: " + receipt);
         }
         for (ContractEvent encoded : receipt.events()) {
             Event event = SimContracts.codec(encoded.contract()).event(encoded);
@@ -66,6 +73,9 @@ final class RulesAudit {
                     && !released.release().isProtocol()) {
                 releasedFrom.put(
                         released.release().version(), released.release().height());
+            } else if (event instanceof GovernanceContract.Executed executed
+                    && receipt.events().stream().anyMatch(other -> other.name().equals("Released"))) {
+                releasingProposals.add(executed.proposal());
             }
         }
     }

@@ -21,6 +21,7 @@ import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.node.CodePolicy;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
@@ -69,10 +70,14 @@ public final class SimContracts {
                 .toList();
     }
 
-    /** The policy of an operator who consents to all released code, or to none. */
-    static CodePolicy policy(boolean consents) {
+    /** The policy of an operator who consents to all released code, or only to what a governor approves. */
+    static CodePolicy policy(boolean consents, AccountId governor) {
         return new CodePolicy(
-                List.of(CALLED.of(SimCounter.Count.class)), Optional.empty(), Set.of(), consents, SimContracts::load);
+                List.of(CALLED.of(SimCounter.Count.class)),
+                Optional.of(governor),
+                Set.of(),
+                consents,
+                SimContracts::load);
     }
 
     private static Contract<?> load(ContractCode code) {

@@ -1,5 +1,6 @@
 package org.tallystick.testkit.sim;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -10,11 +11,13 @@ import org.tallystick.api.Ledger;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.accounts.AccountsContract;
+import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
@@ -49,10 +52,11 @@ public final class SimOperators {
         return SimClient.accountId(clerkKey(cluster.crypto(), 0));
     }
 
-    /** Releases the next version of the counter, effective a few blocks later. */
+    /** Releases the next version of the counter, effective a few blocks later, with a grace period of up to 6 s. */
     public void upgradeContract() {
         if (version < SimContracts.LAST_VERSION) {
-            Release release = SimContracts.release(++version, cluster.checks().head() + random.nextInt(12));
+            Release release = SimContracts.release(++version, cluster.checks().head() + random.nextInt(12))
+                    .withGracePeriod(gracePeriod());
             addGoal(
                     now -> List.of(release),
                     new RegistryContract.AllVersions(),
@@ -60,9 +64,14 @@ public final class SimOperators {
         }
     }
 
+    private Duration gracePeriod() {
+        return Duration.ofSeconds(2L * random.nextInt(4));
+    }
+
     /** Raises the protocol. */
     public void raiseProtocol() {
-        governors.decide(now -> now.parameters().protocol() == 1 ? List.of(Release.protocol(2, 0)) : List.of());
+        Release release = Release.protocol(2, 0).withGracePeriod(gracePeriod());
+        governors.decide(now -> now.parameters().protocol() == 1 ? List.of(release) : List.of());
     }
 
     /** Removes the clerk, and an observer if there is one, and admits them again. */
@@ -127,18 +136,46 @@ public final class SimOperators {
                     && stalled.report() instanceof Health.StallReport.VersionNeeded) {
                 install(cluster, machine); // a simulated node has one runtime, so it cannot resume automatically
                 cluster.start(machine.number());
-            } else if (!health.warningsOf(Health.MissingVersion.class).isEmpty() && random.nextInt(20) == 0) {
+            } else if (!health.warningsOf(Health.MissingVersion.class).isEmpty() && random.nextInt(10) == 0) {
                 Hash code = health.warningsOf(Health.MissingVersion.class)
                         .get(0)
                         .code()
                         .orElseThrow();
-                machine.runtime()
-                        .enter(
-                                SimTrace.Kind.SUBMIT,
-                                machine.number(),
-                                () -> machine.ledger().governance().acceptCode(code));
+                if (random.nextBoolean()) {
+                    machine.runtime()
+                            .enter(
+                                    SimTrace.Kind.SUBMIT,
+                                    machine.number(),
+                                    () -> machine.ledger().governance().acceptCode(code));
+                } else {
+                    cluster.running().stream()
+                            .filter(SimMachine::consents)
+                            .findFirst()
+                            .ifPresent(via -> approveLate(via, code));
+                }
             }
         }
+    }
+
+    /** Returns the key of the governor whose approval is consent for every node. A majority decides without it. */
+    static Signer lateGovernor(SimCrypto crypto, Genesis genesis) {
+        return SimGovernors.signer(
+                crypto,
+                genesis.governance().map(all -> all.governors().size() - 1).orElse(0));
+    }
+
+    private void approveLate(SimMachine via, Hash code) {
+        Signer signer = lateGovernor(cluster.crypto(), cluster.genesis());
+        AccountId governor = SimClient.accountId(signer);
+        SimRuntime runtime = via.runtime();
+        runtime.enter(
+                SimTrace.Kind.SUBMIT,
+                via.number(),
+                () -> via.ledger()
+                        .query(new RegistryContract.ProposalOfCode(code))
+                        .thenAccept(proposal -> proposal.filter(id -> runtime.isAlive())
+                                .ifPresent(id -> governors.send(
+                                        via, governor, signer, 1, new GovernanceContract.Approve(governor, id)))));
     }
 
     /** Stops a node whose operator has not approved the code, and approves it for the next start. */

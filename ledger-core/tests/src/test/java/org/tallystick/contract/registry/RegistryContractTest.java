@@ -2,11 +2,11 @@ package org.tallystick.contract.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.GovernedHarnessFixture;
 import org.tallystick.contract.StateReader;
@@ -142,7 +142,10 @@ class RegistryContractTest extends GovernedHarnessFixture {
 
         assertThat(harness.events()).contains(new Cancelled(NOTES));
         int notesOfReleaseAndCancellation = 2;
-        assertThat(harness.state()).containsAllEntriesOf(before).hasSize(before.size() + notesOfReleaseAndCancellation);
+        int rowOfProposal = 1;
+        assertThat(harness.state())
+                .containsAllEntriesOf(before)
+                .hasSize(before.size() + notesOfReleaseAndCancellation + rowOfProposal);
     }
 
     @Test
@@ -154,6 +157,19 @@ class RegistryContractTest extends GovernedHarnessFixture {
     }
 
     @Test
+    void aGracePeriodEndsOnceAndNotEarly() throws ContractRevert {
+        uploadAndRelease("notes", 1);
+        RegistryContract.EndGracePeriod end = new RegistryContract.EndGracePeriod(NOTES);
+        assertReverts(new RegistryContract.InGracePeriod("notes"), assen, end);
+
+        harness.advance(Release.DEFAULT_GRACE_PERIOD);
+        assertThat(isNews(end)).isTrue();
+        harness.call(assen, end);
+
+        assertThat(isNews(end)).isFalse();
+    }
+
+    @Test
     void eachValidatorCountsOnce() throws ContractRevert {
         uploadAndRelease("notes", 1);
 
@@ -161,7 +177,7 @@ class RegistryContractTest extends GovernedHarnessFixture {
         harness.call(assen, new Announce(NOTES, true));
         harness.call(breda, new Announce(NOTES, true));
 
-        assertThat(progress()).isEqualTo(new Progress(List.of(key("assen votes"), key("breda votes")), List.of()));
+        assertThat(progress().carriers()).containsExactly(key("assen votes"), key("breda votes"));
     }
 
     @Test
@@ -192,7 +208,7 @@ class RegistryContractTest extends GovernedHarnessFixture {
                 .isFalse();
     }
 
-    private boolean isNews(Announce ofAssen) {
+    private boolean isNews(Call<?> ofAssen) {
         return RegistryState.changesProgress(
                 RegistryState.pendingReleases(state()),
                 key("assen votes"),

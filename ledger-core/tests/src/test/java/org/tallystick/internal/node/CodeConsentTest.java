@@ -13,6 +13,7 @@ import static org.tallystick.internal.node.FeeLedger.fee;
 import static org.tallystick.internal.node.FeeLedger.id;
 import static org.tallystick.internal.node.FeeLedger.until;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -24,20 +25,25 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.api.RevertedException;
+import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
+import org.tallystick.crypto.Signer;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.SignedTransaction;
+import org.tallystick.model.Transaction;
 import org.tallystick.testkit.fees.Fee;
 import org.tallystick.testkit.fees.LimitedFee;
 import org.tallystick.testkit.fees.Neighbours;
@@ -181,6 +187,62 @@ class CodeConsentTest {
         Hash hash = second.hash();
         ledger.governance().acceptCode(hash).get();
         assertThat(sell()).isEqualTo(5);
+    }
+
+    private GovernanceContract.Approve lateApproval(Ledger ledger) {
+        return new GovernanceContract.Approve(
+                id(SECOND),
+                ledger.query(new RegistryContract.ProposalOfCode(second.hash()))
+                        .join()
+                        .orElseThrow());
+    }
+
+    @Test
+    void anApprovalIsConsentEvenIfTheProposalPassesAfterItsPreview() {
+        Ledger ledger = fees.open();
+        Hash proposal = fees.propose(SECOND, fees.upload(SECOND, second));
+        var open = ledger.governance().status().join().orElseThrow().open().get(0);
+        var seen = ledger.governance().preview(open.proposal(), Locale.ENGLISH).join();
+        fees.call(THIRD, new GovernanceContract.Approve(id(SECOND), proposal));
+        fees.awaitWarning();
+        assertThatThrownBy(() -> fees.call(USER, lateApproval(ledger))).hasMessageContaining("Only governors");
+
+        assertThat(ledger.governance().approve(ledger.account(OWN), open, seen).join())
+                .isEmpty();
+
+        fees.awaitVersion(2);
+    }
+
+    @Test
+    void aStalledNodeResumesOnlyByAnAuthenticApprovalOfItsOwnGovernor() {
+        Ledger ledger = fees.open();
+        Release release = fees.outvote(second);
+        var unused = ledger.account(VALIDATOR).call(new RegistryContract.Announce(release, true));
+        until(() -> ledger.health().code().equals("VersionNeeded"));
+        GovernanceContract.Approve approval = lateApproval(ledger);
+        SignedTransaction ofAnotherProposal = sign(ledger, OWN, new GovernanceContract.Approve(id(SECOND), Hash.ZERO));
+        Transaction body = sign(ledger, OWN, approval).body();
+
+        for (SignedTransaction noConsent : List.of(
+                ofAnotherProposal,
+                sign(ledger, THIRD, approval),
+                TransactionCodec.sign(body, List.of(THIRD)),
+                new SignedTransaction(body, ofAnotherProposal.signatures()))) {
+            assertThat(ledger.relay(noConsent, "client").join()).isInstanceOf(SubmitResult.Rejected.class);
+            assertThat(ledger.health().code()).isEqualTo("VersionNeeded");
+        }
+
+        fees.call(OWN, approval);
+        assertThat(sell()).isEqualTo(5);
+    }
+
+    private static SignedTransaction sign(Ledger ledger, Signer key, GovernanceContract.Approve approval) {
+        return ledger.account(key)
+                .signTransaction(
+                        GovernanceContract.ID,
+                        ledger.state().codec(approval.getClass()).encode(approval),
+                        Duration.ofMinutes(2))
+                .join();
     }
 
     @Test

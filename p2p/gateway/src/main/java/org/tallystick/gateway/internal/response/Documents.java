@@ -267,11 +267,18 @@ public final class Documents {
     public record VersionList(
             List<Versions.InForce> versions, Optional<ComingVersion> coming, Optional<MissingCode> missing) {}
 
-    /** An approved version. It takes effect at its height, once a quorum of validators has announced it. */
-    public record ComingVersion(int version, Optional<Hash> code, long height, List<String> announcedBy, int quorum) {}
+    /** An approved version. It takes effect at its height, once no validator is awaited, or with a quorum after the grace period. */
+    public record ComingVersion(
+            int version,
+            Optional<Hash> code,
+            long height,
+            List<String> announcedBy,
+            int quorum,
+            List<String> awaited,
+            Optional<Instant> graceEndsAt) {}
 
     /** A version that this node will not run, because its operator has not approved it or the node cannot run it. */
-    public record MissingCode(int version, boolean awaitsConsent, String detail) {}
+    public record MissingCode(int version, boolean awaitsConsent, String detail, Optional<Hash> proposal) {}
 
     // Attachments
 

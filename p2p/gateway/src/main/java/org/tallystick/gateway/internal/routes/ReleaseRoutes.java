@@ -26,7 +26,6 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
-import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
@@ -70,9 +69,17 @@ public final class ReleaseRoutes {
         }
         Optional<MissingCode> missing = missingVersions(ledger.health())
                 .filter(version -> version.name().equals(contract.name()))
-                .map(version -> new MissingCode(version.version(), version.awaitsConsent(), version.suggestion()))
+                .map(version -> new MissingCode(
+                        version.version(),
+                        version.awaitsConsent(),
+                        version.suggestion(),
+                        version.code().flatMap(this::proposalOf)))
                 .findFirst();
         return new VersionList(versions, coming, missing);
+    }
+
+    private Optional<Hash> proposalOf(Hash code) {
+        return ledger.query(new RegistryContract.ProposalOfCode(code)).join();
     }
 
     private Optional<Release> pendingRelease(ContractId contract) {
@@ -85,16 +92,21 @@ public final class ReleaseRoutes {
     }
 
     private ComingVersion withProgress(Release release) {
-        List<PublicKey> carriers = ledger.query(new RegistryContract.ProgressOf(release.name()))
-                .join()
-                .carriers();
+        RegistryContract.Progress progress =
+                ledger.query(new RegistryContract.ProgressOf(release.name())).join();
         ValidatorSet validators = ledger.config().validators();
         List<String> announcedBy = validators.validators().stream()
-                .filter(validator -> carriers.contains(validator.key()))
+                .filter(validator -> progress.carriers().contains(validator.key()))
                 .map(Validator::name)
                 .toList();
         return new ComingVersion(
-                release.version(), release.code(), release.height(), announcedBy, validators.sufficientCount());
+                release.version(),
+                release.code(),
+                release.height(),
+                announcedBy,
+                validators.sufficientCount(),
+                progress.awaited(validators),
+                progress.graceEndsAt().filter(ledger.now()::isBefore));
     }
 
     private static Stream<Health.MissingVersion> missingVersions(Health health) {

@@ -334,6 +334,7 @@ export const EN = {
   'release.unreviewed': 'This node has not reviewed the code.',
   'release.difference': 'What changes in the contract',
   'release.inForce': 'Exactly this code is already active.',
+  'release.gracePeriod': 'Hours to wait for all validators (0 to 24)',
   'release.consent': 'Your proposal counts as your approval. Once the proposal is approved, your node runs this code.',
   'release.propose': 'Upload and propose',
   'release.uploading': 'Uploading {name}: {done} of {size}.',
@@ -350,6 +351,8 @@ export const EN = {
   'versions.since': 'Version {version}, from block {height}',
   'versions.coming': 'Version {version} is decided. It takes effect once enough validators have announced it.',
   'versions.announced': 'Announced by {validators}: {count} of the {quorum} needed.',
+  'versions.awaited': 'Waiting for {validators} until {time}; then a quorum suffices.',
+  'versions.review': 'Review and approve',
   'versions.unannounced': 'No validator has announced it yet; needed: {quorum}.',
   'versions.consents': 'This node consents to running it.',
   'versions.noConsent':

@@ -342,8 +342,8 @@ export const NL = {
   'release.unreviewed': 'Deze node heeft de code niet beoordeeld.',
   'release.difference': 'Wat er in het contract verandert',
   'release.inForce': 'Precies deze code geldt al.',
-  'release.consent':
-    'Uw voorstel telt als uw goedkeuring. Zodra de bestuurders besluiten, voert uw node deze code uit.',
+  'release.gracePeriod': 'Aantal uren wachten op alle validators (0 tot 24)',
+  'release.consent': 'Uw voorstel telt als uw goedkeuring. Na het besluit voert uw node deze code uit.',
   'release.propose': 'Upload en stel voor',
   'release.uploading': '{name} wordt geüpload: {done} van {size}.',
   'release.toProposals': 'Ga naar de open voorstellen',
@@ -359,11 +359,11 @@ export const NL = {
   'versions.since': 'Versie {version}, vanaf blok {height}',
   'versions.coming': 'Tot versie {version} is besloten. Die gaat in zodra genoeg validators haar hebben gemeld.',
   'versions.announced': 'Gemeld door {validators}: {count} van de benodigde {quorum}.',
+  'versions.awaited': 'Wacht op {validators} tot {time}; daarna volstaat een quorum.',
+  'versions.review': 'Bekijk en stem in',
   'versions.unannounced': 'Nog geen validator heeft haar gemeld; nodig: {quorum}.',
   'versions.consents': 'Deze node stemt in met het uitvoeren ervan.',
-  'versions.noConsent':
-    'De beheerder van deze node heeft niet ingestemd met versie {version}. ' +
-    'Zonder instemming voert de node geen blok uit dat die versie nodig heeft.',
+  'versions.noConsent': 'De beheerder heeft niet ingestemd met versie {version}. Deze node stopt zodra die ingaat.',
   'versions.cannotRun': 'Deze node kan versie {version} niet uitvoeren.',
 
   'governance.title': 'Bestuur',

@@ -1,9 +1,11 @@
 // A contract's past, active and pending versions, and whether this node runs the pending one.
-import { live, output } from './actions.js';
+import { decodeCall, fromHex } from '../../tallystick.js';
+import { actionButton, live, output } from './actions.js';
 import { card, el, facts, lines, note, quotedNames } from './elements.js';
-import { number } from './formats.js';
+import { number, time } from './formats.js';
+import { send } from './forms.js';
 import { downloadButton } from './releases.js';
-import { read } from './session.js';
+import { isGovernor, read, session } from './session.js';
 import { phrase, t } from './texts.js';
 
 /** @import { Child } from './elements.js' */
@@ -11,8 +13,10 @@ import { phrase, t } from './texts.js';
 /**
  * @typedef {object} VersionList
  * @property {{name: string, version: number, code?: string, since: string}[]} versions the oldest first
- * @property {{version: number, code?: string, height: string, announcedBy: string[], quorum: number}} [coming]
- * @property {{version: number, awaitsConsent: boolean, detail: string}} [missing] a version that this node will not run
+ * @property {{version: number, code?: string, height: string, announcedBy: string[], quorum: number,
+ *   awaited: string[], graceEndsAt?: string}} [coming]
+ * @property {{version: number, awaitsConsent: boolean, detail: string, proposal?: string}} [missing]
+ *   a version that this node will not run
  */
 
 /**
@@ -23,12 +27,40 @@ export function readVersions(contract) {
   return read(`contracts/${contract}/versions`).catch(() => null);
 }
 
+/**
+ * Lets a governor consent to the code of an executed proposal. The calls shown are proven, since a gateway could name
+ * any proposal. With the sender as its proposer, the approval cannot count for another governor's open proposal.
+ * @param {string} proposal
+ */
+function lateApproval(proposal) {
+  const { client } = session;
+  const result = output();
+  const outcome = output();
+  const approve = () => send('governance', 'Approve', { proposer: client.account, proposal });
+  const review = async () => {
+    const [proof, schema] = await Promise.all([client.proveTransaction(proposal), client.schema('registry')]);
+    /** @type {{contract: string, call: string}[]} */
+    const calls = proof.call.value?.proposal.calls ?? [];
+    const releases = calls
+      .filter(({ contract }) => contract === 'registry')
+      .map(({ call }) => decodeCall(schema, fromHex(call)))
+      .filter(({ name }) => name === 'Release');
+    return [
+      releases.map(({ value }) => el('p', `${value?.name} ${value?.version} `, el('code', value?.code))),
+      el('div.row', actionButton(t('proposal.approve'), outcome, approve)),
+      outcome,
+    ];
+  };
+  return [el('div.row', actionButton(t('versions.review'), result, review)), result];
+}
+
 /** @param {NonNullable<VersionList['missing']>} missing */
-function missingNote({ version, awaitsConsent, detail }) {
+function missingNote({ version, awaitsConsent, detail, proposal }) {
   const sentence = awaitsConsent
     ? phrase('versions.noConsent', { version })
     : phrase('versions.cannotRun', { version });
-  return note('warn', el('p', sentence), el('small', { lang: 'en' }, detail));
+  const approval = awaitsConsent && proposal && isGovernor() && lateApproval(proposal);
+  return note('warn', el('p', sentence), el('small', { lang: 'en' }, detail), approval);
 }
 
 /**
@@ -40,7 +72,7 @@ export function pendingVersions({ coming, missing }) {
   if (!coming) {
     return missing && missingNote(missing);
   }
-  const { version, code, height, announcedBy, quorum } = coming;
+  const { version, code, height, announcedBy, quorum, awaited, graceEndsAt } = coming;
   const tally = { validators: quotedNames(announcedBy), count: announcedBy.length, quorum };
   return [
     Number(height) > 0
@@ -50,6 +82,9 @@ export function pendingVersions({ coming, missing }) {
     announcedBy.length > 0
       ? el('p', phrase('versions.announced', tally))
       : el('p', phrase('versions.unannounced', { quorum })),
+    graceEndsAt &&
+      awaited.length > 0 &&
+      el('p', phrase('versions.awaited', { validators: quotedNames(awaited), time: time(graceEndsAt) })),
     missing ? missingNote(missing) : el('p', t('versions.consents')),
   ];
 }

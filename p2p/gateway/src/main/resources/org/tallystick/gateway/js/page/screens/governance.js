@@ -87,7 +87,11 @@ function termsOf(proposal) {
  * @param {Preview} seen
  */
 export async function checkAsSeen({ id, proposal }, seen) {
-  const [proof, current] = await Promise.all([session.client.proveTransaction(id), readPreview(id)]);
+  // A release that has passed meanwhile has no preview, and can still be approved as consent to its code.
+  const preview = readPreview(id).catch((failure) =>
+    failure.code === 'NOT_FOUND' && seen.releases.length > 0 ? seen : Promise.reject(failure),
+  );
+  const [proof, current] = await Promise.all([session.client.proveTransaction(id), preview]);
   if (!isSameJson(termsOf(proof.call.value?.proposal), termsOf(proposal))) {
     throw new LedgerError('BAD_PROOF', 'the proposal has other calls or terms');
   }

@@ -37,18 +37,21 @@ async function upload({ review, encoded = '' }, partBytes, progress) {
  */
 function proposeButton(contracts, partBytes) {
   const result = output();
+  const hours = el('input', { type: 'number', min: 0, max: 24, value: 24, required: true });
   const button = actionButton(t('release.propose'), result, async () => {
     for (const packaged of contracts) {
       await upload(packaged, partBytes, result);
     }
+    const timing = hours.valueAsNumber === 24 ? {} : { gracePeriod: `PT${hours.valueAsNumber}H` };
     const calls = contracts.map(({ review: { name, version, code } }) => ({
       contract: 'registry',
       name: 'Release',
-      value: { name, version, code, height: 0 },
+      value: { name, version, code, height: 0, ...timing },
     }));
     return [await proposeAll(calls), el('p', link('governance', t('release.toProposals')))];
   });
-  return card(null, el('p', t('release.consent')), el('div.row', button), el('small', t('form.replaces')), result);
+  const form = el('form', el('label', t('release.gracePeriod'), hours), el('div.row', button));
+  return card(null, el('p', t('release.consent')), form, el('small', t('form.replaces')), result);
 }
 
 /** @param {ReleaseReview} review */
