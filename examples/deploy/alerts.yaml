@@ -21,6 +21,11 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations: {summary: "Calls cannot become final at this node", runbook: "operating.md#first-steps"}
+      - alert: TallystickForked
+        expr: tallystick_forked == 1
+        for: 1m
+        labels: {severity: page}
+        annotations: {summary: "Two different blocks are final at one height", runbook: "operating.md#the-ledger-has-forked"}
       - alert: TallystickDiskUnavailable
         expr: tallystick_health{state="StorageUnavailable"} == 1
         for: 1m

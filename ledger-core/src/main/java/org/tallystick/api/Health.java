@@ -51,7 +51,7 @@ public sealed interface Health {
 
     /** A problem reported by a {@link Running} node. Later versions may add warning types. */
     sealed interface Warning
-            permits ValidatorsOffline,
+            permits Forked, ValidatorsOffline,
                     StoreCorruption,
                     ClockDifference,
                     MissingVersion,
@@ -60,6 +60,23 @@ public sealed interface Health {
                     Notice {
         /** Describes the cause and the suggested fix, for operators. */
         String suggestion();
+    }
+
+    /**
+     * Two different blocks are proven final at one height. It is a warning while this node's branch continues, the cause of a stall
+     * while it does not, and a failure once the node has downloaded a later block of the other branch.
+     *
+     * @param epoch the epoch of the conflicting blocks
+     * @param height their height; the branches may have separated below it
+     * @see LedgerOperations#forkEvidence()
+     */
+    record Forked(long epoch, long height) implements Warning, StallReport, Failure {
+        @Override
+        public String suggestion() {
+            return "The ledger has forked: two different blocks are final at height " + height + ", in epoch " + epoch
+                    + ". Save the evidence, and agree on one branch with the other operators. Restart the nodes of the"
+                    + " other branch with an empty store, then acknowledge the fork on each node (tallystick fork).";
+        }
     }
 
     /**
@@ -212,6 +229,13 @@ public sealed interface Health {
                 .toList();
     }
 
+    /** Returns the fork that this state reports, whether as a warning, a stall or a failure. */
+    default Optional<Forked> fork() {
+        return cause() instanceof Forked forked
+                ? Optional.of(forked)
+                : warningsOf(Forked.class).stream().findFirst();
+    }
+
     /** Returns whether only a restart can help. A liveness probe should fail in that case. */
     default boolean needsRestart() {
         return this instanceof Closed
@@ -227,10 +251,13 @@ public sealed interface Health {
 
     /** The name of this state, or of its cause if it has one: {@code Running}, {@code NoQuorum}, {@code Diverged}. */
     default String code() {
-        Object cause = this instanceof Stalled stalled
+        return cause().getClass().getSimpleName();
+    }
+
+    private Object cause() {
+        return this instanceof Stalled stalled
                 ? stalled.report()
                 : this instanceof Failed failed ? failed.failure() : this;
-        return cause.getClass().getSimpleName();
     }
 
     /** Returns an English description of this state, with the remedy. */

@@ -3,7 +3,9 @@ package org.tallystick.api;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.tallystick.proof.ForkEvidence;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.PeerInfo;
 
@@ -47,4 +49,15 @@ public interface LedgerOperations {
     default NodeRuntime newRuntime(String name) {
         return newRuntime(name, Duration.ofSeconds(10));
     }
+
+    /** Returns the evidence of the {@linkplain Health.Forked fork} that this node reports. It survives a restart. Does not block. */
+    Optional<ForkEvidence> forkEvidence();
+
+    /**
+     * Ends the report of a fork, and deletes its evidence. Conflicts up to that fork and this node's last block are not reported
+     * again. Does nothing without a report. Fails on a failed node.
+     *
+     * @return completes when the acknowledgement is on disk
+     */
+    CompletableFuture<Void> acknowledgeFork();
 }

@@ -93,6 +93,8 @@ public record Metrics(
         List<Series> all = new ArrayList<>();
         all.add(seriesOf("ready", "1 when the node can finalize transactions", health.isRunning() ? 1 : 0));
         all.add(seriesOf("health", "1 for the current health state", Map.of("state", health.code()), 1));
+        all.add(seriesOf(
+                "forked", "1 while the node reports a fork", health.fork().isPresent() ? 1 : 0));
         all.add(seriesOf("block_height", "Height of the last final block", head.height()));
         all.add(seriesOf(
                 "block_timestamp_seconds",

@@ -46,6 +46,9 @@ final class StakeMutants {
                     "nullifications not kept for a fork",
                     new Edit(BFT + "EpochProtocol.java", ".forEach(evidence::retainUnfinalized);", ".size();")),
             Mutant.of(
+                    "fork not reported",
+                    new Edit(CORE + "internal/engine/ForkDetector.java", "if (config.isEmpty() ||", "if (true ||")),
+            Mutant.of(
                     "certificates not shown after a fork",
                     new Edit(
                             CORE + "internal/engine/ForkInquiry.java",

@@ -34,6 +34,9 @@ public final class Backup {
     /** A META key that is never restored. Its absence signals to an attachment custodian that blocks may have been lost. */
     public static final Bytes USED_BY_CUSTODIAN = Bytes.utf8("used-by-holder");
 
+    /** The META key of the fork that a node reports. It is never restored. */
+    public static final Bytes FORK_REPORT = Bytes.utf8("fork");
+
     private static final byte[] MAGIC = Bytes.utf8("tallystick/saved").toArray();
     private static final int VERSION = 1;
     private static final int RECORD = 1;

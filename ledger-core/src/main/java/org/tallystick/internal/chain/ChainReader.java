@@ -188,6 +188,11 @@ public record ChainReader(StoreReader store) {
         return read(store, ColumnFamily.META, Columns.config(epoch), what, ConfigCodec::decode);
     }
 
+    /** Returns the height of an epoch's last block; empty if the epoch has not ended, or this node lacks its end. */
+    public Optional<Long> lastHeightOf(long epoch) {
+        return EpochTransitionStore.read(store, epoch + 1).map(EpochTransitionStore.Change::height);
+    }
+
     public Optional<FinalBlock> block(long height) {
         // Read before the transactions: both are pruned atomically, so if the transactions are found, the receipts were
         // too.

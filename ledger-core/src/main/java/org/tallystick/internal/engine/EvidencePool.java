@@ -100,20 +100,17 @@ public final class EvidencePool {
         this.thread = runtime.serial("evidence");
         this.waiting = new EvidenceQueue(chain, MAX_WAITING_KIB, thread, thread);
         this.rebroadcaster = new EvidenceRebroadcaster(runtime, thread, this::slashable, this::pushToAll);
-        this.forks = new ForkInquiry(
-                this,
-                chain,
-                evidenceVerifier,
-                peerNetwork,
-                runtime,
-                thread,
-                genesis.trustingPeriod().isPresent());
+        this.forks = new ForkInquiry(this, chain, evidenceVerifier, peerNetwork, runtime, thread);
         load();
     }
 
     /** Returns the component that collects fork evidence for this pool. */
     public ForkInquiry forks() {
         return forks;
+    }
+
+    Executor thread() {
+        return thread;
     }
 
     private void load() {

@@ -13,7 +13,6 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Evidence;
-import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EvidenceVerifier;
@@ -23,7 +22,7 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.transport.MessageKind;
 
 /**
- * Fork accountability: identifies the validators that caused a fork, on a ledger with stake or weighted voting power. Two nodes
+ * Fork accountability: identifies the validators that caused a fork, which {@link ForkDetector} reports. Two nodes
  * on different branches exchange the certificates of their last final round in each epoch. In the epoch of the fork, one node
  * has passed the other's last round with a conflicting certificate. It sends that certificate too, so both hold the evidence.
  *
@@ -50,7 +49,6 @@ public final class ForkInquiry {
     private final PeerNetwork peers;
     private final NodeRuntime runtime;
     private final Executor thread;
-    private final boolean hasStake;
     private final RoundCertificateIndex certificateIndex;
     private final EvidenceQueue waiting;
     private final Map<NodeId, Integer> requestCounts = new HashMap<>(); // thread-confined; for the current window
@@ -63,9 +61,7 @@ public final class ForkInquiry {
             EvidenceVerifier evidenceVerifier,
             PeerNetwork peers,
             NodeRuntime runtime,
-            Executor thread,
-            boolean hasStake) {
-        this.hasStake = hasStake;
+            Executor thread) {
         this.pool = pool;
         this.chain = chain;
         this.evidenceVerifier = evidenceVerifier;
@@ -82,26 +78,11 @@ public final class ForkInquiry {
     }
 
     void retain(Effect.KeepCertificate effect) {
-        if (isActive()) {
-            certificateIndex.add(effect);
-        }
+        certificateIndex.add(effect);
     }
 
-    /** Equal stakes give every validator the power 1, so the powers alone are not conclusive. */
-    private boolean isActive() {
-        return hasStake || chain.head().epochInfo().config().validators().hasPowers();
-    }
-
-    /** Starts an exchange if the peer's last final block differs from the local block at that height. May block. */
-    public void compare(NodeId peer, long height, Hash block) {
-        if (isActive() && height <= chain.head().height()) {
-            StorageException.unlessCorrupt(() -> chain.reader().hash(height))
-                    .filter(own -> !own.equals(block))
-                    .ifPresent(own -> startExchange(peer));
-        }
-    }
-
-    private void startExchange(NodeId peer) {
+    /** Starts an exchange with a peer that claims to be on another branch. */
+    void startExchange(NodeId peer) {
         enqueue(peer, 0, () -> {
             if (countRequest(peer) == 1) {
                 sendCertificates(peer, ForkInquiryMessage.MAX_REPLIES, new LinkedHashSet<>());
@@ -113,20 +94,16 @@ public final class ForkInquiry {
      * Called when this node has seen a certified block of another branch. It must fail, but its certificates may be the only
      * evidence.
      */
-    public void beforeFailing(Runnable fail) {
-        if (isActive()) {
-            peers.peers().forEach(peer -> startExchange(peer.id()));
-            runtime.schedule(GRACE_PERIOD, fail);
-        } else {
-            fail.run();
-        }
+    void beforeFailing(Runnable fail) {
+        peers.peers().forEach(peer -> startExchange(peer.id()));
+        runtime.schedule(GRACE_PERIOD, fail);
     }
 
     /** Handles certificates from a peer. */
     public void received(NodeId peer, byte[] payload) {
         enqueue(peer, payload.length, () -> {
             try {
-                if (isActive() && countRequest(peer) <= MAX_REQUESTS_PER_PEER) {
+                if (countRequest(peer) <= MAX_REQUESTS_PER_PEER) {
                     examine(peer, ForkInquiryMessage.decode(payload));
                 }
             } catch (MalformedException e) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.StallReport;
 import org.tallystick.api.StoreCorruption;
@@ -16,6 +17,7 @@ import org.tallystick.internal.block.BlockProcessor;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.engine.ConsensusDriver;
+import org.tallystick.internal.engine.ForkDetector;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
@@ -51,6 +53,7 @@ record HealthMonitor(
         PeerNetwork peerNetwork,
         StoreCorruptionTracker corruption,
         RecoveryConsent recoveries,
+        ForkDetector forkDetector,
         ReleaseWatch releases,
         ChainProgress blocks,
         AtomicReference<List<Health.Warning>> stakeWarnings,
@@ -76,6 +79,7 @@ record HealthMonitor(
         EngineStatus now = driver.status();
         blocks.round(chain.head().height(), now.waiting() || isStuck(), now.role() == Role.CONFIRMING);
         followReleases();
+        forkDetector.compareReachedHeads();
         byte[] status = synchronizer.liveness().status(chain.head(), self, votes(), isIdle);
         boolean validates =
                 chain.head().epochInfo().config().validators().indexOf(self).isPresent();
@@ -128,12 +132,27 @@ record HealthMonitor(
         } else if (phase instanceof NodeLifecycle.Phase.Starting || !driver.hasStarted()) {
             return new Health.Starting();
         }
-        Health own = progress();
+        Health own = withFork(progress());
         return recoveries
                 .pending(chain.head())
                 .filter(recovery -> !own.isRunning() || !hasQuorumAtHead())
                 .<Health>map(recovery -> new Health.Stalled(new StallReport.RecoveryPending(recovery)))
                 .orElse(own);
+    }
+
+    /** A fork is the first warning of a running node. Otherwise it takes precedence, because it is the likely cause of the stall. */
+    private Health withFork(Health health) {
+        Optional<Health.Forked> fork =
+                forkDetector.evidence().map(found -> new Health.Forked(found.epoch(), found.height()));
+        if (fork.isEmpty()) {
+            return health;
+        }
+        return health instanceof Health.Running running
+                ? new Health.Running(
+                        running.role(),
+                        Stream.<Health.Warning>concat(fork.stream(), running.warnings().stream())
+                                .toList())
+                : new Health.Stalled(fork.get());
     }
 
     /** Excludes peers that have applied a recovery, since they report on the new validator set. */

@@ -62,6 +62,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.ForkEvidence;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.PeerInfo;
 
@@ -398,6 +399,16 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     @Override
     public CompletableFuture<BlockRef> backup(Path file) {
         return supervisor.read(now -> now.backups().write(file));
+    }
+
+    @Override
+    public Optional<ForkEvidence> forkEvidence() {
+        return node().health().forkDetector().evidence();
+    }
+
+    @Override
+    public CompletableFuture<Void> acknowledgeFork() {
+        return change(now -> now.health().forkDetector().acknowledge());
     }
 
     @Override

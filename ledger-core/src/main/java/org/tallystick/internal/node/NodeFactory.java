@@ -29,6 +29,7 @@ import org.tallystick.internal.engine.ConsensusDriver;
 import org.tallystick.internal.engine.DurableEffectQueue;
 import org.tallystick.internal.engine.EffectHandler;
 import org.tallystick.internal.engine.EvidencePool;
+import org.tallystick.internal.engine.ForkDetector;
 import org.tallystick.internal.engine.RetryingSigner;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
@@ -110,6 +111,7 @@ public final class NodeFactory {
     private StoreRepairer repairer;
     private BlockServer server;
     private EvidencePool evidence;
+    private ForkDetector forkDetector;
     private CompactSender compactor;
     private HealthMonitor health;
     private PeerMessageRouter router;
@@ -274,7 +276,7 @@ public final class NodeFactory {
                 clock,
                 () -> Math.max(known.get(), driver.status().finalHeight()),
                 supervisor.recoveries());
-        Consumer<Failure> forked = failure -> evidence.forks().beforeFailing(() -> lifecycle.fail(failure));
+        Consumer<Failure> forked = failure -> forkDetector.onConflictingBlock(failure, lifecycle::fail);
         synchronizer = new ChainSynchronizer(new ChainSynchronizer.Dependencies(
                 runtime,
                 chain,
@@ -329,6 +331,8 @@ public final class NodeFactory {
                 peers,
                 lifecycle,
                 runtime);
+        forkDetector = new ForkDetector(
+                genesis, chain, store, config.engine()::finalityVerifier, config.verifier(), peers, evidence);
         compactor = new CompactSender(
                 mempool, block -> tree.find(block).map(BlockState::transactions), clock::monotonicMillis);
         health = new HealthMonitor(
@@ -343,6 +347,7 @@ public final class NodeFactory {
                 peers,
                 supervisor.knownCorruption(),
                 supervisor.recoveries(),
+                forkDetector,
                 new ReleaseWatch(
                         contracts, chain, clock, config.validatorKeys(), admission, runtime.callbacks("releases")),
                 new ChainProgress(chain.head().height()),

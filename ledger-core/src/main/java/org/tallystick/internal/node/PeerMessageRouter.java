@@ -16,6 +16,7 @@ import org.tallystick.internal.engine.CompactSender;
 import org.tallystick.internal.engine.ConsensusDriver;
 import org.tallystick.internal.engine.ConsensusMessageReceiver;
 import org.tallystick.internal.engine.EvidencePool;
+import org.tallystick.internal.engine.ForkDetector;
 import org.tallystick.internal.engine.ForkInquiry;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.mempool.Mempool;
@@ -46,6 +47,7 @@ final class PeerMessageRouter implements NetworkListener {
     private final PeerNetwork peerNetwork;
     private final EvidencePool evidence;
     private final HealthMonitor health;
+    private final ForkDetector forkDetector;
     private final BiConsumer<NodeId, byte[]> attachments;
     private final Consumer<NodeId> onLost;
     private final ConsensusMessageReceiver messages;
@@ -83,6 +85,7 @@ final class PeerMessageRouter implements NetworkListener {
         this.peerNetwork = peerNetwork;
         this.evidence = evidence;
         this.health = health;
+        this.forkDetector = health.forkDetector();
         CompactReceiver receiver = new CompactReceiver(
                 mempool, (node, payload) -> peerNetwork.send(node, MessageKind.CONSENSUS, payload), nanoTime);
         this.messages = new ConsensusMessageReceiver(chain, compactor, receiver, peerNetwork, this::toEngine);
@@ -117,6 +120,7 @@ final class PeerMessageRouter implements NetworkListener {
         peerNetwork.send(peer, MessageKind.STATUS, health.status());
         driver.post(new EngineEvent.PeerConnected(peer));
         evidence.onConnected(peer);
+        forkDetector.connected(peer);
         if (mempool.size() > 0) {
             admission.pushPending(List.of(peer));
         }
@@ -132,6 +136,7 @@ final class PeerMessageRouter implements NetworkListener {
         fetcher.disconnected(peer);
         server.disconnected(peer);
         evidence.disconnected(peer);
+        forkDetector.disconnected(peer);
         onLost.accept(peer);
     }
 
@@ -145,12 +150,14 @@ final class PeerMessageRouter implements NetworkListener {
                 synchronizer.liveness().seen(from);
                 if (ForkInquiry.isInquiryMessage(payload)) {
                     evidence.forks().received(from, payload);
+                } else if (ForkDetector.handles(payload)) {
+                    forkDetector.received(from, payload);
                 } else {
                     messages.received(from, payload);
                 }
             }
             case ATTACHMENT -> attachments.accept(from, payload);
-            case STATUS -> synchronizer.status(from, payload, evidence.forks()::compare);
+            case STATUS -> synchronizer.status(from, payload, forkDetector::compare);
             case SYNC_REQUEST -> server.request(from, admission.sourceOf(from), payload);
             case SYNC_RESPONSE -> fetcher.response(from, payload, () -> synchronizer.response(from, payload));
         }

@@ -79,6 +79,7 @@ import picocli.CommandLine.ScopeType;
             StoreCommands.WriteCheckpoint.class,
             StoreCommands.Verify.class,
             StoreCommands.Repair.class,
+            ForkCommand.class,
             NetworkSetupCommands.ShowKeys.class,
             Tallystick.Completion.class
         })

@@ -39,6 +39,7 @@ public final class SimChecks implements SimDisk.Observer {
     private final List<String> violations = new ArrayList<>();
     private final long[] inBackup;
     private final boolean[] hasLostDisk;
+    private final Map<Integer, Map<Long, Hash>> chains = new TreeMap<>(); // by machine, if forks are expected
     private SimProbe probe;
     private SimForensics forensics;
     private final NavigableMap<Long, List<Bytes>> faultyCertificates =
@@ -75,6 +76,15 @@ public final class SimChecks implements SimDisk.Observer {
     /** Whether an expected fork occurred: honest nodes have different blocks at the same height. */
     boolean isForked() {
         return forked;
+    }
+
+    /** Whether two of these honest machines have committed different blocks at one height, since forks are expected. */
+    boolean haveConflictingBlocks(List<Integer> machines) {
+        List<Map.Entry<Long, Hash>> all = machines.stream()
+                .flatMap(machine -> chains.getOrDefault(machine, Map.of()).entrySet().stream())
+                .distinct()
+                .toList();
+        return all.stream().map(Map.Entry::getKey).distinct().count() < all.size();
     }
 
     /** Returns the violations so far; a run ends at the first. */
@@ -218,6 +228,9 @@ public final class SimChecks implements SimDisk.Observer {
             violation("n" + machine + " commits a header that cannot be read: " + e.getMessage());
             return;
         }
+        if (expectsForks()) {
+            chains.computeIfAbsent(machine, first -> new TreeMap<>()).put(header.height(), HeaderCodec.hash(header));
+        }
         if (forked) {
             return; // any other failure is a consequence
         }
@@ -263,6 +276,7 @@ public final class SimChecks implements SimDisk.Observer {
 
     /** Records that a machine's disk was restored from its backup. */
     void restored(int machine) {
+        chains.remove(machine);
         persisted[machine] = inBackup[machine];
         hasLostDisk[machine] = true;
     }
@@ -274,6 +288,7 @@ public final class SimChecks implements SimDisk.Observer {
 
     /** Records that a machine's disk was wiped. */
     void wiped(int machine) {
+        chains.remove(machine);
         persisted[machine] = -1;
         hasLostDisk[machine] = true;
     }

@@ -399,16 +399,35 @@ public final class SimCluster {
     /** An honest node may fail only if its disk failed, or if forks are possible and it encountered another branch. */
     void checkHealth() {
         for (SimMachine machine : running()) {
+            if (!checks.expectsForks()
+                    && machine.ledger().operations().forkEvidence().isPresent()) {
+                checks.violation("SAFETY: n" + machine.number() + " reports a fork: "
+                        + machine.ledger().health());
+            }
             if (machine.ledger().health() instanceof Health.Failed failed
                     && !machine.disk().hasFailed()) {
-                if (checks.expectsForks()
-                        && failed.failure() instanceof Health.Failure.Diverged other
-                        && other.what().equals("final block")) {
+                if (checks.expectsForks() && failed.failure() instanceof Health.Forked other) {
                     checks.diverged(other.height());
                 } else {
                     checks.violation("n" + machine.number() + " has failed: " + failed.failure());
                 }
             }
+        }
+    }
+
+    /** Runs a healed network for some time. If its honest nodes differ in a final block, each of them must then report a fork. */
+    void checkForkIsReported(long nanos) {
+        List<SimMachine> connected = running().stream()
+                .filter(machine -> machine.ledger().health().isLive())
+                .toList();
+        scheduler.run(nanos);
+        if (checks.haveConflictingBlocks(
+                connected.stream().map(SimMachine::number).toList())) {
+            connected.stream()
+                    .filter(machine ->
+                            machine.isUp() && machine.ledger().health().fork().isEmpty())
+                    .forEach(machine -> checks.violation("SAFETY: a fork, and n" + machine.number() + " reports "
+                            + machine.ledger().health()));
         }
     }
 

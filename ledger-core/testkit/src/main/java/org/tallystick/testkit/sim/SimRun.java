@@ -137,6 +137,7 @@ public final class SimRun {
     /**
      * Runs a scenario with at least f + 1 faulty validators until the first fork or its end. After a fork, the messages that
      * honest machines received must together prove equivocation by f + 1 validators. They must never incriminate an honest one.
+     * Once the branches are connected, every honest node must report the fork.
      */
     public static Blame blame(Scenario scenario, SimCrypto crypto, SimNodes nodes, SimEngine engine) {
         SimRun run = new SimRun(scenario, crypto, nodes);
@@ -166,6 +167,9 @@ public final class SimRun {
             checks.violation(
                     "SAFETY: a fork, and only " + forensics.culprits() + " of at least " + minCulprits + " convicted");
         }
+        if (checks.isForked()) {
+            run.connectBranches();
+        }
         return new Blame(
                 List.copyOf(checks.violations()),
                 checks.isForked(),
@@ -173,6 +177,20 @@ public final class SimRun {
                 checks.head(),
                 cluster.trace().events(),
                 cluster.scheduler().now());
+    }
+
+    /** The faulty validators vanish and the clients stop, so the honest nodes must find the fork on an idle ledger. */
+    private void connectBranches() {
+        workload.stop();
+        faults.healAll();
+        cluster.machines().stream()
+                .map(SimMachine::number)
+                .filter(number -> !cluster.isHonest(number))
+                .forEach(cluster::crash);
+        cluster.healNetwork();
+        long bans = Math.max(
+                0, cluster.network().lastBanEnds() - cluster.scheduler().now());
+        cluster.checkForkIsReported(bans + SLACK);
     }
 
     private long roundOfTimeouts() {

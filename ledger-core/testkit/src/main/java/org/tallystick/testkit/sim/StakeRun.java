@@ -264,7 +264,7 @@ public final class StakeRun {
         }
         workload.stop();
         connectAll();
-        cluster.scheduler().run(EVIDENCE_EXCHANGE_TIMEOUT);
+        cluster.checkForkIsReported(EVIDENCE_EXCHANGE_TIMEOUT);
         for (SimMachine machine : cluster.running()) {
             List<Evidence> evidence = machine.ledger().governance().evidence();
             if (!(machine.ledger().health() instanceof Health.Failed) && convictsAThird(evidence)) {

@@ -113,13 +113,8 @@ class ForkInquiryTest {
 
     @Test
     void repeatedForkClaimsAreRateLimited() {
-        pool.forks().compare(PEER, 0, chain.head().hash());
-        pool.forks().compare(PEER, 1, Hash.ZERO);
-        scheduler.run(SECOND);
-        assertThat(sent).isEmpty();
-
         for (int i = 0; i < 100; i++) {
-            pool.forks().compare(PEER, 0, Hash.ZERO);
+            pool.forks().startExchange(PEER);
             show(1, "7 other");
         }
         assertThat(sent).hasSizeBetween(2, 8);

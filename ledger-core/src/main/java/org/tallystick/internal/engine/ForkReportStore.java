@@ -1,0 +1,81 @@
+package org.tallystick.internal.engine;
+
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.chain.Backup;
+import org.tallystick.model.Bytes;
+import org.tallystick.proof.ForkEvidence;
+import org.tallystick.spi.storage.ColumnFamily;
+import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.WriteBatch;
+
+/** Persists the fork that a node reports, and how far its operator has acknowledged forks. Any thread may read the report. */
+final class ForkReportStore {
+    private static final Logger LOG = LoggerFactory.getLogger(ForkReportStore.class);
+
+    private final LedgerStore store;
+    private volatile Optional<ForkEvidence> reported = Optional.empty();
+    private long acknowledgedEpoch = -1;
+    private long acknowledgedHeight;
+
+    ForkReportStore(LedgerStore store) {
+        this.store = store;
+        try {
+            byte[] row = store.get(ColumnFamily.META, Backup.FORK_REPORT.toArray());
+            if (row != null) {
+                CanonicalReader in = new CanonicalReader(row);
+                acknowledgedEpoch = in.i64("epoch");
+                acknowledgedHeight = in.u64("height");
+                byte[] message =
+                        in.bytes32("report", ForkDetectorMessage.MAX_BYTES).toArray();
+                if (message.length > 0
+                        && ForkDetectorMessage.decode(message) instanceof ForkDetectorMessage.Report report) {
+                    reported = Optional.of(report.evidence());
+                }
+            }
+        } catch (MalformedException e) {
+            LOG.warn("skipping a stored fork report that cannot be read: {}", e.getMessage());
+        }
+    }
+
+    Optional<ForkEvidence> reported() {
+        return reported;
+    }
+
+    /** A fork of a later epoch replaces the report, so that retired validators cannot hide one behind their own. */
+    boolean isNew(ForkEvidence fork) {
+        boolean isAcknowledged = fork.epoch() < acknowledgedEpoch
+                || (fork.epoch() == acknowledgedEpoch && fork.height() <= acknowledgedHeight);
+        return !isAcknowledged
+                && reported.filter(known -> known.epoch() >= fork.epoch()).isEmpty();
+    }
+
+    void report(ForkEvidence fork) {
+        write(Optional.of(fork));
+    }
+
+    /** Ends the current report, if any, and ignores forks up to the given head from now on. */
+    void acknowledge(long epoch, long head) {
+        reported.ifPresent(fork -> {
+            acknowledgedEpoch = epoch;
+            acknowledgedHeight = fork.epoch() == epoch ? Math.max(head, fork.height()) : head;
+            write(Optional.empty());
+        });
+    }
+
+    private void write(Optional<ForkEvidence> fork) {
+        Bytes message = fork.map(evidence -> Bytes.wrap(new ForkDetectorMessage.Report(evidence).encode()))
+                .orElse(Bytes.EMPTY);
+        byte[] row = new CanonicalWriter(2_048)
+                .i64(acknowledgedEpoch)
+                .u64(acknowledgedHeight)
+                .bytes32(message)
+                .toArray();
+        store.commit(new WriteBatch().put(ColumnFamily.META, Backup.FORK_REPORT.toArray(), row));
+        reported = fork;
+    }
+}
