@@ -51,7 +51,8 @@ public sealed interface Health {
 
     /** A problem reported by a {@link Running} node. Later versions may add warning types. */
     sealed interface Warning
-            permits Forked, ValidatorsOffline,
+            permits Forked,
+                    ValidatorsOffline,
                     StoreCorruption,
                     ClockDifference,
                     MissingVersion,

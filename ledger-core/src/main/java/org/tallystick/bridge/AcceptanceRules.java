@@ -114,9 +114,12 @@ record AcceptanceRules(
         }
     }
 
-    /** Further claims would only disclose more of the other ledger, such as a transaction with its sender. */
+    /** Claims other than links would only disclose more of the other ledger, such as a transaction with its sender. */
     private static <C extends Claim> C onlyClaim(Proof proof, Class<C> kind) throws ContractRevert {
-        require(proof.claims().size() == 1 && kind.isInstance(proof.claims().get(0)), Fault.OTHER_CLAIM);
+        require(
+                proof.claims().size() == 1 + proof.links().size()
+                        && kind.isInstance(proof.claims().get(0)),
+                Fault.OTHER_CLAIM);
         return kind.cast(proof.claims().get(0));
     }
 

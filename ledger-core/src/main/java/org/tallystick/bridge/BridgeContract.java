@@ -25,6 +25,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.model.Parameters;
+import org.tallystick.proof.Proof;
 import org.tallystick.schema.RecordType;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
@@ -33,7 +34,8 @@ import org.tallystick.spi.consensus.FinalityVerifier;
  * contracts use it through {@link org.tallystick.contract.CallContext#accept(Proven, String, String)}.
  *
  * <p>A client trusts the validators of one epoch, for a trusting period after the last block that it has seen. Every valid
- * proof advances it, so relaying is permissionless. A fork freezes it. Only the governors can create a client, unfreeze it, or
+ * proof that is linked to its highest block advances it, so relaying is permissionless and it follows only one branch.
+ * A fork freezes it. Only the governors can create a client, unfreeze it, or
  * move it past a recovery. Both ledgers must use the same consensus engine.
  */
 public final class BridgeContract extends RecordContract {
@@ -48,6 +50,9 @@ public final class BridgeContract extends RecordContract {
 
     /** The maximum number of events that a bookmark lists for retry. */
     public static final int MAX_PARKED = 256;
+
+    /** The number of blocks that a client remembers, so that proofs in flight stay valid while it advances. */
+    public static final int MAX_KNOWN_BLOCKS = 32;
 
     // Calls
 
@@ -78,14 +83,14 @@ public final class BridgeContract extends RecordContract {
     @AlwaysPossible
     public record Freeze(@MaxBytes(64) String ledger) implements Call<Void> {}
 
-    /** Advances a client with a proof file that starts in its epoch. Crossing many epochs takes several calls. */
+    /** Advances a client with a proof file that starts in its epoch and links its height. Many epochs take several calls. */
     public record Update(
             @MaxBytes(64) String ledger,
             @MaxBytes(Proven.MAX_PROOF) Bytes proof) implements Call<Void> {}
 
     /**
      * Freezes a client with evidence of a fork: blocks that {@linkplain BlockMark#conflictsWith conflict} with one another,
-     * or with one that the client has recorded.
+     * or with one that the client has recorded. Blocks of different heights conflict through a link or an ancestor.
      *
      * @param epoch the epoch in which the proofs start: the client's current one, or one that it left less than a trusting period ago
      */
@@ -222,7 +227,9 @@ public final class BridgeContract extends RecordContract {
         /** The block's timestamp is too far ahead of this ledger's time. */
         FROM_THE_FUTURE,
         /** The proof's claims are not exactly the call's event or schema. */
-        OTHER_CLAIM
+        OTHER_CLAIM,
+        /** It is not shown to continue the client's chain; regenerate it with a link to {@link Client#height()}. */
+        NOT_LINKED
     }
 
     // State
@@ -234,6 +241,8 @@ public final class BridgeContract extends RecordContract {
      * @param firstEpoch the oldest epoch retained for evidence
      * @param epoch the epoch whose validators are trusted
      * @param latest the highest verified block; empty immediately after registration
+     * @param known the highest blocks that are proven to be on one chain, ascending; at first the checkpoint's block
+     * @param unfrozenAt when the governors last replaced a frozen client; blocks dated up to then are no longer evidence
      * @param trustedUntil the time at which the client expires
      */
     public record Client(
@@ -243,8 +252,25 @@ public final class BridgeContract extends RecordContract {
             long firstEpoch,
             long epoch,
             Optional<BlockMark> latest,
+            @MaxItems(MAX_KNOWN_BLOCKS) List<KnownBlock> known,
+            Optional<Instant> unfrozenAt,
             Instant trustedUntil,
-            boolean frozen) {}
+            boolean frozen) {
+        /** Returns the height to which a proof of a later block must link; 0 if only the genesis is known. */
+        public long height() {
+            return known.isEmpty() ? 0 : known.get(known.size() - 1).height();
+        }
+
+        /** Returns whether a proof is recent enough for {@link ReportFork}, so that a resolved fork cannot freeze the client again. */
+        public boolean admitsAsEvidence(Proof proof) {
+            return unfrozenAt
+                    .map(Instant.ofEpochMilli(proof.attested().timestamp())::isAfter)
+                    .orElse(true);
+        }
+    }
+
+    /** A block on the chain that a client follows. */
+    public record KnownBlock(long height, Hash block) {}
 
     /**
      * An epoch of a remote ledger.
@@ -252,7 +278,13 @@ public final class BridgeContract extends RecordContract {
      * @param file the checkpoint file with the epoch's validators
      * @param end present once the client has advanced past the epoch
      */
-    public record Epoch(Bytes file, Optional<EpochEnd> end) {}
+    public record Epoch(Bytes file, Optional<EpochEnd> end) {
+        /** Returns whether evidence may start here: until a trusting period after the end, so that old keys cannot freeze a client. */
+        public boolean isAccountable(Instant now, Client client) {
+            return end.map(ended -> now.isBefore(ended.leftAt().plus(client.trustingPeriod())))
+                    .orElse(true);
+        }
+    }
 
     /** The last block of an epoch, and the time on this ledger at which the client left it. */
     public record EpochEnd(BlockMark last, Instant leftAt) {}

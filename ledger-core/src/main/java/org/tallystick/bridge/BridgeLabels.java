@@ -32,6 +32,7 @@ final class BridgeLabels {
             Fault.CONFLICT = it conflicts with a trusted block, so report a fork
             Fault.FROM_THE_FUTURE = its block is dated in the future
             Fault.INVALID = a signature or hash is wrong
+            Fault.NOT_LINKED = it has no link to the highest trusted block
             Fault.OTHER_CLAIM = it proves something else, or more
             Fault.OTHER_EPOCH = it does not begin with the trusted validators
             Fault.OTHER_LEDGER = it is about another ledger
@@ -74,6 +75,7 @@ final class BridgeLabels {
             Fault.CONFLICT = het is in strijd met een vertrouwd blok, dus meld een splitsing
             Fault.FROM_THE_FUTURE = het blok is in de toekomst gedateerd
             Fault.INVALID = een handtekening of hash klopt niet
+            Fault.NOT_LINKED = het sluit niet aantoonbaar aan op het hoogste vertrouwde blok
             Fault.OTHER_CLAIM = het bewijst iets anders, of meer
             Fault.OTHER_EPOCH = het begint niet bij de vertrouwde validators
             Fault.OTHER_LEDGER = het gaat over een ander grootboek
@@ -112,6 +114,7 @@ final class BridgeLabels {
             height = hoogte
             index = plaats
             isAccepted = of een gebeurtenis is aanvaard
+            known = bekende blokken
             last = laatste blok
             latest = nieuwste blok
             ledger = grootboek
@@ -138,6 +141,7 @@ final class BridgeLabels {
             transaction = transactie
             trustedUntil = vertrouwd tot
             trustingPeriod = vertrouwenstermijn
+            unfrozenAt = vrijgegeven op
             update = bijwerken
             updated = bijgewerkt
             version = versie

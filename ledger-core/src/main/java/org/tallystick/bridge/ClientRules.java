@@ -6,13 +6,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.tallystick.bridge.BridgeContract.BlockMark;
 import org.tallystick.bridge.BridgeContract.Client;
 import org.tallystick.bridge.BridgeContract.Epoch;
 import org.tallystick.bridge.BridgeContract.EpochEnd;
 import org.tallystick.bridge.BridgeContract.EpochKey;
 import org.tallystick.bridge.BridgeContract.Fault;
+import org.tallystick.bridge.BridgeContract.KnownBlock;
 import org.tallystick.bridge.BridgeContract.NoFork;
 import org.tallystick.bridge.BridgeContract.ProofRejected;
 import org.tallystick.bridge.BridgeContract.ReportFork;
@@ -48,9 +51,7 @@ record ClientRules(ClientTables tables, ProofChecks checks) {
         Proof proof = verified.proof();
         BlockMark attested = BlockMark.of(proof.attested());
         requireContinuation(client, proof);
-        if (client.latest()
-                .filter(latest -> latest.height() >= attested.height())
-                .isPresent()) {
+        if (attested.height() <= client.height()) {
             return client;
         }
         recordEpochs(context, ledger, client, trusted, proof.steps());
@@ -62,20 +63,55 @@ record ClientRules(ClientTables tables, ProofChecks checks) {
                 pruneOldEpochs(context, ledger, client, 2 * proof.steps().size()),
                 client.epoch() + proof.steps().size(),
                 Optional.of(attested),
+                knownAfter(client, proof),
+                client.unfrozenAt(),
                 renewed.isAfter(client.trustedUntil()) ? renewed : client.trustedUntil(),
                 false);
         tables.put(context, ledger, moved);
         return moved;
     }
 
+    /** The attested block must be one that the client knows, or a proven descendant of its highest. */
     private static void requireContinuation(Client client, Proof proof) throws ContractRevert {
-        List<BlockMark> blocks = ProofChecks.blocksOf(proof);
-        BlockMark first = blocks.get(0);
-        client.latest().ifPresent(blocks::add);
-        require(!ProofChecks.isFork(blocks), Fault.CONFLICT);
-        // Validators whose last block is known have retired, even if their successors are not known yet. They vouch for
-        // that block and its history, and for nothing else.
-        require(client.latest().filter(BlockMark::endsEpoch).orElse(first).equals(first), Fault.OTHER_EPOCH);
+        require(!showsFork(client, List.of(), List.of(proof)), Fault.CONFLICT);
+        boolean isKnown = client.known().stream()
+                .anyMatch(block -> block.height() == proof.attested().height());
+        require(
+                isKnown
+                        || client.known().isEmpty()
+                        || proof.blockAt(client.height()).isPresent(),
+                Fault.NOT_LINKED);
+        // Only the validators that the client's latest block names may continue it.
+        BlockMark first = ProofChecks.blocksOf(proof).get(0);
+        require(
+                isKnown
+                        || client.latest()
+                                .filter(BlockMark::endsEpoch)
+                                .orElse(first)
+                                .equals(first),
+                Fault.OTHER_EPOCH);
+    }
+
+    /** Whether verified proofs conflict with one another, with the client's blocks, or with further recorded ones. */
+    private static boolean showsFork(Client client, List<BlockMark> recorded, List<Proof> proofs) {
+        List<BlockMark> marks = new ArrayList<>(recorded);
+        client.latest().ifPresent(marks::add);
+        List<KnownBlock> blocks = new ArrayList<>(client.known());
+        for (Proof proof : proofs) {
+            marks.addAll(ProofChecks.blocksOf(proof));
+            blocks.addAll(ProofChecks.chainOf(proof));
+        }
+        marks.forEach(mark -> blocks.add(new KnownBlock(mark.height(), mark.block())));
+        return ProofChecks.isFork(marks) || ProofChecks.differAtOneHeight(blocks);
+    }
+
+    private static List<KnownBlock> knownAfter(Client client, Proof proof) {
+        Map<Long, KnownBlock> byHeight = new TreeMap<>();
+        client.known().forEach(block -> byHeight.put(block.height(), block));
+        ProofChecks.chainOf(proof).forEach(block -> byHeight.put(block.height(), block));
+        return byHeight.values().stream()
+                .skip(Math.max(0, byHeight.size() - BridgeContract.MAX_KNOWN_BLOCKS))
+                .toList();
     }
 
     private void recordEpochs(
@@ -97,24 +133,18 @@ record ClientRules(ClientTables tables, ProofChecks checks) {
     /** Removes up to {@code max} epochs whose evidence has expired, and returns the first retained epoch. */
     private long pruneOldEpochs(CallContext context, String ledger, Client client, int max) {
         long first = client.firstEpoch();
-        while (first - client.firstEpoch() < max && !isAccountable(context, client, stored(context, ledger, first))) {
+        while (first - client.firstEpoch() < max
+                && !stored(context, ledger, first).isAccountable(context.timestamp(), client)) {
             tables.epochs().remove(context, new EpochKey(ledger, first++));
         }
         return first;
-    }
-
-    /** Evidence is valid for one trusting period after an epoch. Otherwise old stolen keys could freeze a client at will. */
-    private static boolean isAccountable(CallContext context, Client client, Epoch epoch) {
-        return epoch.end()
-                .map(end -> context.timestamp().isBefore(end.leftAt().plus(client.trustingPeriod())))
-                .orElse(true);
     }
 
     /** Evidence may start in an earlier epoch, since a fork can advance the client to the attacker's validators. */
     void reportFork(ReportFork call, CallContext context) throws ContractRevert {
         Client client = tables.active(context, call.ledger());
         Epoch epoch = tables.findEpoch(context, call.ledger(), call.epoch())
-                .filter(found -> isAccountable(context, client, found))
+                .filter(found -> found.isAccountable(context.timestamp(), client))
                 .orElseThrow(() -> new ContractRevert(new ProofRejected(Fault.OTHER_EPOCH)));
         // No trusted block is set, because the proof is expected to contradict it.
         Checkpoint validators = new Checkpoint(
@@ -122,14 +152,13 @@ record ClientRules(ClientTables tables, ProofChecks checks) {
                 0,
                 Hash.ZERO,
                 ProofChecks.checkpoint(epoch.file()).config());
-        List<BlockMark> blocks = new ArrayList<>();
-        client.latest().ifPresent(blocks::add);
-        epoch.end().ifPresent(end -> blocks.add(end.last()));
+        List<Proof> proofs = new ArrayList<>();
         for (Bytes file : call.proofs()) {
-            blocks.addAll(ProofChecks.blocksOf(
-                    checks.verify(context, validators, ProofChecks.read(file)).proof()));
+            proofs.add(
+                    checks.verify(context, validators, ProofChecks.read(file)).proof());
         }
-        require(ProofChecks.isFork(blocks), new NoFork());
+        List<BlockMark> end = epoch.end().map(EpochEnd::last).stream().toList();
+        require(proofs.stream().allMatch(client::admitsAsEvidence) && showsFork(client, end, proofs), new NoFork());
         tables.freeze(context, call.ledger(), client, true);
     }
 

@@ -68,6 +68,8 @@ record ClientTables(
                         client.firstEpoch(),
                         client.epoch(),
                         client.latest(),
+                        client.known(),
+                        client.unfrozenAt(),
                         client.trustedUntil(),
                         true));
         context.noteAct(TRUST_CHANGE, Bytes.utf8(ledger));

@@ -2,11 +2,15 @@ package org.tallystick.bridge;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.tallystick.bridge.BridgeContract.BadCheckpoint;
 import org.tallystick.bridge.BridgeContract.BlockMark;
 import org.tallystick.bridge.BridgeContract.Fault;
+import org.tallystick.bridge.BridgeContract.KnownBlock;
 import org.tallystick.bridge.BridgeContract.ProofRejected;
+import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
@@ -98,6 +102,22 @@ record ProofChecks(Function<Parameters, FinalityVerifier> finality) {
         blocks.add(BlockMark.of(proof.attested()));
         proof.ancestor().ifPresent(ancestor -> blocks.add(BlockMark.of(ancestor.header())));
         return blocks;
+    }
+
+    /** Returns the attested block, and the blocks that the proof shows to be its ancestors. */
+    static List<KnownBlock> chainOf(Proof proof) {
+        List<KnownBlock> blocks = new ArrayList<>();
+        for (BlockHeader header : List.of(proof.attested(), proof.subject())) {
+            blocks.add(new KnownBlock(header.height(), HeaderCodec.hash(header)));
+        }
+        proof.links().forEach(link -> blocks.add(new KnownBlock(link.height(), link.block())));
+        return blocks;
+    }
+
+    static boolean differAtOneHeight(List<KnownBlock> blocks) {
+        Map<Long, Hash> byHeight = new TreeMap<>();
+        blocks.forEach(block -> byHeight.put(block.height(), block.block()));
+        return blocks.stream().anyMatch(block -> !block.block().equals(byHeight.get(block.height())));
     }
 
     /** Whether any two blocks conflict. The call size limit keeps their number below 250. */

@@ -4,6 +4,7 @@ import static org.tallystick.bridge.ProofChecks.require;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.tallystick.bridge.BridgeContract.BadCheckpoint;
 import org.tallystick.bridge.BridgeContract.BadTrustingPeriod;
@@ -11,6 +12,7 @@ import org.tallystick.bridge.BridgeContract.Client;
 import org.tallystick.bridge.BridgeContract.Epoch;
 import org.tallystick.bridge.BridgeContract.EpochKey;
 import org.tallystick.bridge.BridgeContract.Freeze;
+import org.tallystick.bridge.BridgeContract.KnownBlock;
 import org.tallystick.bridge.BridgeContract.NotGovernors;
 import org.tallystick.bridge.BridgeContract.OfferCheckpoint;
 import org.tallystick.bridge.BridgeContract.Register;
@@ -66,6 +68,11 @@ record RegistrationRules(ClientTables tables, ProofChecks checks) {
                         epoch,
                         epoch,
                         Optional.empty(),
+                        checkpoint.height() == 0
+                                ? List.of()
+                                : List.of(new KnownBlock(checkpoint.height(), checkpoint.block())),
+                        before.flatMap(
+                                client -> client.frozen() ? Optional.of(context.timestamp()) : client.unfrozenAt()),
                         trustedUntil,
                         false));
         context.emit(new Registered(name, checkpoint.chainId(), epoch));

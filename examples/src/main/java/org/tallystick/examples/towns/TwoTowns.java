@@ -96,8 +96,9 @@ public final class TwoTowns {
 
     private Proven<CityPass.Reserved> prove(Hash transaction, CityPass.Reserved event) throws Exception {
         Ledger source = delft.own();
-        long epoch = clientOfDelft().epoch();
-        Proof proof = source.prove(ProofRequest.receipt(transaction).since(epoch))
+        BridgeContract.Client client = clientOfDelft();
+        Proof proof = source.prove(
+                        ProofRequest.receipt(transaction).since(client.epoch()).linking(client.height()))
                 .get()
                 .resultOrThrow();
         return new Proven<>("delft", event, 0, proof.toBytes());

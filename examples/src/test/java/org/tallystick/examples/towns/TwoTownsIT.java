@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
+import org.tallystick.bridge.BridgeContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -95,7 +96,14 @@ class TwoTownsIT {
     private void submitOverHttp(TownPair towns, TwoTowns scenario, Hash transaction, Amount amount) throws Exception {
         URI source = towns.delft.host.uri().orElseThrow().resolve("/ledgers/delft/v1/");
         URI target = towns.gouda.host.uri().orElseThrow().resolve("/ledgers/settlement/v1/");
-        Bytes proof = send(HttpRequest.newBuilder(source.resolve("proofs/receipts/" + transaction + "?since=1")));
+        long known = towns.delft
+                .settlement()
+                .query(new BridgeContract.ClientOf("delft"))
+                .get()
+                .orElseThrow()
+                .height();
+        Bytes proof = send(
+                HttpRequest.newBuilder(source.resolve("proofs/receipts/" + transaction + "?since=1&link=" + known)));
         String call = """
                 {"sender": "%s", "call": {"reservation": {"ledger": "delft", "index": 0, "proof": "%s",
                  "event": {"destination": "%s", "ticket": "%1$s", "amount": "%d"}}}}""".formatted(

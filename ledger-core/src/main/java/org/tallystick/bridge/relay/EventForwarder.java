@@ -94,6 +94,11 @@ final class EventForwarder {
                 reached = new Position(next, block.hash());
             }
             events.stream().map(Delivery::route).distinct().map(routes::get).forEach(prepare);
+            if (events.size() > retried && target.client().height() < reached.height()) {
+                // Concurrent deliveries must not advance the client, since each would invalidate the links of the
+                // others.
+                new ClientUpdater(target).advance(source, head);
+            }
             deliverAll(source, routes, events);
             position = reached;
             save(events.size() > retried, source.ledger().chain().firstRetained() > 1);

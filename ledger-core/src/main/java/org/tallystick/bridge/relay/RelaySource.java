@@ -1,6 +1,5 @@
 package org.tallystick.bridge.relay;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -10,12 +9,9 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
-import org.tallystick.bridge.BridgeContract.BlockMark;
 import org.tallystick.bridge.BridgeContract.Client;
-import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
-import org.tallystick.proof.Proof;
 
 /** The ledger that a relay reads from. Methods are blocking and may throw {@link LedgerException}. */
 record RelaySource(Ledger ledger) {
@@ -53,31 +49,8 @@ record RelaySource(Ledger ledger) {
         return await(ledger.prove(request.since(epoch)));
     }
 
-    /**
-     * Builds a proof that the client accepts. Once the client knows its epoch's last block, only that block can attest earlier
-     * ones.
-     */
+    /** Builds a proof that continues the client's chain. */
     ProofResult prove(ProofRequest request, Client client) {
-        ProofResult result = prove(request, client.epoch());
-        long end = client.latest()
-                .filter(BlockMark::endsEpoch)
-                .map(BlockMark::height)
-                .orElse(0L);
-        if (!(result instanceof ProofResult.Created made)
-                || made.proof().attested().height() >= end) {
-            return result;
-        }
-        BlockHeader subject = made.proof().subject();
-        Proof last = prove(ProofRequest.block(end), client.epoch()).resultOrThrow();
-        Optional<List<Hash>> path = await(ledger.chain().historyPath(subject.height(), end));
-        if (path.isEmpty()) {
-            return new ProofResult.Pruned("the history up to block " + subject.height() + " is not kept here");
-        }
-        return new ProofResult.Created(new Proof(
-                List.of(),
-                last.attested(),
-                last.certificate(),
-                Optional.of(new Proof.Ancestor(subject, path.get())),
-                made.proof().claims()));
+        return prove(client.known().isEmpty() ? request : request.linking(client.height()), client.epoch());
     }
 }

@@ -208,7 +208,7 @@ public final class ForkDetector {
                                 peer,
                                 new Report(
                                         fork)); // the peer needs it even if this node's operator has acknowledged the
-                                                // fork
+                        // fork
                         onEvidence(peer, fork);
                     });
         }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.tallystick.api.ProofRequest;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
@@ -141,9 +142,19 @@ final class ForeignChain {
                 .toList();
     }
 
-    /** Proves claims about a block, attested by the latest block, for a client in the given epoch. */
-    Proof prove(long height, List<Claim> claims, long sinceEpoch) {
+    /**
+     * Proves claims about a block, attested by the latest block, for a client in the given epoch and at the given height. It also
+     * links the most recent blocks above that height, so that a test can submit several proofs in any order.
+     */
+    Proof prove(long height, List<Claim> claims, long sinceEpoch, long knownHeight) {
         BlockHeader attested = head();
+        List<Hash> history = history(headers.size() - 1);
+        List<Claim> linked = new ArrayList<>(claims);
+        for (int at = 1; at < history.size(); at++) {
+            if (at == knownHeight || (at > knownHeight && at >= history.size() - ProofRequest.MAX_LINKS)) {
+                linked.add(new Claim.Link(at, HeaderCodec.hash(headers.get(at)), MerkleProofs.inclusion(history, at)));
+            }
+        }
         List<EpochTransition> since = steps.stream()
                 .filter(step -> step.next().epoch() > sinceEpoch && step.last().height() < attested.height())
                 .toList();
@@ -152,8 +163,7 @@ final class ForeignChain {
                 : steps.get(steps.size() - 1).certificate();
         Optional<Proof.Ancestor> ancestor = Optional.of((int) height)
                 .filter(index -> index < attested.height())
-                .map(index -> new Proof.Ancestor(
-                        headers.get(index), MerkleProofs.inclusion(history(headers.size() - 1), index)));
-        return new Proof(since, attested, certificate, ancestor, claims);
+                .map(index -> new Proof.Ancestor(headers.get(index), MerkleProofs.inclusion(history, index)));
+        return new Proof(since, attested, certificate, ancestor, linked);
     }
 }

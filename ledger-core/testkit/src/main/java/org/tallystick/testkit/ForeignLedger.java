@@ -144,7 +144,10 @@ public final class ForeignLedger {
     public <E extends Event> Proven<E> proveAgain(Proven<E> proven) throws ContractRevert, MalformedException {
         Proof old = Proof.read(proven.proof());
         return new Proven<>(
-                name, proven.event(), proven.index(), prove(old.subject().height(), old.claims()));
+                name,
+                proven.event(),
+                proven.index(),
+                prove(old.subject().height(), old.claims().subList(0, 1)));
     }
 
     /** Adds an empty block. */
@@ -163,8 +166,9 @@ public final class ForeignLedger {
     }
 
     /** Returns the proof file of the latest block, for a client in the given epoch. */
-    public Bytes proveLastBlock(long sinceEpoch) {
-        return chain.prove(chain.nextHeight() - 1, List.of(), sinceEpoch).toBytes();
+    public Bytes proveLastBlock(long sinceEpoch) throws ContractRevert {
+        return chain.prove(chain.nextHeight() - 1, List.of(), sinceEpoch, client().height())
+                .toBytes();
     }
 
     /** Returns a fork with the same history, whose current validators sign different blocks from now on. */
@@ -173,8 +177,10 @@ public final class ForeignLedger {
     }
 
     private Bytes prove(long height, List<Claim> claims) throws ContractRevert {
-        long epoch =
-                harness.query(new BridgeContract.ClientOf(name)).orElseThrow().epoch();
-        return chain.prove(height, claims, epoch).toBytes();
+        return chain.prove(height, claims, client().epoch(), client().height()).toBytes();
+    }
+
+    private BridgeContract.Client client() throws ContractRevert {
+        return harness.query(new BridgeContract.ClientOf(name)).orElseThrow();
     }
 }

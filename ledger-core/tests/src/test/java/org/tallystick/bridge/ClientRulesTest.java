@@ -59,7 +59,7 @@ class ClientRulesTest extends BridgeFixture {
         delft.changeValidators();
         update(delft);
 
-        assertRejected(Fault.OTHER_EPOCH, () -> receive(backdated));
+        assertRejected(Fault.CONFLICT, () -> receive(backdated));
         receive(delft.proveAgain(old));
         receive(delft.emit(letter(3)));
         assertThat(client().epoch()).isOne();
@@ -134,6 +134,63 @@ class ClientRulesTest extends BridgeFixture {
 
         assertRejected(Fault.CONFLICT, () -> receive(real));
         report(0, real.proof());
+        assertThat(client().frozen()).isTrue();
+    }
+
+    private static Proven<Outbox.Sent> withoutLinks(Proven<Outbox.Sent> letter) throws Exception {
+        Proof proof = Proof.read(letter.proof());
+        return withProof(
+                letter,
+                new Proof(
+                                proof.steps(),
+                                proof.attested(),
+                                proof.certificate(),
+                                proof.ancestor(),
+                                proof.claims().subList(0, 1))
+                        .toBytes());
+    }
+
+    @Test
+    void aHigherEventOfAnotherBranchIsRejectedAndItsProofFreezesTheClient() throws Exception {
+        ForeignLedger fork = delft.fork();
+        receive(delft.emit(letter(1)));
+        fork.addBlock();
+        fork.addBlock();
+        Proven<Outbox.Sent> forged = fork.emit(letter(2));
+
+        assertRejected(Fault.NOT_LINKED, () -> receive(withoutLinks(forged)));
+        assertRejected(Fault.CONFLICT, () -> receive(forged));
+        report(0, forged.proof());
+
+        assertThat(client().frozen()).isTrue();
+    }
+
+    @Test
+    void aLowerEventOfAnotherBranchIsRejected() throws Exception {
+        Proven<Outbox.Sent> forged = delft.fork().emit(letter(2));
+        for (int i = 0; i < 2 * BridgeContract.MAX_KNOWN_BLOCKS; i++) {
+            delft.addBlock();
+            update(delft);
+        }
+
+        assertRejected(Fault.NOT_LINKED, () -> receive(forged));
+        assertThat(client().known()).hasSize(BridgeContract.MAX_KNOWN_BLOCKS);
+    }
+
+    @Test
+    void aRegistrationInTheSameEpochUnfreezesOnOneBranchUntilTheNextFork() throws Exception {
+        ForeignLedger fork = delft.fork();
+        fork.addBlock();
+        Proven<Outbox.Sent> abandoned = fork.emit(letter(2));
+        Proven<Outbox.Sent> real = delft.emit(letter(1));
+        report(0, real.proof(), abandoned.proof());
+
+        delft.register();
+
+        assertReverts(new BridgeContract.NoFork(), () -> report(0, real.proof(), abandoned.proof()));
+        assertRejected(Fault.CONFLICT, () -> receive(abandoned));
+        receive(delft.proveAgain(real));
+        report(0, fork.emit(letter(3)).proof());
         assertThat(client().frozen()).isTrue();
     }
 

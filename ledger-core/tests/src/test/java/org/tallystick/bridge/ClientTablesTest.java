@@ -6,6 +6,7 @@ import static org.tallystick.bridge.BridgeFixture.assertReverts;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -49,7 +50,8 @@ class ClientTablesTest {
     }
 
     private Client storeDelft(boolean frozen) {
-        Client client = new Client(Hash.ZERO, 2, Duration.ofDays(1), 3, 5, Optional.empty(), END, frozen);
+        Client client = new Client(
+                Hash.ZERO, 2, Duration.ofDays(1), 3, 5, Optional.empty(), List.of(), Optional.empty(), END, frozen);
         rows.put(
                 tables.clients().stateKey(new ClientKey("delft")),
                 tables.clients().encode(client));

@@ -66,10 +66,11 @@ class HostileSchemaTest extends BridgeFixture {
         Bytes schema = Bytes.utf8(new ContractSchema(
                         BOMB, 1, List.of(), List.of(), List.of(event), List.of(), List.of(), List.of(), new TreeMap<>())
                 .toJson());
+        delft.register(); // the client may be at an earlier forged block
         delft.addBlock();
-        BlockHeader header = withState(
-                Proof.read(delft.proveLastBlock(0)).attested(),
-                KeyProofs.leaf(StateKeys.hash(StateKeys.LEDGER, key), Sha256.hash(schema)));
+        Proof real = Proof.read(delft.proveLastBlock(0));
+        BlockHeader header =
+                withState(real.attested(), KeyProofs.leaf(StateKeys.hash(StateKeys.LEDGER, key), Sha256.hash(schema)));
         CanonicalWriter certificate = new CanonicalWriter(256);
         for (Validator signer : delft.checkpoint().config().validators().validators()) {
             certificate.raw(
@@ -77,7 +78,12 @@ class HostileSchemaTest extends BridgeFixture {
         }
         Claim held = new Claim.Held(
                 StateKeys.LEDGER, key, Optional.of(schema), new KeyProof(new KeyProof.Found(), List.of()));
-        Proof proof = new Proof(List.of(), header, certificate.toBytes(), Optional.empty(), List.of(held));
+        Proof proof = new Proof(
+                List.of(),
+                header,
+                certificate.toBytes(),
+                Optional.empty(),
+                List.of(held, real.links().get(0)));
         return ProveSchema.of("delft", BOMB, 1, proof.toBytes());
     }
 

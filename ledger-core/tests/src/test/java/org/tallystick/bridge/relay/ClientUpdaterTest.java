@@ -2,6 +2,7 @@ package org.tallystick.bridge.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -9,11 +10,17 @@ import java.util.Optional;
 import org.example.post.Letterbox;
 import org.example.post.Outbox;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerOperations;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.bridge.BridgeContract;
+import org.tallystick.contract.governance.Change;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
+import org.tallystick.proof.ForkEvidence;
 import org.tallystick.proof.Proof;
 import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.ForeignLedger;
@@ -66,7 +73,7 @@ class ClientUpdaterTest {
     private static final int MAX_BYTES = 5_000;
 
     @Test
-    void manyEpochsAreFollowedInPiecesThatFitACall() throws Exception {
+    void anUpdateStopsAtTheLastEpochThatFitsACall() throws Exception {
         ContractTestHarness harness = new ContractTestHarness();
         AccountId relay = harness.account("relay");
         ForeignLedger delft = ForeignLedger.of(harness, relay, "delft");
@@ -76,13 +83,87 @@ class ClientUpdaterTest {
         delft.addBlock();
         Proof whole = Proof.read(delft.proveLastBlock(0));
 
-        List<Bytes> pieces = ClientUpdater.splitProof(whole, MAX_BYTES);
-        for (Bytes piece : pieces) {
-            harness.call(relay, new BridgeContract.Update("delft", piece));
-        }
+        assertThat(ClientUpdater.furthestStop(whole, MAX_BYTES)).isBetween(2L, 10L);
+        assertThatThrownBy(() -> ClientUpdater.furthestStop(whole, 1_000)).hasMessageContaining("too many validators");
+    }
 
-        assertThat(pieces).hasSizeBetween(2, 10).allMatch(piece -> piece.size() <= MAX_BYTES);
-        assertThat(harness.events()).containsExactly(new BridgeContract.Updated("delft", 20));
-        assertThatThrownBy(() -> ClientUpdater.splitProof(whole, 1_000)).hasMessageContaining("too many validators");
+    private static ClientUpdater updaterOf(RelayedLedger target) {
+        return new ClientUpdater(
+                new RelayTarget(target.ledger, target.ledger.account(MockSigner.numbered(1)), "delft"));
+    }
+
+    @Test
+    void manyEpochsAreFollowedInLinkedCalls() {
+        try (RelayedLedger source = new RelayedLedger(new Outbox());
+                RelayedLedger target = new RelayedLedger(new Letterbox())) {
+            target.register(source, Duration.ZERO, Duration.ofDays(30));
+            target.decide(new Change.SetParameters(target.ledger.config().parameters().toBuilder()
+                    .maxTransactionBytes(MAX_BYTES)
+                    .build()));
+            await().until(() -> target.ledger.config().epoch() == 1);
+            for (int i = 0; i < 8; i++) {
+                source.endEpoch();
+            }
+            source.send(source, 1);
+            ClientUpdater updater = updaterOf(target);
+
+            assertThat(updater.update(new RelaySource(source.ledger)).epoch()).isEqualTo(8);
+            assertThat(updater.target().transactionsSent()).isGreaterThan(1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 5})
+    void aRelayOnAnotherBranchOfAnyHeightFreezesTheClientUntilTheGovernorsChoose(int blocks) {
+        try (RelayedLedger followed = new RelayedLedger(new Outbox());
+                RelayedLedger other = new RelayedLedger(new Outbox());
+                RelayedLedger target = new RelayedLedger(new Letterbox())) {
+            target.register(followed, Duration.ZERO, Duration.ofDays(30));
+            ClientUpdater updater = updaterOf(target);
+            for (int i = 0; i < blocks; i++) {
+                other.send(target, 100 + i);
+            }
+            for (int i = 1; i <= 3; i++) {
+                followed.send(target, i);
+                updater.advance(new RelaySource(followed.ledger), i);
+            }
+
+            assertThatThrownBy(() -> updater.update(new RelaySource(other.ledger)))
+                    .hasMessageContaining("has forked");
+            assertThat(target.client().frozen()).isTrue();
+
+            target.register(other, Duration.ZERO, Duration.ofDays(30));
+            if (blocks <= 3) {
+                assertThatThrownBy(() -> updater.update(new RelaySource(followed.ledger)))
+                        .hasMessageContaining("not on the branch");
+            }
+            other.send(target, 200);
+            assertThat(updater.advance(new RelaySource(other.ledger), blocks + 1)
+                            .height())
+                    .isEqualTo(blocks + 1);
+        }
+    }
+
+    @Test
+    void theEvidenceOfTheSourceNodeFreezesAClientOnItsOwnBranch() {
+        try (RelayedLedger source = new RelayedLedger(new Outbox());
+                RelayedLedger other = new RelayedLedger(new Outbox());
+                RelayedLedger target = new RelayedLedger(new Letterbox())) {
+            source.send(target, 1);
+            other.send(target, 2);
+            target.register(source, Duration.ZERO, Duration.ofDays(30));
+            ProofRequest first = ProofRequest.block(1);
+            ForkEvidence fork = new ForkEvidence(
+                    0,
+                    source.ledger.prove(first).join().resultOrThrow(),
+                    other.ledger.prove(first).join().resultOrThrow());
+            LedgerOperations operations = EventForwarderTest.stubbing(
+                    LedgerOperations.class, source.ledger.operations(), "forkEvidence", Optional.of(fork));
+            Ledger reporting = EventForwarderTest.stubbing(Ledger.class, source.ledger, "operations", operations);
+
+            assertThatThrownBy(() -> updaterOf(target).update(new RelaySource(reporting)))
+                    .hasMessageContaining("has forked");
+            assertThat(target.client().frozen()).isTrue();
+        }
     }
 }

@@ -150,7 +150,7 @@ class EventForwarderTest {
         assertThat(List.of(target.countOf(1), target.countOf(2))).containsOnly(1L);
     }
 
-    private static <T> T stubbing(Class<T> type, T real, String methodName, Object queryResult) {
+    static <T> T stubbing(Class<T> type, T real, String methodName, Object queryResult) {
         InvocationHandler handler = (proxy, method, arguments) ->
                 method.getName().equals(methodName) ? queryResult : method.invoke(real, arguments);
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
