@@ -9,6 +9,7 @@ data:
   TALLYSTICK_DATABASE_URL: jdbc:postgresql://lists:5432/postgres?user=postgres # change, if you have a database
   TALLYSTICK_DATABASE_PASSWORD_FILE: /database/database-password
   TALLYSTICK_DIRECTORY: /data
+  TALLYSTICK_WATERMARKS: /watermarks
   TALLYSTICK_TENANTS: "true"
   TALLYSTICK_HOST_PODS_FILE: /pods/count
   TALLYSTICK_HOST_CACHE_MB: "256"
@@ -63,6 +64,7 @@ spec:
           readinessProbe: {httpGet: {scheme: HTTPS, port: https, path: /health/ready}, timeoutSeconds: 5}
           volumeMounts:
             - {name: data, mountPath: /data}
+            - {name: watermarks, mountPath: /watermarks}
             - {name: tmp, mountPath: /tmp}
             - {name: secrets, mountPath: /secrets, readOnly: true}
             - {name: database, mountPath: /database, readOnly: true}
@@ -77,6 +79,8 @@ spec:
   volumeClaimTemplates:
     - metadata: {name: data}
       spec: {accessModes: [ReadWriteOncePod], resources: {requests: {storage: 200Gi}}}
+    - metadata: {name: watermarks} # prevents double signing; exclude it from snapshots and restores
+      spec: {accessModes: [ReadWriteOncePod], resources: {requests: {storage: 1Gi}}}
 ---
 # Names each pod, and resolves to all of them.
 apiVersion: v1

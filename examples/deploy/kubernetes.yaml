@@ -12,6 +12,7 @@ data:
   TALLYSTICK_GATEWAY_PASSWORD_FILE: /secrets/passphrase
   TALLYSTICK_PASSPHRASE_FILE: /secrets/passphrase
   TALLYSTICK_KEYS: /secrets/node.p12
+  TALLYSTICK_WATERMARKS: /watermarks
   TALLYSTICK_ACCOUNT: /secrets/account.p12
   TALLYSTICK_GENESIS: /ledger/genesis.json
 ---
@@ -46,6 +47,7 @@ spec:
           readinessProbe: {httpGet: {scheme: HTTPS, port: https, path: /health/ready}, timeoutSeconds: 5}
           volumeMounts:
             - {name: data, mountPath: /data}
+            - {name: watermarks, mountPath: /watermarks}
             - {name: tmp, mountPath: /tmp}
             - {name: secrets, mountPath: /secrets, readOnly: true}
             - {name: ledger, mountPath: /ledger, readOnly: true}
@@ -56,6 +58,8 @@ spec:
   volumeClaimTemplates:
     - metadata: {name: data}
       spec: {accessModes: [ReadWriteOncePod], resources: {requests: {storage: 50Gi}}}
+    - metadata: {name: watermarks} # prevents double signing; exclude it from snapshots and restores
+      spec: {accessModes: [ReadWriteOncePod], resources: {requests: {storage: 1Gi}}}
 ---
 apiVersion: v1
 kind: Service

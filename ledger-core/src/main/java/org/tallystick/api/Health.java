@@ -343,13 +343,22 @@ public sealed interface Health {
             }
         }
 
-        /** This validator is not voting, because its vote journal is lost or not yet confirmed. */
-        record VotingSuspended(String reason) implements StallReport {
+        /**
+         * This validator is not voting, because it might contradict a signature that its store does not have.
+         *
+         * @param reason the cause, and when voting resumes
+         * @param lossCode for {@link LedgerBuilder#declareLoss}; present if the store is behind the signing watermark
+         */
+        record VotingSuspended(String reason, Optional<String> lossCode) implements StallReport {
             @Override
             public String suggestion() {
-                return "This validator does not vote: " + reason
-                        + ". Voting resumes when a quorum has confirmed that no"
-                        + " later vote of this validator exists, or in the next epoch.";
+                String remedy = lossCode.map(
+                                code -> " Connect a node that has the later blocks, or put back the store that"
+                                        + " this node last used. Only if those blocks are permanently lost on all nodes,"
+                                        + " start it with the setting declare-loss=" + code
+                                        + " (in Java: LedgerBuilder.declareLoss); new blocks then replace them.")
+                        .orElse("");
+                return "This validator does not vote: " + reason + "." + remedy;
             }
         }
 

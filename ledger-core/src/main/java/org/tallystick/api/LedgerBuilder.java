@@ -1,5 +1,6 @@
 package org.tallystick.api;
 
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,9 +24,11 @@ import org.tallystick.internal.attachment.SaltSource;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.node.CodePolicy;
 import org.tallystick.internal.node.DueCallKeeper;
+import org.tallystick.internal.node.FileWatermarkStore;
 import org.tallystick.internal.node.HostResources;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.node.NodeSupervisor;
+import org.tallystick.internal.node.WatermarkConfig;
 import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.sync.SyncLimits;
@@ -39,6 +42,7 @@ import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.spi.storage.Storage;
+import org.tallystick.spi.storage.WatermarkStore;
 import org.tallystick.spi.transport.Transport;
 
 /**
@@ -64,6 +68,7 @@ public final class LedgerBuilder {
     private Genesis genesis;
     private Identity identity;
     private Storage storage;
+    private Optional<WatermarkStore> watermarkStore = Optional.empty();
     private Transport transport;
     private ConsensusEngine engine;
     private SignatureProvider signatures = SignatureProvider.AUTO;
@@ -112,6 +117,23 @@ public final class LedgerBuilder {
     /** Sets the storage for blocks, state and votes. */
     public LedgerBuilder storage(Storage value) {
         storage = Objects.requireNonNull(value, "storage");
+        return this;
+    }
+
+    /**
+     * Sets the directory of the signing watermark, which prevents double signing after the store is restored or deleted. It must
+     * be writable and outside the store, and is best on another volume. Ledgers may share it, but nodes of one ledger must not.
+     *
+     * <p>The default is the key file's path with {@code .watermarks} appended. If the identity has no file, or its directory is
+     * read-only, the store's path is used in the same way. If neither has a path, the watermark is held in memory.
+     */
+    public LedgerBuilder watermarks(Path directory) {
+        return watermarks(new FileWatermarkStore(directory.toAbsolutePath()));
+    }
+
+    /** Sets a custom store for the signing watermark, instead of {@linkplain #watermarks(Path) a directory}. */
+    public LedgerBuilder watermarks(WatermarkStore value) {
+        watermarkStore = Optional.of(value);
         return this;
     }
 
@@ -220,6 +242,9 @@ public final class LedgerBuilder {
      * lost, the ledger records the loss, and erasure receipts for earlier attachments are never complete.
      *
      * <p>A code that health gives for derived data declares that this data is deleted. The node then only stops waiting for it.
+     *
+     * <p>The code of {@link Health.StallReport.VotingSuspended} declares that blocks which this validator signed are lost on all
+     * nodes. The validator then continues from its store, which forks the ledger if those blocks still exist.
      *
      * @param code from the message of {@link #open()} or of the node's health; for a successor that has neither attachments
      *     nor vault, also {@code DutiesOf(account).store().lossCode()} at any node. It names one loss and has no effect on any other.
@@ -355,7 +380,7 @@ public final class LedgerBuilder {
      *
      * @throws LedgerException if a component is not configured, does not match the genesis, or is missing from the Java runtime
      *     or class path
-     * @throws org.tallystick.spi.storage.StorageException if the store cannot be opened
+     * @throws org.tallystick.spi.storage.StorageException if the store or the signing watermark cannot be opened
      * @throws org.tallystick.spi.transport.TransportException if the listen address cannot be bound
      */
     public Ledger open() {
@@ -367,6 +392,8 @@ public final class LedgerBuilder {
 
         List<LedgerService> allServices = new ArrayList<>(services);
         keeperAccount.ifPresent(account -> allServices.add(new DueCallKeeper(account, KEEPER_POLL_INTERVAL)));
+        WatermarkConfig watermarks = new WatermarkConfig(
+                watermarkStore.orElseGet(() -> WatermarkConfig.defaultStore(identity, storage)), declaredLosses);
         HostResources shared = host.map(LedgerHost::resources).orElseGet(HostResources::unshared);
         Function<NodeConfig.RuntimeFactory, Ledger> opener = runtimes -> NodeSupervisor.open(
                 NodeConfig.production(
@@ -374,6 +401,7 @@ public final class LedgerBuilder {
                         identity,
                         additionalKeys,
                         storage,
+                        watermarks,
                         transport,
                         engine,
                         new CodePolicy(contracts, governor, acceptedCode, acceptsDecidedCode, shared::load),

@@ -15,8 +15,8 @@ public final class LedgerStores {
     private LedgerStores() {}
 
     /**
-     * Restores a backup into empty storage. The vote journal is not restored, so a validator does not vote until its peers
-     * confirm that they have none of its votes, or until the next epoch. Blocks on disk I/O.
+     * Restores a backup into empty storage. The vote journal is not restored, so a validator does not vote until it has
+     * caught up with its {@linkplain LedgerBuilder#watermarks(Path) signing watermark}. Blocks on disk I/O.
      *
      * @throws LedgerException if the file is unreadable, corrupt or from another ledger, or the storage is not empty
      */

@@ -18,8 +18,10 @@ public final class Identity {
 
     private final PrivateKey nodeKey;
     private final Optional<PrivateKey> validatorKey;
+    private final Optional<Path> keyFile;
 
-    private Identity(PrivateKey nodeKey, Optional<PrivateKey> validatorKey) {
+    private Identity(PrivateKey nodeKey, Optional<PrivateKey> validatorKey, Optional<Path> keyFile) {
+        this.keyFile = keyFile;
         this.nodeKey = nodeKey;
         this.validatorKey = validatorKey;
     }
@@ -34,7 +36,7 @@ public final class Identity {
         if (validatorKey.isPresent() && validatorKey.get().publicKey().equals(nodeKey.publicKey())) {
             throw new IllegalArgumentException("the node key and the validator key must not be the same key");
         }
-        return new Identity(nodeKey, validatorKey);
+        return new Identity(nodeKey, validatorKey, Optional.empty());
     }
 
     /**
@@ -50,7 +52,8 @@ public final class Identity {
                 file,
                 random -> Map.of(NODE, PrivateKey.generate(random), VALIDATOR, PrivateKey.generate(random)),
                 passphrase);
-        return of(keys, "the key file " + file);
+        Identity identity = of(keys, "the key file " + file);
+        return new Identity(identity.nodeKey, identity.validatorKey, Optional.of(file.toAbsolutePath()));
     }
 
     /**
@@ -71,6 +74,11 @@ public final class Identity {
     /** The id of the node on the network: its public node key. */
     public NodeId nodeId() {
         return new NodeId(nodeKey.publicKey());
+    }
+
+    /** Returns the absolute path of the key file; empty for an in-memory identity. */
+    public Optional<Path> keyFile() {
+        return keyFile;
     }
 
     /** Returns the TLS key. */

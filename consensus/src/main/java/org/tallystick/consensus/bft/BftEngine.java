@@ -19,24 +19,9 @@ public final class BftEngine implements ConsensusEngine {
     public static final String NAME = "bft";
 
     private final FinalityVerifier verifier = new BftFinalityVerifier();
-    private final boolean hasHadOthers;
 
     /** Creates the engine. */
-    public BftEngine() {
-        this(false);
-    }
-
-    private BftEngine(boolean hasHadOthers) {
-        this.hasHadOthers = hasHadOthers;
-    }
-
-    /**
-     * Returns the engine for a former sole validator whose ledger has since had other validators. With an empty vote journal it
-     * does not vote in a single-validator epoch, because it could mistake an old backup, or the genesis, for the chain head.
-     */
-    public static BftEngine noLongerAlone() {
-        return new BftEngine(true);
-    }
+    public BftEngine() {}
 
     @Override
     public String name() {
@@ -60,6 +45,6 @@ public final class BftEngine implements ConsensusEngine {
 
     @Override
     public ConsensusProtocol create(EngineContext context) {
-        return new BftProtocol(context, hasHadOthers);
+        return new BftProtocol(context);
     }
 }

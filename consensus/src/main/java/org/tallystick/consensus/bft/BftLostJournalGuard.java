@@ -1,18 +1,21 @@
 package org.tallystick.consensus.bft;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.EngineStatus.Role;
+import org.tallystick.spi.storage.SigningPosition;
 
 /**
  * Double-signing protection: prevents a validator from voting while its vote journal may be incomplete (rule: Lost journal).
- * With an empty journal it queries the other validators first. If it sees one of its own votes that is not in the journal, it
- * abstains for the epoch.
+ * After each start it queries the other validators first (rule: Startup). If it sees one of its own votes that neither the
+ * journal nor the signing watermark accounts for, it abstains for the epoch.
  */
 final class BftLostJournalGuard {
     private final Core core;
@@ -20,10 +23,11 @@ final class BftLostJournalGuard {
     private final BftCatchUpServer catchUpServer;
     private final Vote[] highest;
     private final long[] highestViews; // their views, from 1; cached, as every vote is compared with them
-    private final boolean[] heldNone;
+    private final long[] reportedHeights; // from fresh reports without an unknown vote; Long.MAX_VALUE until then
     private final boolean[] sawOpen;
     private final boolean hasKey;
     private boolean presenceRecorded;
+    private long nonce;
     private final Set<NodeId> queriedPeers = new HashSet<>();
     private long delay = Timers.RESEND_FIRST;
 
@@ -36,17 +40,24 @@ final class BftLostJournalGuard {
         this.catchUpServer = catchUpServer;
         highest = new Vote[core.committee().size()];
         highestViews = new long[highest.length];
-        heldNone = new boolean[core.committee().size()];
+        reportedHeights = new long[highest.length];
+        Arrays.fill(reportedHeights, Long.MAX_VALUE);
     }
 
     /**
      * Determines this node's role from the replayed journal.
      *
-     * @param journalComplete whether the journal has all votes of this epoch
+     * @param journalComplete whether the journal and the watermark account for all votes of this epoch
      * @param votedInLaterEpoch whether this node has voted in a later epoch: the records of this one are gone then, and its end was
      *     final, though the store may have lost it since
      */
-    void start(Journal.Replay replay, Certificate headCertificate, boolean journalComplete, boolean votedInLaterEpoch) {
+    void start(
+            Journal.Replay replay,
+            Certificate headCertificate,
+            boolean journalComplete,
+            boolean votedInLaterEpoch,
+            long startNonce) {
+        nonce = startNonce;
         presenceRecorded = replay.presenceRecorded();
         if (!core.committee().isMember()) {
             core.setRole(Role.OBSERVER);
@@ -60,15 +71,61 @@ final class BftLostJournalGuard {
         } else if (journalComplete) {
             core.setRole(Role.VALIDATOR);
             core.journal().mark(Journal.Kind.CONFIRMED);
-            checkForRollback();
+            if (core.isStartConfirmed()) {
+                checkForRollback();
+            }
         } else {
             core.setRole(Role.CONFIRMING);
         }
         if (headCertificate != null) {
             trusted(headCertificate);
         }
-        sendQueries();
         confirmIfEnough();
+        sendQueries();
+    }
+
+    /** Whether this validator is waiting for vote reports. */
+    private boolean isConfirming() {
+        return core.role() == Role.CONFIRMING || (core.isVoting() && !core.isStartConfirmed());
+    }
+
+    /** The role to report, which includes the temporary reasons for which a validator does not sign. */
+    Role effectiveRole() {
+        if (core.isVoting() && !core.journal().allowsNullify(core.views().current())) {
+            return Role.BELOW_WATERMARK;
+        } else if (lacksOwnBlocks()) {
+            return Role.LOST_JOURNAL;
+        }
+        return isConfirming() ? Role.CONFIRMING : core.role();
+    }
+
+    /** Whether a sole validator's journal shows final blocks that its database does not have. */
+    private boolean lacksOwnBlocks() {
+        return core.isVoting()
+                && core.committee().size() == 1
+                && core.journal().openFrom() > core.views().headView();
+    }
+
+    /** Why this validator does not sign; empty if it does, or is an observer. */
+    Optional<String> suspension() {
+        SigningPosition signed = core.journal().watermarkPosition();
+        return switch (effectiveRole()) {
+            case OBSERVER, VALIDATOR -> Optional.empty();
+            case CONFIRMING ->
+                Optional.of("it is waiting for enough directly connected validators to confirm that they hold no"
+                        + " later vote from it, and for their blocks");
+            case BELOW_WATERMARK ->
+                Optional.of("its store is older than its signing watermark. The watermark is at view " + signed.view()
+                        + " of epoch " + signed.epoch() + ", and the node at view "
+                        + core.views().current() + " of epoch "
+                        + core.committee().epoch());
+            case LOST_JOURNAL ->
+                Optional.of(
+                        core.committee().size() > 1
+                                ? "its vote journal is incomplete. It votes again in the next epoch"
+                                : "its database does not match its vote journal. Connect a node that has the later"
+                                        + " blocks, or restore a backup into an empty directory");
+        };
     }
 
     /**
@@ -88,7 +145,7 @@ final class BftLostJournalGuard {
     private void checkForRollback() {
         for (int i = 0; i < core.committee().size(); i++) {
             if (i != core.committee().self()) {
-                Item question = new Item.VoteQuery(core.committee().self());
+                Item question = new Item.VoteQuery(core.committee().self(), nonce);
                 core.out().send(core.committee().node(i), List.of(question), false);
             }
         }
@@ -144,8 +201,11 @@ final class BftLostJournalGuard {
         return accountsFor(vote.subject());
     }
 
-    /** Whether the journal accounts for a vote: it is recorded, or its view's records may have been pruned. */
+    /** Whether the journal accounts for a vote: it is recorded, is known to be missing, or may have been pruned. */
     boolean accountsFor(Subject voteSubject) {
+        if (core.journal().isKnownMissing(voteSubject)) {
+            return true;
+        }
         if (voteSubject.view() > core.journal().highestVoted()) {
             return false;
         }
@@ -155,7 +215,13 @@ final class BftLostJournalGuard {
         }
         ViewSlot slot = core.views().peek(voteSubject.view());
         Vote own = slot == null ? null : slot.own(voteSubject.kind());
-        return own != null && own.subject().equals(voteSubject);
+        if (own != null) {
+            return own.subject().equals(voteSubject);
+        }
+        // A late finalize vote does not raise the watermark. Losing it is safe: a past view is never nullified.
+        return voteSubject.kind() == VoteKind.FINALIZE
+                && voteSubject.view() < core.journal().highestVoted()
+                && (slot == null || slot.own(VoteKind.NULLIFY) == null);
     }
 
     private void markJournalLost() {
@@ -167,10 +233,10 @@ final class BftLostJournalGuard {
 
     /** Queries all validators for votes that they have seen, with retries. */
     void sendQueries() {
-        if (core.role() != Role.CONFIRMING && !needsPresenceRecord()) {
+        if (!isConfirming() && !needsPresenceRecord()) {
             return;
         }
-        for (int i = 0; i < heldNone.length; i++) {
+        for (int i = 0; i < reportedHeights.length; i++) {
             if (i != core.committee().self()) {
                 core.out().send(core.committee().node(i), pendingQueries(i), false);
             }
@@ -188,7 +254,7 @@ final class BftLostJournalGuard {
             return;
         }
         if (core.role() == Role.VALIDATOR && queriedPeers.add(peer)) {
-            core.out().send(peer, List.of(new Item.VoteQuery(core.committee().self())), false);
+            core.out().send(peer, List.of(new Item.VoteQuery(core.committee().self(), nonce)), false);
         } else {
             core.out().send(peer, pendingQueries(other), false);
         }
@@ -197,8 +263,8 @@ final class BftLostJournalGuard {
     /** The outstanding queries for a validator. */
     private List<Item> pendingQueries(int validator) {
         List<Item> questions = new ArrayList<>(2);
-        if (core.role() == Role.CONFIRMING && !heldNone[validator]) {
-            questions.add(new Item.VoteQuery(core.committee().self()));
+        if (isConfirming() && !hasConfirmed(validator)) {
+            questions.add(new Item.VoteQuery(core.committee().self(), nonce));
         }
         if (needsPresenceRecord() && !sawOpen[validator]) {
             questions.add(new Item.EpochQuery());
@@ -208,7 +274,8 @@ final class BftLostJournalGuard {
 
     /** Handles an epoch query. This validator considers the epoch open until it has voted finalize for the boundary. */
     void onEpochQuery(NodeId from) {
-        if (core.role() != Role.VALIDATOR) {
+        if (core.role() != Role.VALIDATOR
+                || core.journal().gapThrough() > core.views().headView()) {
             return;
         }
         for (ViewSlot slot : core.views().above(core.views().headView())) {
@@ -237,7 +304,7 @@ final class BftLostJournalGuard {
             return;
         }
         sawOpen[reporter] = true;
-        if (hasEnoughResponses(sawOpen)) {
+        if (hasEnoughResponses(validator -> sawOpen[validator])) {
             recordPresence();
             if (core.role() != Role.CONFIRMING) {
                 core.out().cancel(Timers.QUERY);
@@ -246,9 +313,9 @@ final class BftLostJournalGuard {
     }
 
     /** Whether the respondents hold a quorum, or are all other validators if those hold less. */
-    private boolean hasEnoughResponses(boolean[] responded) {
+    private boolean hasEnoughResponses(IntPredicate responded) {
         Committee committee = core.committee();
-        long power = committee.validators().powerOf(validator -> responded[validator]);
+        long power = committee.validators().powerOf(responded);
         return power >= Math.min(committee.quorum(), committee.powerOfOthers());
     }
 
@@ -261,35 +328,62 @@ final class BftLostJournalGuard {
     void onVoteQuery(Item.VoteQuery query, NodeId from) {
         if (core.committee().node(query.validator()).equals(from) && catchUpServer.allows(from)) {
             Optional<Vote> held = Optional.ofNullable(highest[query.validator()]);
-            core.out().send(from, List.of(new Item.VoteReport(query.validator(), held)), false);
+            List<Item> response = new ArrayList<>();
+            response.add(new Item.VoteReport(
+                    query.validator(), query.nonce(), core.views().headHeight(), held));
+            ViewSlot last = core.views().peek(core.views().current() - 1);
+            if (last != null && last.nullified()) {
+                response.add(last.certificate(VoteKind.NULLIFY)); // block sync does not lead to the current view
+            }
+            core.out().send(from, response, false);
         }
     }
 
     /**
-     * Handles a vote report. A vote is authenticated by its signature. An empty report counts only from a validator's own node,
-     * so relayed and stale ones are ignored.
+     * Handles a vote report. A vote is authenticated by its signature. A report counts as a confirmation only from a
+     * validator's own node and with this start's nonce, so relayed and replayed ones do not.
      */
     void onVoteReport(Item.VoteReport report, NodeId from) {
         int reporter = core.committee().indexOf(from);
         if (report.about() != core.committee().self()) {
             return;
         }
-        if (report.highest().isPresent()) {
+        if (report.highest().isPresent() && !isKnown(report.highest().get())) {
             onOwnVote(report.highest().get(), from);
-        } else if (core.role() == Role.CONFIRMING
+        } else if (report.nonce() == nonce
                 && reporter >= 0
                 && reporter != core.committee().self()) {
-            heldNone[reporter] = true;
+            reportedHeights[reporter] = Math.min(reportedHeights[reporter], report.height());
             confirmIfEnough();
         }
     }
 
-    private void confirmIfEnough() {
-        if (core.role() != Role.CONFIRMING || !hasEnoughResponses(heldNone)) {
+    /** A report counts once this node has reached its height, so a false height has the same effect as silence. */
+    private boolean hasConfirmed(int validator) {
+        return reportedHeights[validator] <= core.views().headHeight();
+    }
+
+    /** Lets this validator sign once enough reports count. Its own power counts, unless it has no record of this epoch. */
+    void confirmIfEnough() {
+        if (!isConfirming()) {
             return;
         }
+        Committee committee = core.committee();
+        boolean isEnough = core.isVoting()
+                ? committee.validators().powerOf(this::hasConfirmed) + committee.power(committee.self())
+                        >= committee.quorum()
+                : hasEnoughResponses(this::hasConfirmed);
+        if (isEnough) {
+            core.confirmStart();
+            core.out().cancel(Timers.QUERY);
+            if (!core.isVoting()) {
+                startJournal();
+            }
+        }
+    }
+
+    private void startJournal() {
         core.setRole(Role.VALIDATOR);
-        core.out().cancel(Timers.QUERY);
         core.journal().raiseFloor(core.views().headView());
         core.journal().mark(Journal.Kind.CONFIRMED);
         for (ViewSlot slot : core.views().above(core.views().headView())) {

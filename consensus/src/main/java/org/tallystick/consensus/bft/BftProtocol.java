@@ -11,6 +11,7 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
+import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.spi.storage.VoteJournal;
 
 /**
@@ -19,7 +20,6 @@ import org.tallystick.spi.storage.VoteJournal;
  */
 final class BftProtocol implements ConsensusProtocol {
     private final EngineContext context;
-    private final boolean hasHadOthers;
     private final FutureMessageBuffer early = new FutureMessageBuffer();
     private List<VoteJournal.Entry> laterRecords = List.of();
     private EpochProtocol epoch;
@@ -27,10 +27,11 @@ final class BftProtocol implements ConsensusProtocol {
     private Hash boundaryHash = Hash.ZERO;
     private int readyTransactions;
     private long lastRequest;
+    private SigningWatermark watermark = SigningWatermark.NONE;
+    private long nonce;
 
-    BftProtocol(EngineContext context, boolean hasHadOthers) {
+    BftProtocol(EngineContext context) {
         this.context = context;
-        this.hasHadOthers = hasHadOthers;
         epoch = new EpochProtocol(context, this::nextRequest);
     }
 
@@ -42,6 +43,8 @@ final class BftProtocol implements ConsensusProtocol {
     public void handle(EngineEvent event, Consumer<Effect> effects) {
         if (event instanceof EngineEvent.Start start) {
             readyTransactions = start.readyTransactions();
+            watermark = start.watermark();
+            nonce = start.nonce();
             startEpoch(start, false, effects);
         } else if (event instanceof EngineEvent.Received received) {
             received(received, effects);
@@ -66,13 +69,7 @@ final class BftProtocol implements ConsensusProtocol {
                 MessageCodec.epochOf(start.certificate()) == epoch.committee().epoch() - 1;
         boundaryHash = start.headHash();
         boundaryCertificate = atTheBeginning && ours ? start.certificate() : Bytes.EMPTY; // else a recovery's
-        boolean isOver = !laterRecords.isEmpty() || (!journalComplete && mayBeStaleSoleValidator(start));
-        epoch.start(start, journalComplete, isOver, effects);
-    }
-
-    /** In a single-validator epoch, no peer could report this validator's lost votes. */
-    private boolean mayBeStaleSoleValidator(EngineEvent.Start start) {
-        return hasHadOthers && epoch.committee().size() == 1 && start.journal().isEmpty();
+        epoch.start(start, journalComplete, !laterRecords.isEmpty(), effects);
     }
 
     /** Called once the epoch's last block is final and on disk: view numbers restart, and the old epoch no longer counts. */
@@ -83,9 +80,18 @@ final class BftProtocol implements ConsensusProtocol {
             effects.accept(new Effect.CancelTimer(timer));
         }
         List<VoteJournal.Entry> records = laterRecords;
+        EpochProtocol previous = epoch;
         epoch = new EpochProtocol(context.in(last.epochInfo().config()), this::nextRequest);
+        epoch.continueFrom(previous);
         EngineEvent.Start start = new EngineEvent.Start(
-                last.head(), last.hash(), last.certificate(), records, readyTransactions, last.epochInfo());
+                last.head(),
+                last.hash(),
+                last.certificate(),
+                records,
+                readyTransactions,
+                last.epochInfo(),
+                watermark,
+                nonce);
         startEpoch(start, journalComplete, effects);
         early.take(epoch.committee().epoch()).forEach(message -> epoch.handle(message, effects));
     }

@@ -15,6 +15,7 @@ final class Core {
     private final Journal journal;
     private Role role = Role.OBSERVER;
     private int readyTransactions;
+    private boolean startConfirmed;
 
     Core(EngineContext context) {
         committee = new Committee(context);
@@ -62,7 +63,16 @@ final class Core {
         role = now;
     }
 
-    /** Whether this node casts votes. */
+    /** Whether a quorum has responded since the node started, and the node has caught up with it (rule: Startup). */
+    boolean isStartConfirmed() {
+        return startConfirmed;
+    }
+
+    void confirmStart() {
+        startConfirmed = true;
+    }
+
+    /** Whether this node takes part as a validator. {@link #isOpen} decides whether it may sign in a view. */
     boolean isVoting() {
         return role == Role.VALIDATOR;
     }
@@ -88,6 +98,15 @@ final class Core {
 
     /** Whether a vote may still be cast in a view: it is not closed, and the journal covers all earlier votes in it. */
     boolean isOpen(ViewSlot slot) {
-        return isVoting() && slot.view() > views.headView() && slot.view() >= journal.openFrom();
+        return isOpenForNullify(slot) && slot.view() > journal.gapThrough();
+    }
+
+    /** Like {@link #isOpen}, for a nullify vote, which conflicts only with a finalize vote. */
+    boolean isOpenForNullify(ViewSlot slot) {
+        return isVoting()
+                && startConfirmed
+                && slot.view() > views.headView()
+                && slot.view() >= journal.openFrom()
+                && journal.allowsNullify(slot.view());
     }
 }

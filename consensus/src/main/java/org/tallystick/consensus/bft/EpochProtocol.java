@@ -104,6 +104,13 @@ final class EpochProtocol {
         return guard.mayVoteInNextEpoch();
     }
 
+    /** Carries the startup confirmation over from the previous epoch (rule: Startup). Called before {@link #start}. */
+    void continueFrom(EpochProtocol previous) {
+        if (previous.core.isStartConfirmed()) {
+            core.confirmStart();
+        }
+    }
+
     Committee committee() {
         return core.committee();
     }
@@ -244,6 +251,7 @@ final class EpochProtocol {
         }
         views.prune().forEach(evidence::archive);
         core.journal().raiseFloor(views.headView());
+        guard.confirmIfEnough();
         core.blocks().prune();
         core.blocks().unpark();
         proposer.becameFinal(head.transactionCount());
@@ -269,10 +277,10 @@ final class EpochProtocol {
         return new EngineStatus(
                 core.committee().epoch(),
                 views.current(),
-                core.role(),
+                guard.effectiveRole(),
                 waiting,
                 silent,
-                detail(),
+                guard.suspension().orElseGet(this::detail),
                 finalHeight(),
                 guard.mayVoteInNextEpoch());
     }
@@ -295,19 +303,9 @@ final class EpochProtocol {
     private String detail() {
         ViewTable views = core.views();
         String leader = core.committee().name(core.committee().leader(views.current()));
-        return switch (core.role()) {
-            case CONFIRMING ->
-                "waiting for the other validators to confirm that they hold no later vote from this node";
-            case LOST_JOURNAL ->
-                core.committee().size() > 1
-                        ? "its vote journal is incomplete"
-                        : "its vote journal is incomplete, and the chain may have advanced beyond its last block. If"
-                                + " it is the only validator again, see \"Restore\" in backup-and-upgrade.md";
-            default ->
-                views.hasUnfinal()
-                        ? "view " + views.current() + ", led by " + leader + "; the block of view "
-                                + views.topNotarized() + " is notarized but not final"
-                        : "view " + views.current() + ", led by " + leader;
-        };
+        return views.hasUnfinal()
+                ? "view " + views.current() + ", led by " + leader + "; the block of view " + views.topNotarized()
+                        + " is notarized but not final"
+                : "view " + views.current() + ", led by " + leader;
     }
 }

@@ -29,17 +29,19 @@ sealed interface Item permits Item.Unsigned, Certificate, BftProposal, Vote {
         }
     }
 
-    /** Queries which of a validator's votes the receiver has seen. */
-    record VoteQuery(int validator) implements Unsigned {}
+    /** Queries which of a validator's votes the receiver has seen. The nonce identifies this start of the sender. */
+    record VoteQuery(int validator, long nonce) implements Unsigned {}
 
     /**
-     * The response to {@link VoteQuery}. Counts only when the reporter's own node delivers it, which makes it fresh and
-     * authentic without a signature.
+     * The response to {@link VoteQuery}. Counts only when the reporter's own node delivers it, which makes it authentic
+     * without a signature.
      *
      * @param about the validator asked about
+     * @param nonce that of the query, which makes the report fresh
+     * @param height that of the reporter's last final block
      * @param highest its vote with the highest view that the reporter holds, if any
      */
-    record VoteReport(int about, Optional<Vote> highest) implements Unsigned {}
+    record VoteReport(int about, long nonce, long height, Optional<Vote> highest) implements Unsigned {}
 
     /** Queries whether the receiver considers the epoch open. */
     record EpochQuery() implements Unsigned {}

@@ -7,6 +7,8 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.Effect;
+import org.tallystick.spi.storage.SigningPosition;
+import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.spi.storage.VoteJournal;
 
 /**
@@ -24,7 +26,9 @@ final class Journal {
         /** Votes, the blocks they refer to, and certificates. */
         ITEMS(3),
         /** This node existed before the epoch ended, so the journal will hold all its votes in the next one. */
-        PRESENCE(4);
+        PRESENCE(4),
+        /** Votes up to the view of this record's position may be missing. */
+        GAP(5);
 
         private final int tag;
 
@@ -56,6 +60,9 @@ final class Journal {
     private long openFrom;
     private boolean started;
     private boolean cleared;
+    private SigningWatermark watermark = SigningWatermark.NONE; // as it was when the node started
+    private boolean belowWatermark; // until the next vote, which records the gap
+    private long gapThrough;
 
     Journal(Committee committee, MessageCodec codec, BftEffects out) {
         this.committee = committee;
@@ -73,14 +80,87 @@ final class Journal {
         return highestVoted;
     }
 
+    /** The highest view in which this validator may have cast a vote that the journal lacks, or 0 (rule: Watermark). */
+    long gapThrough() {
+        return gapThrough;
+    }
+
+    /** Whether a nullify vote is safe in a view: the journal has the view's votes, or the watermark excludes a finalize vote. */
+    boolean allowsNullify(long view) {
+        return view > gapThrough
+                || (belowWatermark
+                        && view == gapThrough
+                        && signingPosition(view, VoteKind.FINALIZE).isAfter(watermark.signed()));
+    }
+
+    /** Whether the watermark explains a vote of this validator that has no record. */
+    boolean isKnownMissing(Subject subject) {
+        SigningPosition position = signingPosition(subject.view(), subject.kind());
+        boolean isInGap = belowWatermark ? !position.isAfter(watermark.signed()) : subject.view() <= gapThrough;
+        return isInGap || !position.isAfter(watermark.declaredLost());
+    }
+
+    SigningPosition watermarkPosition() {
+        return watermark.signed();
+    }
+
     /** Persists votes and their justification. All items belong to the given view. */
     void write(long view, List<Item> items) {
-        for (Item item : items) {
-            if (item instanceof Vote || item instanceof BftProposal) {
-                highestVoted = Math.max(highestVoted, view);
-            }
+        SigningPosition signed = highestOwnVote(items);
+        boolean signs = signed.view() > 0;
+        if (signs && belowWatermark) {
+            belowWatermark = false;
+            append(Kind.GAP, gapThrough, Bytes.EMPTY); // from now on, the watermark does not reveal it
         }
+        highestVoted = Math.max(highestVoted, signed.view());
         append(Kind.ITEMS, view, codec.encode(new Envelope(false, items)));
+        if (signs) {
+            out.emit(new Effect.RaiseWatermark(signed));
+        }
+    }
+
+    /** A proposal is journaled only with this validator's notarize vote, or as that vote. */
+    private SigningPosition highestOwnVote(List<Item> items) {
+        SigningPosition highest = epochStart();
+        for (Item item : items) {
+            SigningPosition position = SigningPosition.NONE;
+            if (item instanceof Vote vote) {
+                position = signingPosition(vote.view(), vote.kind());
+            } else if (item instanceof BftProposal proposal) {
+                position = signingPosition(proposal.view(), VoteKind.NOTARIZE);
+            }
+            highest = position.isAfter(highest) ? position : highest;
+        }
+        return highest;
+    }
+
+    /** Entering an epoch raises the watermark too, since a recovery ends the previous one without a vote. */
+    private SigningPosition epochStart() {
+        return new SigningPosition(committee.epoch(), 0, 0);
+    }
+
+    private SigningPosition signingPosition(long view, VoteKind kind) {
+        return new SigningPosition(committee.epoch(), view, kind.tag());
+    }
+
+    /**
+     * Compares the replayed journal with the signing watermark (rule: Watermark).
+     *
+     * @return whether the watermark reaches this epoch, and so bounds the votes that the journal may lack
+     */
+    boolean compareWith(SigningWatermark stored, Replay replay) {
+        watermark = stored;
+        boolean isPruned = highestVoted > 0 && highestVoted < openFrom;
+        SigningPosition journaled =
+                isPruned ? signingPosition(highestVoted, VoteKind.FINALIZE) : highestOwnVote(replay.items());
+        SigningPosition signed = stored.signed();
+        if (journaled.isAfter(signed)) {
+            out.emit(new Effect.RaiseWatermark(journaled)); // restored votes are sent again
+        } else if (signed.isAfter(journaled)) {
+            belowWatermark = true;
+            gapThrough = signed.epoch() == committee.epoch() ? signed.view() : Long.MAX_VALUE;
+        }
+        return belowWatermark || stored.declaredLost().isAfter(epochStart());
     }
 
     /** Persists a change of the journal's own status. */
@@ -152,6 +232,8 @@ final class Journal {
                     lost = true;
                 } else if (tag == Kind.PRESENCE.tag) {
                     presenceRecorded = true;
+                } else if (tag == Kind.GAP.tag) {
+                    gapThrough = Math.max(gapThrough, entry.position() - position(0));
                 } else if (tag != Kind.CONFIRMED.tag) {
                     throw new MalformedException("unknown kind of record " + tag);
                 }

@@ -185,9 +185,13 @@ final class MessageCodec {
         } else if (item instanceof Item.CertificateRequest request) {
             out.u8(CERTIFICATE_REQUEST).u64(request.from()).u64(request.to());
         } else if (item instanceof Item.VoteQuery query) {
-            out.u8(VOTE_QUERY).u16(query.validator());
+            out.u8(VOTE_QUERY).u16(query.validator()).u64(query.nonce());
         } else if (item instanceof Item.VoteReport report) {
-            out.u8(VOTE_REPORT).u16(report.about()).u8(report.highest().isPresent() ? 1 : 0);
+            out.u8(VOTE_REPORT)
+                    .u16(report.about())
+                    .u64(report.nonce())
+                    .u64(report.height())
+                    .u8(report.highest().isPresent() ? 1 : 0);
             report.highest().ifPresent(vote -> writeVote(out, vote));
         } else if (item instanceof Item.EpochQuery) {
             out.u8(EPOCH_QUERY);
@@ -210,7 +214,7 @@ final class MessageCodec {
             case BLOCK_REQUEST -> new Item.BlockRequest(in.hash("block"));
             case BLOCK_REPLY -> new Item.BlockReply(readBlock(in));
             case CERTIFICATE_REQUEST -> new Item.CertificateRequest(in.u64("first view"), in.u64("last view"));
-            case VOTE_QUERY -> new Item.VoteQuery(readValidator(in));
+            case VOTE_QUERY -> new Item.VoteQuery(readValidator(in), in.u64("nonce"));
             case VOTE_REPORT -> readReport(in);
             case EPOCH_QUERY -> new Item.EpochQuery();
             case EPOCH_REPORT -> new Item.EpochReport();
@@ -220,6 +224,8 @@ final class MessageCodec {
 
     private Item readReport(CanonicalReader in) throws MalformedException {
         int about = readValidator(in);
+        long nonce = in.u64("nonce");
+        long height = in.u64("height");
         int present = in.u8("presence of a vote");
         if (present > 1) {
             throw new MalformedException("presence of a vote is " + present + ", not 0 or 1");
@@ -228,7 +234,7 @@ final class MessageCodec {
         if (highest.isPresent() && highest.get().validator() != about) {
             throw new MalformedException("the reported vote is another validator's");
         }
-        return new Item.VoteReport(about, highest);
+        return new Item.VoteReport(about, nonce, height, highest);
     }
 
     private static void writeBlock(CanonicalWriter out, ProposedBlock block) {

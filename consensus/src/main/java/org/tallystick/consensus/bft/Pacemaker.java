@@ -103,7 +103,7 @@ final class Pacemaker {
         if (!core.isVoting()) {
             return false;
         }
-        if (slot != null && (slot.certified() || slot.own(VoteKind.NULLIFY) != null || !core.isOpen(slot))) {
+        if (slot != null && (slot.certified() || slot.own(VoteKind.NULLIFY) != null || !core.isOpenForNullify(slot))) {
             return false;
         }
         if (core.readyTransactions() > 0 || views.hasUnfinal() || heartbeatDue) {

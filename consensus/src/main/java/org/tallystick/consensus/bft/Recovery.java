@@ -42,7 +42,13 @@ final class Recovery {
         core.journal().raiseFloor(views.headView());
         views.prune();
         core.setReadyTransactions(start.readyTransactions());
-        guard.start(replay, certificate, journalComplete || replay.vouched(), votedInLaterEpoch);
+        boolean isBounded = core.journal().compareWith(start.watermark(), replay);
+        guard.start(
+                replay,
+                certificate,
+                journalComplete || replay.vouched() || isBounded,
+                votedInLaterEpoch,
+                start.nonce());
         if (resume > views.current()) {
             certifier.enter(resume);
         } else {

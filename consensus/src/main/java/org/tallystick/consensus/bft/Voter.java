@@ -70,7 +70,7 @@ final class Voter {
      */
     void nullify() {
         ViewSlot slot = core.views().currentSlot();
-        if (!core.isOpen(slot)
+        if (!core.isOpenForNullify(slot)
                 || slot.certified()
                 || slot.own(VoteKind.NULLIFY) != null
                 || slot.own(VoteKind.FINALIZE) != null) {

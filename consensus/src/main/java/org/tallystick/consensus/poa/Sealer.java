@@ -2,11 +2,10 @@ package org.tallystick.consensus.poa;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import org.tallystick.consensus.internal.forkchoice.ForkContext;
 import org.tallystick.consensus.internal.forkchoice.ForkTimers;
 import org.tallystick.consensus.internal.forkchoice.ForkTree;
@@ -16,11 +15,11 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
-import org.tallystick.model.PublicKey;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus.Role;
 import org.tallystick.spi.consensus.ProposedBlock;
+import org.tallystick.spi.storage.SigningPosition;
 
 /**
  * Seals blocks, immediately when in-turn and after a delay otherwise. Never seals twice at one height, or while peers may still
@@ -38,7 +37,8 @@ final class Sealer implements Producer {
     private final PoaRules rules;
     private final PoaSettings settings;
     private final PoaEquivocationDetector equivocationDetector;
-    private final Set<Integer> reporters = new HashSet<>(); // never iterated
+    private final Map<Integer, Long> reportedHeights = new TreeMap<>(); // fresh reports, by authority
+    private long missingSeal; // the height of the watermark while the store lacks that block, else 0
     private Role role = Role.OBSERVER;
     private final Map<NodeId, ReportedHead> awaited = new HashMap<>(); // newly connected peers and their reported heads
     private boolean settling;
@@ -62,12 +62,48 @@ final class Sealer implements Producer {
     }
 
     @Override
-    public void started() {
+    public void started(SigningPosition watermark) {
         if (core.self() < 0) {
             return;
         }
-        role = core.own().isEmpty() && core.validators().size() > 1 ? Role.CONFIRMING : Role.VALIDATOR;
+        role = core.validators().size() > 1 ? Role.CONFIRMING : Role.VALIDATOR;
+        long journaled = core.own().unfinal().stream()
+                .mapToLong(SealedBlock::height)
+                .max()
+                .orElse(0);
+        if (journaled > watermark.view()) {
+            raiseWatermark(journaled); // restored blocks are sent again
+        } else if (journaled < watermark.view()) {
+            missingSeal = watermark.view();
+        }
         settle(true);
+    }
+
+    private void raiseWatermark(long height) {
+        core.out()
+                .emit(new Effect.RaiseWatermark(
+                        new SigningPosition(core.validators().epoch(), height, 0)));
+    }
+
+    /**
+     * Resumes once the last sealed block is on the chain again, or its height is final. Merely sealing above it could finalize a
+     * branch that conflicts with the lost blocks.
+     */
+    private void findMissingSeal() {
+        if (missingSeal > 0
+                && (tree.rootHeight() >= missingSeal
+                        || tree.path(tree.headHash(), tree.rootHeight()).stream()
+                                .anyMatch(block -> block.height() == missingSeal && isOwn(block)))) {
+            core.own().raise(missingSeal);
+            missingSeal = 0;
+        }
+    }
+
+    private boolean isOwn(SealedBlock block) {
+        return core.self() >= 0
+                && block.header()
+                        .proposer()
+                        .equals(core.validators().get(core.self()).key());
     }
 
     /**
@@ -108,11 +144,11 @@ final class Sealer implements Producer {
     }
 
     @Override
-    public void onPeerHead(NodeId peer, Hash head, long height) {
+    public void onPeerHead(NodeId peer, Hash head, long height, boolean isFresh) {
         awaited.computeIfPresent(peer, (node, reported) -> new ReportedHead(head, height));
         core.validators().indexOf(peer).ifPresent(authority -> {
-            if (authority != core.self()) {
-                reporters.add(authority);
+            if (isFresh && authority != core.self()) {
+                reportedHeights.merge(authority, height, Math::min);
             }
         });
         if (role == Role.CONFIRMING && core.validators().indexOf(peer).isPresent()) {
@@ -123,8 +159,7 @@ final class Sealer implements Producer {
     @Override
     public void sealSeen(SealedBlock block) {
         equivocationDetector.seen(block);
-        PublicKey sealer = block.header().proposer();
-        if (core.self() >= 0 && sealer.equals(core.validators().get(core.self()).key())) {
+        if (isOwn(block)) {
             core.own().raise(block.height()); // sealed by this authority, whatever its journal says
         }
     }
@@ -157,15 +192,25 @@ final class Sealer implements Producer {
         hasNewWork = true;
     }
 
-    /** An authority with an empty journal may have sealed before, so it queries a majority for their heads. */
+    /**
+     * After each start, an authority catches up with enough others to form a majority. With an empty journal it may have sealed
+     * any of their blocks, so it seals only above them.
+     */
     private void confirm() {
-        if (role == Role.CONFIRMING
-                && !settling
-                && reporters.size() >= PoaHeaderFields.span(core.validators().size()) - 1) {
+        if (role != Role.CONFIRMING || (settling && core.own().isEmpty())) {
+            return;
+        }
+        long reached = reportedHeights.values().stream()
+                .filter(height -> height <= tree.headHeight())
+                .count();
+        if (reached < PoaHeaderFields.span(core.validators().size()) - 1L) {
+            return;
+        }
+        if (core.own().isEmpty()) {
             core.own().raise(Math.max(highestReported, tree.headHeight()));
             core.own().confirm();
-            role = Role.VALIDATOR;
         }
+        role = Role.VALIDATOR;
     }
 
     @Override
@@ -181,7 +226,8 @@ final class Sealer implements Producer {
         }
         endSettling();
         confirm();
-        Optional<PoaHeaderFields> turn = role == Role.VALIDATOR ? turn() : Optional.empty();
+        findMissingSeal();
+        Optional<PoaHeaderFields> turn = role() == Role.VALIDATOR ? turn() : Optional.empty();
         int rank = turn.map(due -> due.rank(
                         tree.headHeight() + 1, core.self(), core.validators().size()))
                 .orElse(-1);
@@ -265,6 +311,7 @@ final class Sealer implements Producer {
         }
         SealedBlock sealed = seal(block);
         equivocationDetector.seen(sealed);
+        raiseWatermark(sealed.height());
         core.publish(sealed);
         tree.offerBuilt(sealed);
     }
@@ -277,11 +324,15 @@ final class Sealer implements Producer {
 
     @Override
     public Role role() {
-        return role;
+        return missingSeal > 0 ? Role.BELOW_WATERMARK : role;
     }
 
     @Override
     public String detail() {
+        if (missingSeal > 0) {
+            return "its store is older than its signing watermark. It has sealed a block at height " + missingSeal
+                    + " that is not on its chain";
+        }
         int due =
                 PoaHeaderFields.inTurn(tree.headHeight() + 1, core.validators().size());
         return "the next block is due from " + core.validators().get(due).name()

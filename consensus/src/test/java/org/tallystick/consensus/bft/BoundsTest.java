@@ -134,7 +134,7 @@ class BoundsTest {
             probe.codec.encode(probe.vote(0, Probe.notarize(1, block))),
             probe.codec.encode(probe.certificate(Probe.finalize(1, block), 0, 1, 2)),
             probe.codec.encode(new Item.CertificateRequest(0, 63)),
-            probe.codec.encode(new Item.VoteReport(3, java.util.Optional.of(probe.vote(3, Subject.nullify(1)))))
+            probe.codec.encode(new Item.VoteReport(3, 0, 0, java.util.Optional.of(probe.vote(3, Subject.nullify(1)))))
         };
         for (int i = 0; i < 20_000; i++) {
             byte[] bytes = seeds[random.nextInt(seeds.length)].toArray();

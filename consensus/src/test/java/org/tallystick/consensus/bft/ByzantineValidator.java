@@ -49,7 +49,9 @@ final class ByzantineValidator {
         } else if (item instanceof Item.BlockReply reply) {
             remember(reply.block());
         } else if (item instanceof Item.VoteQuery query) {
-            sendTo(query.validator(), new Item.VoteReport(query.validator(), java.util.Optional.empty()));
+            sendTo(
+                    query.validator(),
+                    new Item.VoteReport(query.validator(), query.nonce(), 0, java.util.Optional.empty()));
         } else if (item instanceof Item.BlockRequest request) {
             for (ProposedBlock block : seen) {
                 if (block.hash().equals(request.block())) {

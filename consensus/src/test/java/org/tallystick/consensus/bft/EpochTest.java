@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -143,7 +144,7 @@ class EpochTest {
         List<Item> asked = probe.effects(Effect.Send.class).stream()
                 .map(send -> decode(1, send.message()))
                 .toList();
-        assertThat(asked).as("its journal may be an old one").hasSize(3).containsOnly(new Item.VoteQuery(3));
+        assertThat(asked).as("its journal may be an old one").hasSize(3).containsOnly(new Item.VoteQuery(3, 0));
     }
 
     private static Item decode(long epoch, Bytes message) {
@@ -188,6 +189,9 @@ class EpochTest {
                 Bytes.EMPTY,
                 new EpochInfo(new LedgerConfig(new ValidatorSet(2, members), Probe.PARAMETERS), 0)));
         assertThat(observer.status().epoch()).isEqualTo(2);
+        Bytes report = new MessageCodec(Probe.CHAIN, 2, 4).encode(new Item.VoteReport(0, 0, 0, Optional.empty()));
+        observer.handle(new EngineEvent.Received(observer.node(1), report));
+        observer.handle(new EngineEvent.Received(observer.node(2), report)); // a quorum with itself
         assertThat(observer.status().role()).isEqualTo(EngineStatus.Role.VALIDATOR);
     }
 

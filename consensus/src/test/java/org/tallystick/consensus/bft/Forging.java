@@ -47,7 +47,7 @@ record Forging() implements ByzantineBehaviour {
                 remember(proposal.vote(committee.leader(proposal.view())));
                 forge(proposal.subject());
             } else if (item instanceof Item.VoteQuery query) {
-                sendTo(query.validator(), new Item.VoteReport(query.validator(), Optional.empty()));
+                sendTo(query.validator(), new Item.VoteReport(query.validator(), query.nonce(), 0, Optional.empty()));
             }
         }
 

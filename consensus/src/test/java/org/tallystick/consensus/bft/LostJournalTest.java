@@ -10,6 +10,7 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus.Role;
 import org.tallystick.spi.consensus.ProposedBlock;
+import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.testkit.MockSigner;
 
@@ -19,7 +20,7 @@ class LostJournalTest {
     private final ProposedBlock genesis = probe.ledger.head();
 
     private static Item none(int about) {
-        return new Item.VoteReport(about, Optional.empty());
+        return new Item.VoteReport(about, 0, 0, Optional.empty());
     }
 
     @Test
@@ -59,7 +60,7 @@ class LostJournalTest {
         probe.effects.clear();
         probe.fire(Timers.QUERY);
         assertThat(probe.sent())
-                .filteredOn(sent -> sent.envelope().items().contains(new Item.VoteQuery(3)))
+                .filteredOn(sent -> sent.envelope().items().contains(new Item.VoteQuery(3, 0)))
                 .extracting(Probe.Sent::to)
                 .containsExactly(probe.node(1), probe.node(2));
         probe.handle(new EngineEvent.PeerConnected(probe.node(1)));
@@ -83,10 +84,10 @@ class LostJournalTest {
         for (int i = 0; i < 50; i++) {
             Vote forged =
                     new Vote(Subject.nullify(9), 3, MockSigner.numbered(500 + i).sign(new byte[] {1}));
-            probe.receive(0, new Item.VoteReport(3, Optional.of(forged)));
+            probe.receive(0, new Item.VoteReport(3, 0, 0, Optional.of(forged)));
             probe.receive(0, forged);
         }
-        probe.receive(1, new Item.VoteReport(3, Optional.of(probe.vote(3, Subject.nullify(4)))));
+        probe.receive(1, new Item.VoteReport(3, 0, 0, Optional.of(probe.vote(3, Subject.nullify(4)))));
         List<Effect.Verify> checks = List.copyOf(probe.effects(Effect.Verify.class));
         assertThat(checks).hasSizeLessThan(20);
         checks.forEach(check -> probe.handle(probe.respond(check)));
@@ -101,7 +102,7 @@ class LostJournalTest {
             probe.relay(i, none(3));
         }
         assertThat(probe.status().role()).isEqualTo(Role.CONFIRMING);
-        probe.relay(0, new Item.VoteReport(3, Optional.of(probe.vote(3, Subject.nullify(4)))));
+        probe.relay(0, new Item.VoteReport(3, 0, 0, Optional.of(probe.vote(3, Subject.nullify(4)))));
         assertThat(probe.status().role())
                 .as("a vote of its own is, from any sender")
                 .isEqualTo(Role.LOST_JOURNAL);
@@ -122,7 +123,7 @@ class LostJournalTest {
     void aVoteOfItsOwnThatItDoesNotKnowMakesItAnObserver() {
         probe.start();
         Vote lost = probe.vote(3, Subject.nullify(4));
-        probe.receive(0, new Item.VoteReport(3, Optional.of(lost)));
+        probe.receive(0, new Item.VoteReport(3, 0, 0, Optional.of(lost)));
         assertThat(probe.status().role()).isEqualTo(Role.LOST_JOURNAL);
         probe.restart();
         assertThat(probe.status().role()).as("for this epoch").isEqualTo(Role.LOST_JOURNAL);
@@ -140,7 +141,7 @@ class LostJournalTest {
         probe.start();
         Vote forged = new Vote(
                 Subject.nullify(4), 3, probe.vote(2, Subject.nullify(4)).signature());
-        probe.receive(0, new Item.VoteReport(3, Optional.of(forged)));
+        probe.receive(0, new Item.VoteReport(3, 0, 0, Optional.of(forged)));
         probe.receive(0, forged);
         assertThat(probe.status().role()).isEqualTo(Role.CONFIRMING);
     }
@@ -187,9 +188,10 @@ class LostJournalTest {
         ProposedBlock block = voter.notarized(1, 0, genesis, 5);
         Vote finalize = voter.votes(VoteKind.FINALIZE).get(0);
         voter.journal.remove(voter.journal.size() - 1);
+        voter.watermark = SigningWatermark.NONE;
         voter.restart();
         assertThat(voter.status().role()).isEqualTo(Role.VALIDATOR);
-        voter.receive(0, new Item.VoteReport(3, Optional.of(finalize)));
+        voter.receive(0, new Item.VoteReport(3, 0, 0, Optional.of(finalize)));
         assertThat(voter.status().role()).isEqualTo(Role.LOST_JOURNAL);
         assertThat(block.header().height()).isOne();
     }
@@ -205,16 +207,16 @@ class LostJournalTest {
     @Test
     void aRequestReturnsTheHighestKnownVote() {
         Probe voter = Probe.running(4, 3);
-        voter.receive(0, new Item.VoteQuery(0));
-        assertThat(voter.items(Item.VoteReport.class)).containsExactly(new Item.VoteReport(0, Optional.empty()));
+        voter.receive(0, new Item.VoteQuery(0, 0));
+        assertThat(voter.items(Item.VoteReport.class)).containsExactly(new Item.VoteReport(0, 0, 0, Optional.empty()));
         voter.receive(0, voter.vote(0, Subject.nullify(3)));
         voter.receive(0, voter.vote(0, Subject.nullify(2)));
         voter.effects.clear();
-        voter.receive(0, new Item.VoteQuery(0));
+        voter.receive(0, new Item.VoteQuery(0, 0));
         assertThat(voter.items(Item.VoteReport.class))
-                .containsExactly(new Item.VoteReport(0, Optional.of(voter.vote(0, Subject.nullify(3)))));
+                .containsExactly(new Item.VoteReport(0, 0, 0, Optional.of(voter.vote(0, Subject.nullify(3)))));
         voter.effects.clear();
-        voter.receive(1, new Item.VoteQuery(0));
+        voter.receive(1, new Item.VoteQuery(0, 0));
         assertThat(voter.effects(Effect.Send.class))
                 .as("only the validator itself is told")
                 .isEmpty();
@@ -226,9 +228,9 @@ class LostJournalTest {
         ProposedBlock block = voter.notarized(1, 0, genesis, 5);
         voter.finalizedBy(1, block, 0, 1);
         voter.restart();
-        voter.receive(0, new Item.VoteQuery(0));
+        voter.receive(0, new Item.VoteQuery(0, 0));
         assertThat(voter.items(Item.VoteReport.class))
-                .containsExactly(new Item.VoteReport(0, Optional.of(voter.vote(0, Probe.finalize(1, block)))));
+                .containsExactly(new Item.VoteReport(0, 0, 1, Optional.of(voter.vote(0, Probe.finalize(1, block)))));
     }
 
     @Test

@@ -29,9 +29,9 @@ class MessageCodecTest {
                 new Item.BlockRequest(block.hash()),
                 new Item.BlockReply(block),
                 new Item.CertificateRequest(5, 5 + Limits.MAX_RANGE - 1),
-                new Item.VoteQuery(4),
-                new Item.VoteReport(4, Optional.empty()),
-                new Item.VoteReport(4, Optional.of(probe.vote(4, Subject.nullify(2)))));
+                new Item.VoteQuery(4, 0),
+                new Item.VoteReport(4, 7, 9, Optional.empty()),
+                new Item.VoteReport(4, 7, 9, Optional.of(probe.vote(4, Subject.nullify(2)))));
     }
 
     @Test
@@ -107,7 +107,7 @@ class MessageCodecTest {
         Vote vote = new Vote(
                 Subject.nullify(1), 10, probe.vote(1, Subject.nullify(1)).signature());
         assertRejected(larger.encode(vote));
-        assertRejected(larger.encode(new Item.VoteQuery(10)));
+        assertRejected(larger.encode(new Item.VoteQuery(10, 0)));
         // The same number of bytes holds the signers of 10 and of 11 validators; the eleventh bit must be rejected.
         assertRejected(larger.encode(new Certificate(Subject.nullify(1), List.of(vote))));
     }
@@ -126,11 +126,11 @@ class MessageCodecTest {
     void tooManyItemsOrNoneAreRejected() {
         List<Item> many = new ArrayList<>();
         for (int i = 0; i <= Limits.MAX_ITEMS; i++) {
-            many.add(new Item.VoteQuery(1));
+            many.add(new Item.VoteQuery(1, 0));
         }
         assertThatThrownBy(() -> new Envelope(false, many)).isInstanceOf(IllegalArgumentException.class);
         byte[] none =
-                java.util.Arrays.copyOf(codec.encode(new Item.VoteQuery(1)).toArray(), 2 + 32 + 8 + 1);
+                java.util.Arrays.copyOf(codec.encode(new Item.VoteQuery(1, 0)).toArray(), 2 + 32 + 8 + 1);
         none[none.length - 1] = 0;
         assertRejected(Bytes.wrap(none));
     }

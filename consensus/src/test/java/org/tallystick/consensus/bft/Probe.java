@@ -25,6 +25,7 @@ import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.spi.consensus.ProposedBlock;
+import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
@@ -52,6 +53,8 @@ final class Probe {
     boolean autoBuild = true;
     boolean autoFinalize = true;
     long now = 10_000;
+    long nonce;
+    SigningWatermark watermark = SigningWatermark.NONE;
     private final Parameters parameters;
     private final boolean observer;
     private final Deque<EngineEvent> responses = new ArrayDeque<>();
@@ -103,6 +106,7 @@ final class Probe {
     static Probe running(Probe probe) {
         probe.journal.add(probe.confirmedMark());
         probe.start();
+        probe.confirmStart();
         probe.effects.clear();
         return probe;
     }
@@ -138,12 +142,22 @@ final class Probe {
                 ledger.headCertificate(),
                 List.copyOf(journal),
                 ledger.held().size(),
-                ledger.epochInfo()));
+                ledger.epochInfo(),
+                watermark,
+                nonce));
     }
 
     void restart() {
         ledger.crash();
         start();
+        confirmStart();
+    }
+
+    /** All other validators respond to the query at startup. */
+    void confirmStart() {
+        for (int i = 0; i < validators.size() && self < validators.size(); i++) {
+            receive(i, new Item.VoteReport(self, nonce, 0, Optional.empty()));
+        }
     }
 
     EngineStatus status() {
@@ -168,6 +182,8 @@ final class Probe {
         effects.add(effect);
         if (effect instanceof Effect.Persist record) {
             journal.add(new VoteJournal.Entry(record.position(), record.data().toArray()));
+        } else if (effect instanceof Effect.RaiseWatermark raise) {
+            watermark = watermark.raisedTo(raise.position());
         } else if (effect instanceof Effect.Verify verify && autoVerify) {
             responses.add(respond(verify));
         } else if (effect instanceof Effect.Check check && autoCheck) {

@@ -99,14 +99,16 @@ public final class TwoFacedEngine implements ConsensusEngine {
                     Bytes.EMPTY,
                     start.journal(),
                     start.readyTransactions(),
-                    start.epochInfo());
+                    start.epochInfo(),
+                    start.watermark(),
+                    start.nonce());
         }
         return event;
     }
 
     private static void censor(Item item, int self, List<Item> items) {
         if (item instanceof Item.VoteReport report && report.about() == self) {
-            items.add(new Item.VoteReport(self, Optional.empty()));
+            items.add(new Item.VoteReport(self, report.nonce(), report.height(), Optional.empty()));
         } else if (item instanceof Certificate certificate && certificate.of(self) != null) {
             certificate.votes().stream()
                     .filter(vote -> vote.validator() != self)

@@ -78,7 +78,7 @@ class VotingPowerTest {
         Probe fresh = probe(POWERS, self);
         fresh.start();
         for (int reporter : reporters) {
-            fresh.receive(reporter, new Item.VoteReport(self, Optional.empty()));
+            fresh.receive(reporter, new Item.VoteReport(self, 0, 0, Optional.empty()));
         }
         return fresh.status().role();
     }

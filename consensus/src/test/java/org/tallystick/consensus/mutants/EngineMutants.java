@@ -115,6 +115,9 @@ final class EngineMutants {
                             BFT + "Journal.java",
                             "new Effect.Discard(position(discarded))",
                             "new Effect.Discard(position(view))")),
+            Mutant.of(
+                    "signing watermark not written",
+                    new Edit(CORE + "internal/engine/DurableEffectQueue.java", "watermark.accept(signed);", "")),
             Mutant.of("own votes forgotten in a restart", new Edit(BFT + "Recovery.java", "slot.setOwn(vote);", "")),
             Mutant.of(
                     "views begin anew in a restart",

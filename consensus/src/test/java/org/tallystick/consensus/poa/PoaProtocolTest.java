@@ -191,6 +191,47 @@ class PoaProtocolTest {
         assertThat(probe.published()).hasSize(1);
     }
 
+    private static void reportGenesis(ForkProbe probe, int... authorities) {
+        for (int authority : authorities) {
+            probe.announceHead(authority, HeaderCodec.hash(ForkProbe.genesis()), 0, 0);
+        }
+    }
+
+    @Test
+    void afterARestartAnAuthorityCatchesUpWithAMajorityBeforeItSeals() {
+        ForkProbe probe = ready(2).start();
+        SealedBlock missed = block(ForkProbe.genesis(), 1, 1);
+        reportGenesis(probe, 0);
+        probe.announceHead(1, missed.hash(), 1, 0);
+        assertThat(probe.status().role()).isEqualTo(Role.CONFIRMING);
+        probe.deliver(1, missed);
+        assertThat(probe.status().role()).isEqualTo(Role.VALIDATOR);
+    }
+
+    @Test
+    void responsesToAnEarlierStartDoNotCount() {
+        ForkProbe probe = ready(1);
+        probe.nonce = 7;
+        reportGenesis(probe.start(), 0, 2, 3);
+        probe.fire(SETTLE);
+        assertThat(probe.status().role()).isEqualTo(Role.CONFIRMING);
+    }
+
+    @Test
+    void belowItsWatermarkAnAuthorityExtendsNoOtherBranchUntilItHasItsOwnBlockAgain() {
+        ForkProbe probe = ready(1);
+        SealedBlock own = sealed(probe);
+        probe.journal.clear();
+        reportGenesis(probe.start(), 0, 2, 3);
+        probe.handle(new EngineEvent.PendingTransactions(1));
+        probe.deliver(2, block(ForkProbe.genesis(), 2, 1));
+        probe.fire(SETTLE);
+        assertThat(probe.status().role()).isEqualTo(Role.BELOW_WATERMARK);
+        assertThat(probe.timers).doesNotContainKey(SEAL);
+        probe.deliver(3, own);
+        assertThat(probe.status().role()).isEqualTo(Role.VALIDATOR);
+    }
+
     /** What the authority seals when it is given work. */
     private static SealedBlock sealed(ForkProbe probe) {
         probe.handle(new EngineEvent.PendingTransactions(1));
@@ -219,6 +260,7 @@ class PoaProtocolTest {
         SealedBlock own = sealed(probe);
         probe.checks = check -> null; // the node is slow to find it good again
         probe.start();
+        reportGenesis(probe, 0, 3);
         assertThat(probe.status().role()).isEqualTo(Role.VALIDATOR);
         probe.handle(new EngineEvent.PendingTransactions(1));
         probe.fire(SETTLE);

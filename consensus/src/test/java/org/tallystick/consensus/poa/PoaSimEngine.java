@@ -35,6 +35,7 @@ public final class PoaSimEngine implements SimEngine {
             "reordering",
             "delay",
             "lost-disk",
+            "amnesia",
             "bit-flips",
             "lying-sync");
 

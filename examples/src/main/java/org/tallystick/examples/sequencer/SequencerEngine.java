@@ -25,6 +25,7 @@ import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.consensus.ProposedBlock;
+import org.tallystick.spi.storage.SigningPosition;
 import org.tallystick.spi.storage.VoteJournal;
 
 /**
@@ -124,6 +125,7 @@ public final class SequencerEngine implements ConsensusEngine {
         private final boolean isLeader;
         private Hash head;
         private long height;
+        private long signedHeight; // from the watermark: a restored store may lack blocks up to it
         private int ready;
         private boolean resendScheduled;
         private boolean building;
@@ -175,6 +177,7 @@ public final class SequencerEngine implements ConsensusEngine {
         private void start(EngineEvent.Start start, Consumer<Effect> effects) {
             head = start.headHash();
             height = start.head().height();
+            signedHeight = start.watermark().signed().view();
             effects.accept(new Effect.SetNextLeaders(
                     List.of(context.validators().get(0).node())));
             if (isLeader && !start.journal().isEmpty()) {
@@ -184,6 +187,7 @@ public final class SequencerEngine implements ConsensusEngine {
                             Bytes.wrap(journal.get(journal.size() - 1).data()));
                     if (last.height() == height + 1) { // signed, but not final here: it must be this one and no other
                         candidate = last;
+                        effects.accept(new Effect.RaiseWatermark(new SigningPosition(0, last.height(), 0)));
                         effects.accept(new Effect.Check(last.block(), true));
                     }
                 } catch (MalformedException e) {
@@ -199,7 +203,7 @@ public final class SequencerEngine implements ConsensusEngine {
                 next = null;
                 received(message.from(), message.message(), effects);
             }
-            if (isLeader && ready > 0 && !building && candidate == null) {
+            if (isLeader && height >= signedHeight && ready > 0 && !building && candidate == null) {
                 building = true;
                 hasNewTransactions = false;
                 effects.accept(new Effect.Build(++request, head, Bytes.EMPTY, false));
@@ -219,6 +223,7 @@ public final class SequencerEngine implements ConsensusEngine {
             byte[] statement = statement(context.chainId(), block.header().height(), block.hash());
             candidate = new Signed(block, context.signer().orElseThrow().sign(statement));
             Bytes message = candidate.encode();
+            effects.accept(new Effect.RaiseWatermark(new SigningPosition(0, candidate.height(), 0)));
             // Write-ahead: the node runs the next two effects only after this one is on disk.
             effects.accept(new Effect.Persist(block.header().height(), message));
             effects.accept(new Effect.Finalize(block.hash(), candidate.signature()));
@@ -266,6 +271,9 @@ public final class SequencerEngine implements ConsensusEngine {
         @Override
         public EngineStatus status() {
             EngineStatus.Role role = isLeader ? EngineStatus.Role.VALIDATOR : EngineStatus.Role.OBSERVER;
+            if (isLeader && height < signedHeight) {
+                role = EngineStatus.Role.BELOW_WATERMARK;
+            }
             String detail = (isLeader ? "orders" : "follows") + ", at height " + height;
             return new EngineStatus(context.validators().epoch(), height, role, ready > 0, List.of(), detail);
         }

@@ -8,17 +8,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.api.StoreReport;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.consensus.poa.PoaEngine;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.model.Amount;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
@@ -30,7 +38,7 @@ class RestoredValidatorIT {
     private Path directory;
 
     @Test
-    void validatorRestoredFromABackupFollowsAndDoesNotVote() throws Exception {
+    void validatorRestoredFromABackupCatchesUpAndVotesAgain() throws Exception {
         try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
             cluster.awaitRunning(3);
             AccountClient account = TokenLedger.newAccount(cluster.node(0));
@@ -50,9 +58,10 @@ class RestoredValidatorIT {
             TokenLedger.issue(account);
             long height = cluster.node(0).head().height();
             await().atMost(Duration.ofSeconds(30)).until(() -> restored.head().height() >= height);
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> restored.health() instanceof Health.Stalled stalled
-                            && stalled.report() instanceof Health.StallReport.VotingSuspended);
+            cluster.awaitRunning(3);
+            cluster.stop(2);
+            TokenLedger.issue(account);
+            assertThat(cluster.node(0).governance().evidence()).isEmpty();
         }
     }
 
@@ -75,6 +84,67 @@ class RestoredValidatorIT {
         }
     }
 
+    @Test
+    void twoStoresSetBackByOneBlockWaitForTheValidatorThatHasIt() throws Exception {
+        try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
+            TokenLedger.issue(TokenLedger.newAccount(cluster.node(0)));
+            cluster.awaitSameHead();
+            cluster.stopAll();
+            for (int node : List.of(0, 1)) {
+                copy(cluster.storage(node).directory(), directory.resolve("old-" + node));
+            }
+            List.of(0, 1, 3).forEach(cluster::start);
+            AccountClient acknowledged = TokenLedger.newAccount(cluster.node(3));
+            TokenLedger.issue(acknowledged);
+            cluster.awaitSameHead();
+            cluster.stopAll();
+
+            for (int node : List.of(0, 1)) {
+                cluster.start(node, builder -> builder.storage(RocksDbStorage.at(directory.resolve("old-" + node))));
+            }
+            AccountClient later = TokenLedger.newAccount(cluster.start(2));
+            CompletableFuture<?> pending = later.call(new TokenContract.Issue("EUR", later.id(), Amount.of(1)));
+            assertThat(TokenLedger.awaitLossCode(cluster.node(0)))
+                    .isNotEqualTo(TokenLedger.awaitLossCode(cluster.node(1)));
+            assertThat(pending).isNotDone();
+
+            cluster.start(3);
+            pending.join();
+            assertThat(TokenLedger.supply(cluster.node(2), acknowledged.id(), "EUR"))
+                    .isOne();
+            assertThat(TokenLedger.supply(cluster.node(2), later.id(), "EUR")).isOne();
+            assertThat(cluster.node(3).governance().evidence()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {BftEngine.NAME, PoaEngine.NAME})
+    void allValidatorsRestoredFromOneBackupContinueOnlyAfterTheLossIsDeclared(String engine) throws Exception {
+        try (LocalCluster cluster = TokenLedger.in(directory)
+                .engine(engine.equals(BftEngine.NAME) ? new BftEngine() : new PoaEngine())
+                .validators(2)
+                .governors()
+                .found()
+                .startAll()) {
+            TokenLedger.issue(TokenLedger.newAccount(cluster.node(0)));
+            Path file = directory.resolve("backup");
+            cluster.node(0).operations().backup(file).join();
+            TokenLedger.issue(TokenLedger.newAccount(cluster.node(0)));
+            cluster.stopAll();
+            for (int node = 0; node < cluster.size(); node++) {
+                Files.move(cluster.storage(node).directory(), directory.resolve("lost-" + node));
+                LedgerStores.restore(file, cluster.storage(node), cluster.genesis());
+                cluster.start(node);
+            }
+
+            for (int node = 0; node < cluster.size(); node++) {
+                String code = TokenLedger.awaitLossCode(cluster.node(node));
+                cluster.start(node, builder -> builder.declareLoss(code));
+            }
+            TokenLedger.issue(TokenLedger.newAccount(cluster.node(0)));
+        }
+    }
+
     private static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> all = Files.walk(from)) {
             for (Path path : all.toList()) {
@@ -90,15 +160,16 @@ class RestoredValidatorIT {
             AccountClient account = TokenLedger.newAccount(cluster.node(0));
             TokenLedger.issue(account);
             cluster.stop(3);
-            copy(cluster.storage(3).directory(), directory.resolve("image")); // votes included
+            copy(cluster.directory(3), directory.resolve("image")); // votes and watermark included
             cluster.start(3);
             cluster.awaitRunning(3);
             for (int i = 0; i < 5; i++) {
                 TokenLedger.issue(account);
             }
             cluster.stop(3);
-            Ledger rolledBack =
-                    cluster.start(3, builder -> builder.storage(RocksDbStorage.at(directory.resolve("image"))));
+            Files.move(cluster.directory(3), directory.resolve("latest"));
+            Files.move(directory.resolve("image"), cluster.directory(3));
+            Ledger rolledBack = cluster.start(3);
             TokenLedger.issue(account);
             long height = cluster.node(0).head().height();
             await().atMost(Duration.ofSeconds(30)).until(() -> rolledBack.head().height() >= height);

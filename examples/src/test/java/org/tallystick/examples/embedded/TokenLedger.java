@@ -1,9 +1,11 @@
 package org.tallystick.examples.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.api.AccountClient;
@@ -42,6 +44,13 @@ final class TokenLedger {
                         .receiptOrThrow()
                         .succeeded())
                 .isTrue();
+    }
+
+    /** Waits until a validator reports that its store is behind its watermark, and returns the code in that message. */
+    static String awaitLossCode(Ledger node) {
+        return await().atMost(Duration.ofSeconds(60))
+                .until(() -> node.health().describe(), text -> text.contains("older than its signing watermark"))
+                .replaceFirst("(?s).*declare-loss=(\\w+).*", "$1");
     }
 
     static PrivateKey newKey() {

@@ -343,13 +343,12 @@ public final class NodeHost implements AutoCloseable {
 
     /**
      * Restores a tenant's blocks and state from a backup created by {@code ledger.operations().backup}, and reopens it. Nothing
-     * changes if the backup is unusable. Attachments are retained, as are the votes unless the ledger has always had a single
-     * validator.
+     * changes if the backup is unusable. Attachments are retained, as are the votes unless the ledger was created with one
+     * validator. If no peer has the later blocks, the tenant votes only after their loss is declared; its health gives the code.
      */
     public void restore(String name, Path backup) {
         tenants.change(name, slot -> {
             recordHere(name);
-            tenants.recordValidators(slot);
             try (NodeSettings tenant = settings.ofTenant(name)) {
                 TenantFiles.prepareRestore(tenants.files().of(name), backup, tenant.genesis());
             } finally {

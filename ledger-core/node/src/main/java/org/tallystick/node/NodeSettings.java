@@ -50,7 +50,6 @@ import org.tallystick.proof.Checkpoint;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.ValueJson;
 import org.tallystick.signers.DeviceSigner;
-import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.spi.transport.Transport;
 import org.tallystick.storage.attachments.FileKeyVault;
@@ -407,8 +406,7 @@ public final class NodeSettings implements AutoCloseable {
                     singleNodeGenesis(
                             genesisBuilder, validator(DEVELOPER), account().publicKey()));
         }
-        return builder(contracts, transport, disk, vault -> FileKeyVault.at(vault, secret(Setting.PASSPHRASE_FILE)))
-                .service(new SoleValidatorMonitor(path(Setting.DIRECTORY)));
+        return builder(contracts, transport, disk, vault -> FileKeyVault.at(vault, secret(Setting.PASSPHRASE_FILE)));
     }
 
     /** Variant that uses the resources shared by a host's tenants. */
@@ -418,6 +416,7 @@ public final class NodeSettings implements AutoCloseable {
         LedgerBuilder node = Ledger.builder()
                 .transport(transport)
                 .storage(disk.storage())
+                .watermarks(path(Setting.WATERMARKS))
                 .retention(read(Setting.KEEP_BLOCKS, NodeSettings::retention));
         withConfiguredContracts(contracts).forEach(node::contract);
         organisation().keys.votingDevice().ifPresent(node::additionalValidatorKey);
@@ -443,14 +442,7 @@ public final class NodeSettings implements AutoCloseable {
         return node.genesis(genesis)
                 .identity(identity())
                 .attachments(disk.attachments(), vaults.apply(file(TenantFiles.VAULT)))
-                .engine(engineOf(genesis));
-    }
-
-    private ConsensusEngine engineOf(Genesis genesis) {
-        if (genesis.engine().equals(BftEngine.NAME) && TenantFiles.isMarkedNotAlone(path(Setting.DIRECTORY))) {
-            return BftEngine.noLongerAlone();
-        }
-        return BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new);
+                .engine(BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new));
     }
 
     /** Returns the account whose release approvals count as this node's consent; empty for a host without an account. */

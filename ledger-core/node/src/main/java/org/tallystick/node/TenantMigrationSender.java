@@ -8,6 +8,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.LedgerException;
+import org.tallystick.node.internal.tenant.FileTrees;
 import org.tallystick.node.internal.tenant.HostConnection;
 import org.tallystick.node.internal.tenant.HostConnection.Kind;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
@@ -92,6 +93,14 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
         handOver(slot, leaving);
     }
 
+    /** The watermark does not bound the receiver's votes, so it must not let the tenant vote without its journal. */
+    private void deleteWatermark(TenantRecord leaving) throws IOException {
+        try (NodeSettings settings = tenants.settingsOf(leaving.name()).load()) {
+            FileTrees.delete(
+                    settings.path(Setting.WATERMARKS).resolve(leaving.chain().toHex()));
+        }
+    }
+
     /** Resumes an outbound migration until the receiver accepts or rejects it. Idempotent. */
     void handOver(TenantSlot slot, TenantRecord leaving) throws IOException {
         tenants.reconcile(slot); // closes it
@@ -99,6 +108,7 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
         String lossCode = leaving.holder().lossCode(leaving.chain(), leaving.generation());
         if (declaredLosses(slot.name).contains(lossCode)) {
             tenants.files().deleteVoteJournal(leaving); // the receiver may have voted since
+            deleteWatermark(leaving);
             tenants.files().declareCopyLost(leaving);
             reclaim(slot, leaving);
             return;

@@ -100,23 +100,7 @@ final class Tenants {
     /** Whether {@link #reconcile}, or a hand-over, has nothing to do. */
     boolean isReconciled(TenantRecord tenant) {
         TenantSlot slot = slot(tenant.name());
-        return tenant.stage() == Stage.HERE
-                && (tenant.suspended() ? slot.open().isEmpty() : slot.isLive() && !hasUnrecordedValidators(slot));
-    }
-
-    private boolean hasUnrecordedValidators(TenantSlot slot) {
-        return slot.open()
-                .map(TenantSlot.Open::ledger)
-                .filter(TenantFiles::hasOtherValidators)
-                .filter(ledger -> TenantFiles.wasAlwaysSoleValidator(files.of(slot.name), ledger.genesis()))
-                .isPresent();
-    }
-
-    /** A restore must know about other validators even if the store is unreadable. The caller must hold the lock. */
-    void recordValidators(TenantSlot slot) throws IOException {
-        if (hasUnrecordedValidators(slot)) {
-            TenantFiles.markNotAlone(files.of(slot.name));
-        }
+        return tenant.stage() == Stage.HERE && (tenant.suspended() ? slot.open().isEmpty() : slot.isLive());
     }
 
     /** Applies the recorded desired state, without contacting other hosts. The caller holds the lock. */
@@ -126,9 +110,6 @@ final class Tenants {
             return;
         }
         TenantRecord tenant = found.get();
-        if (tenant.stage() == Stage.HERE) {
-            recordValidators(slot);
-        }
         boolean shouldRun = tenant.stage() == Stage.HERE && !tenant.suspended();
         if (shouldRun && slot.isLive()) {
             return;

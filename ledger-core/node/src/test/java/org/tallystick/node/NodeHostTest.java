@@ -3,6 +3,7 @@ package org.tallystick.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.tallystick.node.TestHost.awaitWithTimeout;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -208,6 +209,11 @@ class NodeHostTest {
         assertThatThrownBy(() -> us.host.add("ede", us.running("ede").genesis(), Map.of(), backup))
                 .hasMessageContaining("the backup was not read");
         us.host.restore("ede", backup);
+        String health = awaitWithTimeout()
+                .until(
+                        () -> us.host.tenant("ede").orElseThrow().describe(),
+                        text -> text.contains("signing watermark"));
+        us.host.configure("ede", Map.of("declare-loss", health.replaceFirst("(?s).*declare-loss=(\\w+).*", "$1")));
         assertThat(us.running("ede").head().height()).isEqualTo(saved);
         assertThat(us.write("ede")).isGreaterThan(saved);
     }

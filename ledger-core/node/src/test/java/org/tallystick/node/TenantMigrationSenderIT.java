@@ -329,9 +329,9 @@ class TenantMigrationSenderIT {
         assertThat(two.write("again")).isGreaterThan(before);
     }
 
-    /** Without its votes the founder would take itself for the only validator again, and sign other blocks at the same heights. */
+    /** Without its watermark the founder would take itself for the only validator again, and sign other blocks at the same heights. */
     @Test
-    void aFounderThatIsNoLongerAloneKeepsItsVotesThroughARestore() throws IOException {
+    void aFounderThatIsNoLongerAloneCatchesUpAfterARestore() throws IOException {
         Genesis genesis = NodeSettings.genesisBuilder("grown", List.of())
                 .validator(one.settings.validator("us"))
                 .governance(new Governance(List.of(one.member("us").governor()), 1, 1))
@@ -348,11 +348,8 @@ class TenantMigrationSenderIT {
         awaitWithTimeout().until(() -> ledger.config().validators().size() == 2);
         long before = one.write("grown");
         one.host.suspend("grown");
-        Path ofJournal = Files.createFile(one.directoryOf("grown").resolve("store/votes/marker"));
-
         one.host.restore("grown", backup);
 
-        assertThat(ofJournal).exists();
         one.host.resume("grown");
         awaitWithTimeout().until(() -> one.running("grown").head().height() >= before);
         assertThat(one.write("grown")).isGreaterThan(before);

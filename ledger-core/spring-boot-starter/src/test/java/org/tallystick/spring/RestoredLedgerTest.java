@@ -73,8 +73,14 @@ class RestoredLedgerTest {
         });
         RocksDbStorage restored = RocksDbStorage.at(directory.resolve("restored"));
         LedgerStores.restore(backup, restored, genesis.get());
-
+        AtomicReference<String> health = new AtomicReference<>();
+        host().withBean(LedgerCustomizer.class, () -> builder -> builder.storage(restored))
+                .run(context -> {
+                    awaitHealth(context, "older than its signing watermark");
+                    health.set(context.getBean(Ledger.class).health().describe());
+                });
         host().withBean(TidyClerk.class)
+                .withPropertyValues(health.get().replaceFirst("(?s).*(declare-loss=\\w+).*", "tallystick.$1"))
                 .withBean(LedgerCustomizer.class, () -> builder -> builder.storage(restored))
                 .run(context -> {
                     awaitHealth(context, "The listener clerk waits: it has seen block");

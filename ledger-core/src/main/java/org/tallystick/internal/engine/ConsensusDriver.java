@@ -191,6 +191,7 @@ public final class ConsensusDriver {
         } else if (effect instanceof Effect.CancelTimer timer) {
             cancelTimer(timer.timer());
         } else if (effect instanceof Effect.Persist
+                || effect instanceof Effect.RaiseWatermark
                 || effect instanceof Effect.Discard
                 || effect instanceof Effect.Send
                 || effect instanceof Effect.Broadcast

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.spi.consensus.Effect;
+import org.tallystick.spi.storage.SigningPosition;
 import org.tallystick.spi.storage.VoteJournal;
 
 /**
@@ -21,6 +22,7 @@ public final class DurableEffectQueue {
     private static final long MAX_INLINE_SYNC_NANOS = 2_000_000;
 
     private final VoteJournal journal;
+    private final Consumer<SigningPosition> watermark;
     private final Executor thread;
     private final BooleanSupplier isEngineIdle;
     private final Consumer<Effect> visible;
@@ -31,6 +33,7 @@ public final class DurableEffectQueue {
     private volatile long lastSync; // in nanoseconds
 
     /**
+     * @param watermark raises the signing watermark; called after the sync, so that it never exceeds the journal
      * @param thread runs one task at a time, without blocking the engine's thread
      * @param isEngineIdle whether the engine is idle; if so, a fast sync runs on its own thread, since a hand-off takes about
      *     as long
@@ -38,12 +41,14 @@ public final class DurableEffectQueue {
      */
     public DurableEffectQueue(
             VoteJournal journal,
+            Consumer<SigningPosition> watermark,
             Executor thread,
             BooleanSupplier isEngineIdle,
             Consumer<Effect> visible,
             NodeLifecycle lifecycle,
             LongSupplier nanoTime) {
         this.journal = journal;
+        this.watermark = watermark;
         this.thread = thread;
         this.isEngineIdle = isEngineIdle;
         this.visible = visible;
@@ -75,7 +80,9 @@ public final class DurableEffectQueue {
     }
 
     private static boolean isForJournal(Effect effect) {
-        return effect instanceof Effect.Persist || effect instanceof Effect.Discard;
+        return effect instanceof Effect.Persist
+                || effect instanceof Effect.RaiseWatermark
+                || effect instanceof Effect.Discard;
     }
 
     private void drain() {
@@ -101,18 +108,25 @@ public final class DurableEffectQueue {
     private void persist(List<Effect> batch) {
         List<VoteJournal.Entry> entries = new ArrayList<>();
         long discard = Long.MIN_VALUE;
+        SigningPosition signed = SigningPosition.NONE;
         for (Effect effect : batch) {
             if (effect instanceof Effect.Persist persist) {
                 entries.add(
                         new VoteJournal.Entry(persist.position(), persist.data().toArray()));
             } else if (effect instanceof Effect.Discard old) {
                 discard = Math.max(discard, old.belowPosition());
+            } else if (effect instanceof Effect.RaiseWatermark raise
+                    && raise.position().isAfter(signed)) {
+                signed = raise.position();
             }
         }
         if (!entries.isEmpty()) {
             long before = nanoTime.getAsLong();
             journal.append(entries);
             lastSync = nanoTime.getAsLong() - before;
+        }
+        if (signed.isAfter(SigningPosition.NONE)) {
+            watermark.accept(signed);
         }
         if (discard != Long.MIN_VALUE) {
             journal.discardBelow(discard);

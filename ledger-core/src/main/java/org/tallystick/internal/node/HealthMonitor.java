@@ -46,6 +46,7 @@ record HealthMonitor(
         NodeId self,
         ConsensusEngine engine,
         ConsensusDriver driver,
+        WatermarkTracker watermarkTracker,
         FinalChain chain,
         ChainSynchronizer synchronizer,
         BlockProcessor processor,
@@ -211,6 +212,10 @@ record HealthMonitor(
         if (peerNetwork.peers().isEmpty() && !alone) {
             return new Health.Stalled(new StallReport.NoPeers(peerNetwork.attempts()));
         }
+        if (status.role() == Role.BELOW_WATERMARK) {
+            return new Health.Stalled(
+                    new StallReport.VotingSuspended(status.detail(), Optional.of(watermarkTracker.lossCode())));
+        }
         BitSet present = present(validators);
         List<String> missing = names(validators, i -> !present.get(i));
         int needed = needed(validators, present);
@@ -237,7 +242,7 @@ record HealthMonitor(
                     new StallReport.NoQuorum(present.cardinality(), needed, gone.isEmpty() ? missing : gone));
         }
         if (suspended) {
-            return new Health.Stalled(new StallReport.VotingSuspended(status.detail()));
+            return new Health.Stalled(new StallReport.VotingSuspended(status.detail(), Optional.empty()));
         }
         if (blocks.roundsWaited(height) * ROUND_MS > stallTimeout(config.parameters())) {
             return new Health.Stalled(processor

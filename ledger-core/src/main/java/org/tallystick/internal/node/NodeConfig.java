@@ -40,6 +40,7 @@ import org.tallystick.spi.transport.Transport;
  * @param syncLimits the settings for block and snapshot sync
  * @param runtime provides the node's clock and threads
  * @param code the application's typed clients, and the operator's consent to code
+ * @param watermarks the double-sign protection
  */
 public record NodeConfig(
         Genesis genesis,
@@ -53,10 +54,41 @@ public record NodeConfig(
         MempoolLimits limits,
         SyncLimits syncLimits,
         RuntimeFactory runtime,
-        CodePolicy code) {
+        CodePolicy code,
+        WatermarkConfig watermarks) {
     public NodeConfig {
         contracts = List.copyOf(contracts);
         validatorKeys = List.copyOf(validatorKeys);
+    }
+
+    /** Creates a configuration for tests, whose signing watermark is held in memory. */
+    public NodeConfig(
+            Genesis genesis,
+            PrivateKey nodeKey,
+            List<Signer> validatorKeys,
+            Storage storage,
+            Transport transport,
+            ConsensusEngine engine,
+            List<Contract<?>> contracts,
+            SignatureVerifier verifier,
+            MempoolLimits limits,
+            SyncLimits syncLimits,
+            RuntimeFactory runtime,
+            CodePolicy code) {
+        this(
+                genesis,
+                nodeKey,
+                validatorKeys,
+                storage,
+                transport,
+                engine,
+                contracts,
+                verifier,
+                limits,
+                syncLimits,
+                runtime,
+                code,
+                WatermarkConfig.inMemory());
     }
 
     /** Creates a production configuration, with operating system threads, real signatures and default limits. */
@@ -65,6 +97,7 @@ public record NodeConfig(
             Identity identity,
             List<Signer> furtherKeys,
             Storage storage,
+            WatermarkConfig watermarks,
             Transport transport,
             ConsensusEngine engine,
             CodePolicy code,
@@ -85,7 +118,8 @@ public record NodeConfig(
                 MempoolLimits.DEFAULT,
                 syncLimits,
                 runtimes,
-                code);
+                code,
+                watermarks);
     }
 
     /** Creates the runtime of one node. */

@@ -91,6 +91,7 @@ public final class NodeFactory {
     private NodeLifecycle lifecycle;
     private NodeRuntime runtime;
     private LedgerStore store;
+    private WatermarkTracker watermarkTracker;
     private FinalChain chain;
     private LedgerClock clock;
     private BlockTree tree;
@@ -167,6 +168,8 @@ public final class NodeFactory {
         opened.add(runtime); // closed first, so that its tasks never see a closed store
         store = config.storage().open(chainId, FinalChain.SCHEMA_VERSION);
         opened.add(store);
+        watermarkTracker = new WatermarkTracker(
+                config.validatorKeys().isEmpty() ? WatermarkConfig.inMemory() : config.watermarks(), chainId, self);
         chain = FinalChain.open(
                 store,
                 genesis,
@@ -340,6 +343,7 @@ public final class NodeFactory {
                 self,
                 config.engine(),
                 driver,
+                watermarkTracker,
                 chain,
                 synchronizer,
                 processor,
@@ -413,7 +417,13 @@ public final class NodeFactory {
         Executor journalThread = runtime.serial("journal");
         driver.connect(
                 new DurableEffectQueue(
-                        store.journal(), journalThread, driver::isIdle, effects::ordered, lifecycle, runtime::nanoTime),
+                        store.journal(),
+                        watermarkTracker::raise,
+                        journalThread,
+                        driver::isIdle,
+                        effects::ordered,
+                        lifecycle,
+                        runtime::nanoTime),
                 effects::immediate);
     }
 
@@ -426,13 +436,7 @@ public final class NodeFactory {
             changes.shutDown(reason);
         });
         BlockState head = chain.head();
-        driver.post(new EngineEvent.Start(
-                head.header(),
-                head.hash(),
-                chain.reader().certificate(head.height()),
-                store.journal().replay(),
-                0,
-                head.epochInfo()));
+        driver.post(startEvent(head));
         Network network = config.transport()
                 .open(
                         new NetworkContext(
@@ -479,6 +483,18 @@ public final class NodeFactory {
             processor.requireVersions(head);
         }
         return parts;
+    }
+
+    private EngineEvent.Start startEvent(BlockState head) {
+        return new EngineEvent.Start(
+                head.header(),
+                head.hash(),
+                chain.reader().certificate(head.height()),
+                store.journal().replay(),
+                0,
+                head.epochInfo(),
+                watermarkTracker.watermark(),
+                runtime.random().nextLong() >>> 1);
     }
 
     private ChainSynchronizer.Sender syncSender() {

@@ -7,6 +7,7 @@ import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.spi.storage.SigningPosition;
 
 /** An action requested by a consensus protocol. See {@link ConsensusProtocol} for the execution order. */
 public sealed interface Effect {
@@ -16,6 +17,14 @@ public sealed interface Effect {
      * @param position the record's logical position; see {@link org.tallystick.spi.storage.VoteJournal}
      */
     record Persist(long position, Bytes data) implements Effect {}
+
+    /**
+     * Raise the signing watermark, which outlives the store and returns in {@link EngineEvent.Start}. Emit it in the event that
+     * persists a signature. It is written after that event's records are on disk, and before its messages are sent.
+     *
+     * @param position that of the signature; ignored unless it is above the watermark
+     */
+    record RaiseWatermark(SigningPosition position) implements Effect {}
 
     /** Allow the journal to delete records below a position. */
     record Discard(long belowPosition) implements Effect {}

@@ -6,6 +6,7 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.spi.storage.VoteJournal;
 
 /** An input to a consensus protocol. */
@@ -19,6 +20,9 @@ public sealed interface EngineEvent {
      * @param journal what this node persisted earlier, in order
      * @param readyTransactions as in {@link PendingTransactions}
      * @param epochInfo the epoch information after the head; its configuration is that of the {@link EngineContext}
+     * @param watermark how far this node has signed; see {@link Effect.RaiseWatermark}. If the journal ends below it, the engine
+     *     must not sign anything that could conflict with the missing records
+     * @param nonce a random, non-negative number for this start, by which the engine recognises fresh responses
      */
     record Start(
             BlockHeader head,
@@ -26,8 +30,21 @@ public sealed interface EngineEvent {
             Bytes certificate,
             List<VoteJournal.Entry> journal,
             int readyTransactions,
-            EpochInfo epochInfo)
-            implements EngineEvent {}
+            EpochInfo epochInfo,
+            SigningWatermark watermark,
+            long nonce)
+            implements EngineEvent {
+        /** Creates an event for tests, without a watermark and with the nonce 0. */
+        public Start(
+                BlockHeader head,
+                Hash headHash,
+                Bytes certificate,
+                List<VoteJournal.Entry> journal,
+                int readyTransactions,
+                EpochInfo epochInfo) {
+            this(head, headHash, certificate, journal, readyTransactions, epochInfo, SigningWatermark.NONE, 0);
+        }
+    }
 
     /**
      * A consensus message was received. It has not been validated.

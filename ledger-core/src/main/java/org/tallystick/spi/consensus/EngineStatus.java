@@ -33,7 +33,9 @@ public record EngineStatus(
         /** Does not vote until other validators have confirmed that its vote journal is complete. */
         CONFIRMING,
         /** Does not vote in this epoch, since its vote journal is lost or rolled back. */
-        LOST_JOURNAL
+        LOST_JOURNAL,
+        /** Does not vote until it has caught up with its signing watermark, since its store is older. */
+        BELOW_WATERMARK
     }
 
     /** Creates a status for a protocol that holds no proofs for missing blocks, and whose validators vote immediately. */

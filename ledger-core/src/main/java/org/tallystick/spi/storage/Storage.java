@@ -1,5 +1,6 @@
 package org.tallystick.spi.storage;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import org.tallystick.model.Hash;
 
@@ -27,6 +28,14 @@ public interface Storage {
      * @throws StorageException of kind IO if the medium is not writable
      */
     default void probe() {}
+
+    /**
+     * Returns the file or directory that holds the store, if any; performs no I/O. A node without a writable key directory keeps
+     * its {@link SigningWatermark} next to it by default.
+     */
+    default Optional<Path> location() {
+        return Optional.empty();
+    }
 
     /**
      * Quarantines a corrupt store, so that the next open creates a new one. Retains the vote journal and deletes nothing. The

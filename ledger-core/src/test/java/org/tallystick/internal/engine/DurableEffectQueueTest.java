@@ -11,6 +11,7 @@ import org.tallystick.api.Health;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.Effect;
+import org.tallystick.spi.storage.SigningPosition;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.VoteJournal;
 
@@ -19,11 +20,13 @@ class DurableEffectQueueTest {
     private final Deque<Runnable> thread = new ArrayDeque<>();
     private final NodeLifecycle lifecycle = new NodeLifecycle("test");
     private boolean broken;
+    private boolean watermarkBroken;
     private boolean quiet;
     private long nanos;
     private long syncTakes;
     private final DurableEffectQueue outbox = new DurableEffectQueue(
             new RecordingJournal(),
+            this::raise,
             thread::add,
             () -> quiet,
             effect -> log.add("send " + ((Effect.Broadcast) effect).message().toUtf8()),
@@ -52,6 +55,33 @@ class DurableEffectQueueTest {
         public void discardBelow(long position) {
             log.add("discard " + position);
         }
+    }
+
+    private void raise(SigningPosition position) {
+        if (watermarkBroken) {
+            throw new StorageException(StorageException.Kind.IO, "the disk is read-only");
+        }
+        log.add("watermark " + position.view());
+    }
+
+    private static Effect signed(long view) {
+        return new Effect.RaiseWatermark(new SigningPosition(0, view, 1));
+    }
+
+    @Test
+    void theWatermarkIsRaisedBetweenTheSyncAndTheSend() {
+        outbox.submit(List.of(signed(5), persist("a"), send("a"), persist("b"), signed(4)));
+        runThread();
+        assertThat(log).containsExactly("sync [a, b]", "watermark 5", "send a");
+    }
+
+    @Test
+    void aVoteIsNotSentWithoutItsWatermark() {
+        watermarkBroken = true;
+        outbox.submit(List.of(persist("a"), signed(5), send("a")));
+        runThread();
+        assertThat(log).containsExactly("sync [a]");
+        assertThat(lifecycle.failure()).containsInstanceOf(Health.Failure.StorageFailed.class);
     }
 
     private static Effect persist(String data) {

@@ -46,7 +46,7 @@ class ClientFeesTest {
                         .economy(economy)
                         .build())
                 .identity(identity)
-                .storage(RocksDbStorage.at(directory))
+                .storage(RocksDbStorage.at(directory.resolve("store")))
                 .transport(NettyTransport.listen("127.0.0.1", 0))
                 .engine(new BftEngine())
                 .service(gateway)

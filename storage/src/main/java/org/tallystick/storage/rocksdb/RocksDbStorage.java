@@ -124,6 +124,11 @@ public final class RocksDbStorage implements Storage {
     }
 
     @Override
+    public Optional<Path> location() {
+        return Optional.of(directory);
+    }
+
+    @Override
     public LedgerStore open(Hash chainId, int schemaVersion) {
         Format expected = new Format(Format.LAYOUT, schemaVersion, chainId);
         try {

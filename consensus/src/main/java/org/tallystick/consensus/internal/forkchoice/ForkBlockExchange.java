@@ -25,6 +25,7 @@ final class ForkBlockExchange {
     private long fetchDelay = ForkTimers.FETCH_FIRST;
     private boolean resending;
     private boolean querying;
+    private long nonce;
     private int silentRounds; // retransmissions since the last change
     private long resendDelay = ForkTimers.RESEND_FIRST;
     private Hash announcedHead = Hash.ZERO;
@@ -34,6 +35,15 @@ final class ForkBlockExchange {
         this.tree = tree;
         this.out = out;
         this.own = own;
+    }
+
+    void start(long startNonce) {
+        nonce = startNonce;
+    }
+
+    /** Whether a head responds to a request that this node has sent since it started. */
+    boolean isFresh(ForkMessage.Head head) {
+        return head.replyMode() == ReplyMode.NONE && head.nonce() == nonce;
     }
 
     /** Starts and cancels timers to match the state. */
@@ -51,7 +61,7 @@ final class ForkBlockExchange {
             ahead = null;
         }
         boolean talk = unfinished || querying;
-        if (talk && (!resending || progress)) {
+        if (talk && (!resending || (progress && !querying))) {
             resending = true;
             out.timer(ForkTimers.RESEND, resendDelay);
         } else if (!talk && resending) {
@@ -99,7 +109,11 @@ final class ForkBlockExchange {
     }
 
     private ForkMessage.Head head(ReplyMode ask) {
-        return new ForkMessage.Head(ask, tree.headHash(), tree.headHeight(), tree.rootHeight());
+        return head(ask, nonce);
+    }
+
+    private ForkMessage.Head head(ReplyMode ask, long requestNonce) {
+        return new ForkMessage.Head(ask, tree.headHash(), tree.headHeight(), tree.rootHeight(), requestNonce);
     }
 
     /** Handles a newly connected peer, which may have missed any message. */
@@ -131,7 +145,7 @@ final class ForkBlockExchange {
                 || (known && !head.hash().equals(tree.headHash()));
         if ((head.replyMode() == ReplyMode.ALL || (head.replyMode() == ReplyMode.OTHERS && (behind || !known)))
                 && mayRespond(from)) {
-            out.send(from, head(ReplyMode.NONE));
+            out.send(from, head(ReplyMode.NONE, head.nonce()));
         }
     }
 

@@ -51,7 +51,8 @@ public final class ForkCodec {
                     .u8(head.replyMode().ordinal())
                     .hash(head.hash())
                     .u64(head.height())
-                    .u64(head.finalHeight());
+                    .u64(head.finalHeight())
+                    .u64(head.nonce());
         } else if (message instanceof ForkMessage.Request request) {
             out.u8(REQUEST).hash(request.hash()).u64(request.above());
         }
@@ -89,7 +90,8 @@ public final class ForkCodec {
                             ForkMessage.Head.ReplyMode.values()[ask],
                             in.hash("head"),
                             in.u64("height"),
-                            in.u64("final height"));
+                            in.u64("final height"),
+                            in.u64("nonce"));
                 }
                 case REQUEST -> {
                     return new ForkMessage.Request(in.hash("block"), in.u64("above"));

@@ -96,7 +96,7 @@ public final class ForkJournal {
     }
 
     /** The recorded blocks that are not known to be final. */
-    List<SealedBlock> unfinal() {
+    public List<SealedBlock> unfinal() {
         return unfinal;
     }
 

@@ -22,8 +22,9 @@ sealed interface ForkMessage {
      * @param hash of the tip of the chain that it builds on
      * @param height of that tip
      * @param finalHeight of its last final block
+     * @param nonce in a response, that of the request; otherwise that of the sender's start
      */
-    record Head(ReplyMode replyMode, Hash hash, long height, long finalHeight) implements ForkMessage {
+    record Head(ReplyMode replyMode, Hash hash, long height, long finalHeight, long nonce) implements ForkMessage {
         /** The nodes that should respond with their heads. */
         enum ReplyMode {
             /** No node. */

@@ -80,7 +80,8 @@ public final class ForkProtocol implements ConsensusProtocol {
         for (SealedBlock block : core.own().takeReplayed()) {
             insert(block, null);
         }
-        producer.started();
+        exchange.start(start.nonce());
+        producer.started(start.watermark().signed());
     }
 
     private void runRules() {
@@ -121,7 +122,7 @@ public final class ForkProtocol implements ConsensusProtocol {
         } else if (received.relayed()) {
             return;
         } else if (decoded instanceof ForkMessage.Head peerHead) {
-            producer.onPeerHead(from, peerHead.hash(), peerHead.height());
+            producer.onPeerHead(from, peerHead.hash(), peerHead.height(), exchange.isFresh(peerHead));
             exchange.head(peerHead, from);
         } else if (decoded instanceof ForkMessage.Request request) {
             exchange.request(request, from);
@@ -217,6 +218,9 @@ public final class ForkProtocol implements ConsensusProtocol {
     }
 
     private String detail() {
+        if (producer.role() == EngineStatus.Role.BELOW_WATERMARK) {
+            return producer.detail();
+        }
         return "height " + tree.headHeight() + ", final up to " + tree.rootHeight() + "; " + producer.detail();
     }
 }

@@ -340,7 +340,7 @@ public final class ForkTree {
     }
 
     /** A block and its ancestors above a height, oldest first; empty if the block is not in the tree. */
-    List<SealedBlock> path(Hash hash, long above) {
+    public List<SealedBlock> path(Hash hash, long above) {
         Deque<SealedBlock> path = new ArrayDeque<>();
         TreeBlock at = blocks.get(hash);
         while (at != null && at.sealed().height() > Math.max(above, rootHeight())) {

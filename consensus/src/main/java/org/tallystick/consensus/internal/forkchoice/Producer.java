@@ -5,11 +5,12 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
+import org.tallystick.spi.storage.SigningPosition;
 
 /** The block-producing part of an engine, which also handles engine-specific events. Called on the engine's thread. */
 public interface Producer {
-    /** The node has started and the journal has been replayed. */
-    void started();
+    /** The node has started and the journal has been replayed. It has signed up to the watermark. */
+    void started(SigningPosition watermark);
 
     /** Starts any work that is due. Called after every event. */
     void update();
@@ -29,8 +30,8 @@ public interface Producer {
     /** Called when a peer connects. */
     default void connected(NodeId peer) {}
 
-    /** Called when a peer reports its height, which is unverified. */
-    default void onPeerHead(NodeId peer, Hash head, long height) {}
+    /** Called when a peer reports its height, which is unverified. A fresh report echoes this start's nonce. */
+    default void onPeerHead(NodeId peer, Hash head, long height, boolean isFresh) {}
 
     /** A validly sealed block was received; it may be known or invalid. */
     default void sealSeen(SealedBlock block) {}

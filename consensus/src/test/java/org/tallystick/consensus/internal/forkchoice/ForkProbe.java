@@ -30,6 +30,7 @@ import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.spi.consensus.EpochInfo;
 import org.tallystick.spi.consensus.ProposedBlock;
+import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
@@ -59,6 +60,10 @@ public final class ForkProbe {
     private final Deque<EngineEvent> responses = new ArrayDeque<>();
     private final TreeMap<Hash, BlockHeader> headers = new TreeMap<>();
     private BlockHeader head = genesis();
+    /** The nonce of the next start; announced heads always echo 0. */
+    public long nonce;
+
+    private SigningWatermark watermark = SigningWatermark.NONE;
     private ConsensusProtocol protocol;
 
     /** {@code self} is -1 for an observer. */
@@ -119,7 +124,8 @@ public final class ForkProbe {
         effects.clear();
         Optional<Signer> signer = self < 0 ? Optional.empty() : Optional.of(signer(self));
         protocol = engine.create(new EngineContext(CHAIN, validators, parameters, node(self < 0 ? 500 : self), signer));
-        handle(new EngineEvent.Start(head, HeaderCodec.hash(head), Bytes.EMPTY, List.copyOf(journal), 0, EPOCH_INFO));
+        handle(new EngineEvent.Start(
+                head, HeaderCodec.hash(head), Bytes.EMPTY, List.copyOf(journal), 0, EPOCH_INFO, watermark, nonce));
         return this;
     }
 
@@ -144,6 +150,8 @@ public final class ForkProbe {
             if (result != null) {
                 responses.add(new EngineEvent.Checked(check.block().hash(), result));
             }
+        } else if (effect instanceof Effect.RaiseWatermark raise) {
+            watermark = watermark.raisedTo(raise.position());
         } else if (effect instanceof Effect.Persist persist) {
             journal.add(new VoteJournal.Entry(persist.position(), persist.data().toArray()));
         } else if (effect instanceof Effect.Finalize done && finalizes) {
@@ -180,7 +188,7 @@ public final class ForkProbe {
     }
 
     public void announceHead(int from, Hash hash, long height, long finalHeight) {
-        send(from, new ForkMessage.Head(ForkMessage.Head.ReplyMode.NONE, hash, height, finalHeight));
+        send(from, new ForkMessage.Head(ForkMessage.Head.ReplyMode.NONE, hash, height, finalHeight, 0));
     }
 
     private void send(int from, ForkMessage message) {
@@ -189,7 +197,7 @@ public final class ForkProbe {
 
     /** Simulates a peer relaying another node's head announcement. */
     public void relayHead(int by, Hash hash, long height) {
-        ForkMessage told = new ForkMessage.Head(ForkMessage.Head.ReplyMode.ALL, hash, height, 0);
+        ForkMessage told = new ForkMessage.Head(ForkMessage.Head.ReplyMode.ALL, hash, height, 0, 0);
         handle(new EngineEvent.Received(node(by), new ForkCodec(CHAIN, 0).encode(told), true));
     }
 

@@ -104,7 +104,8 @@ final class StoreCommands {
                 Path staging = Files.exists(store) ? store.resolve("restoring") : settings.file("restoring");
                 restoreAtomically(staging, store, genesis);
             }
-            return Reply.ok("Restored. Next: tallystick run\nA validator votes again after: tallystick propose epoch")
+            return Reply.ok(
+                            "Restored. Next: tallystick run\nA validator votes again once it has caught up; see: tallystick status")
                     .with("store", store);
         }
 

@@ -282,6 +282,7 @@ public final class LocalCluster implements AutoCloseable {
                 .genesis(genesis)
                 .identity(identity(index))
                 .storage(storage(index))
+                .watermarks(directory(index).resolve("watermarks"))
                 .transport(NettyTransport.listen(address(index)).bootstrap(peers));
         engine.ifPresent(builder::engine);
         contracts.forEach(builder::contract);

@@ -113,7 +113,7 @@ class DirectoryErrorsTest extends Terminal {
                     .atMost(Duration.ofSeconds(60))
                     .until(restored::health, now -> !(now instanceof Health.Starting));
 
-            assertThat(health.describe()).contains("This validator does not vote", "only validator again");
+            assertThat(health.describe()).contains("This validator does not vote", "signing watermark");
         }
     }
 

@@ -3,6 +3,7 @@ package org.tallystick.testkit.sim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
@@ -14,6 +15,7 @@ import org.tallystick.internal.attachment.CustodianSetup;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.NodeConfig;
+import org.tallystick.internal.node.WatermarkConfig;
 import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.testkit.node.SoloLedger;
@@ -73,7 +75,8 @@ public final class LedgerNodes implements SimNodes {
                         },
                         SimContracts.policy(
                                 parts.consents(),
-                                SimClient.accountId(SimOperators.lateGovernor(parts.crypto(), parts.genesis())))),
+                                SimClient.accountId(SimOperators.lateGovernor(parts.crypto(), parts.genesis()))),
+                        new WatermarkConfig(parts.watermarks(), Set.of())),
                 Retention.ARCHIVE,
                 custodian);
     }

@@ -281,9 +281,9 @@ public final class SimChecks implements SimDisk.Observer {
         hasLostDisk[machine] = true;
     }
 
-    /** Records that a machine lost vote journal entries. */
-    void journalTruncated(int machine) {
-        hasLostDisk[machine] = true;
+    /** Records that a machine's store was replaced. Its watermark is intact, so it still must not equivocate. */
+    void storeReplaced(int machine, long height) {
+        persisted[machine] = height;
     }
 
     /** Records that a machine's disk was wiped. */

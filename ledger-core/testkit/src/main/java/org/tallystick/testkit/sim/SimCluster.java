@@ -14,6 +14,7 @@ import org.tallystick.model.Economy;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
+import org.tallystick.testkit.store.InMemoryStorage;
 
 /**
  * A cluster of nodes simulated on one thread. Machines 0 to n−1 are the validators, followed by observers and then twins:
@@ -217,6 +218,7 @@ public final class SimCluster {
                 SimCrypto.nodeKey(keys),
                 voteKeys(keys),
                 machine.disk(),
+                machine.disk().watermarks(),
                 new SimTransport(network, machine.number(), life),
                 life,
                 crypto,
@@ -296,7 +298,7 @@ public final class SimCluster {
         checks.backedUp(number);
     }
 
-    /** Crashes a machine's node, and restores its disk from the backup. */
+    /** Crashes a machine's node, and restores its disk from the backup, including the signing watermark. */
     public void restore(int number) {
         crash(number);
         machine(number).disk().restore();
@@ -307,7 +309,27 @@ public final class SimCluster {
     public void truncateJournal(int number, int records) {
         crash(number);
         machine(number).disk().truncateJournal(records);
-        checks.journalTruncated(number);
+    }
+
+    /**
+     * A copy of a machine's store, without its signing watermark.
+     *
+     * @param machine the machine's number
+     * @param content the blocks, state and vote journal
+     * @param height of the last final block
+     */
+    public record StoreCopy(int machine, InMemoryStorage content, long height) {}
+
+    /** Copies an honest machine's store. */
+    public StoreCopy copyStore(int number) {
+        return new StoreCopy(number, machine(number).disk().copyStore(), checks.persisted(number));
+    }
+
+    /** Crashes a machine's node, and replaces its store by a copy. Its signing watermark is preserved. */
+    public void replaceStore(StoreCopy copy) {
+        crash(copy.machine());
+        machine(copy.machine()).disk().replaceStore(copy.content());
+        checks.storeReplaced(copy.machine(), copy.height());
     }
 
     /** Partitions the network into groups; machines in no group are isolated. */

@@ -2,12 +2,14 @@ package org.tallystick.testkit.sim;
 
 import java.util.List;
 import java.util.SplittableRandom;
+import org.tallystick.internal.node.InMemoryWatermarkStore;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.VoteJournal;
+import org.tallystick.spi.storage.WatermarkStore;
 import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.store.InMemoryStorage;
 
@@ -42,6 +44,8 @@ public final class SimDisk implements Storage {
     private final Observer observer;
     private InMemoryStorage medium = new InMemoryStorage();
     private InMemoryStorage backup;
+    private InMemoryWatermarkStore watermarks = new InMemoryWatermarkStore();
+    private InMemoryWatermarkStore watermarksInBackup;
     private SimRuntime runtime;
     private int slowness = 1;
     private boolean failing;
@@ -78,6 +82,7 @@ public final class SimDisk implements Storage {
     public void wipe() {
         release();
         medium.wipe();
+        watermarks = new InMemoryWatermarkStore();
     }
 
     /** Cancels an armed crash. */
@@ -88,12 +93,29 @@ public final class SimDisk implements Storage {
     /** Backs up the disk's current content. */
     void backUp() {
         backup = medium.copy();
+        watermarksInBackup = watermarks.copy();
     }
 
     /** Restores the last backup. The node must be down. */
     void restore() {
         release();
         medium = backup.copy();
+        watermarks = watermarksInBackup.copy();
+    }
+
+    /** The signing watermarks, which are on this disk but outside the store. */
+    WatermarkStore watermarks() {
+        return watermarks;
+    }
+
+    InMemoryStorage copyStore() {
+        return medium.copy();
+    }
+
+    /** Replaces the store, but not the watermarks. The node must be down. */
+    void replaceStore(InMemoryStorage content) {
+        release();
+        medium = content.copy();
     }
 
     /** Makes every write this many times slower than usual. */

@@ -7,6 +7,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.Genesis;
 import org.tallystick.spi.storage.Storage;
+import org.tallystick.spi.storage.WatermarkStore;
 import org.tallystick.spi.transport.Transport;
 
 /** The factory for the nodes of a simulated cluster. */
@@ -41,6 +42,7 @@ public interface SimNodes {
      * @param nodeKey its network identity
      * @param voteKeys its voting keys; it uses the one that the ledger lists
      * @param storage its disk
+     * @param watermarks holds its signing watermark
      * @param transport its transport
      * @param runtime its source of time, threads and randomness
      * @param crypto creates and verifies all signatures
@@ -55,6 +57,7 @@ public interface SimNodes {
             PrivateKey nodeKey,
             List<Signer> voteKeys,
             Storage storage,
+            WatermarkStore watermarks,
             Transport transport,
             SimRuntime runtime,
             SimCrypto crypto,

@@ -154,6 +154,15 @@ public final class InMemoryStorage implements Storage {
         dropNewestRecords(Math.min(count, records.size()));
     }
 
+    /** Replaces the journal by the records of the given media, in order; this one may be among them. Only while closed. */
+    public synchronized void joinJournals(InMemoryStorage first, InMemoryStorage second) {
+        requireClosed();
+        List<VoteJournal.Entry> joined = new ArrayList<>(first.copy().records);
+        joined.addAll(second.copy().records);
+        records.clear();
+        records.addAll(joined);
+    }
+
     /** Removes the entire journal. Only while closed. */
     public synchronized void loseJournal() {
         requireClosed();

@@ -69,7 +69,13 @@ class ConsensusDriverTest {
     void responsesAreHandledImmediatelyWithoutStarvingOtherWork() {
         driver.connect(
                 new DurableEffectQueue(
-                        null, Runnable::run, () -> false, effect -> {}, new NodeLifecycle("test"), () -> 0),
+                        null,
+                        position -> {},
+                        Runnable::run,
+                        () -> false,
+                        effect -> {},
+                        new NodeLifecycle("test"),
+                        () -> 0),
                 effect -> driver.postResult(new EngineEvent.Verified(((Effect.Verify) effect).request(), true)));
         driver.post(new EngineEvent.Verified(0, true));
         driver.post(new EngineEvent.PendingTransactions(1));

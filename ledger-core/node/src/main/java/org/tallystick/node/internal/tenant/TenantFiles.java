@@ -9,11 +9,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
-import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
@@ -35,7 +33,6 @@ public record TenantFiles(Path home) {
 
     private static final String ATTACHMENTS = "attachments";
     private static final String LOST = "lost";
-    private static final String NOT_ALONE = "not-alone";
     private static final String REMOVING = "removing";
     private static final String RESTORING = "restoring";
     private static final String RESTORED = "restored";
@@ -121,32 +118,10 @@ public record TenantFiles(Path home) {
         FileTrees.delete(restored);
     }
 
-    /** Whether any current validator runs on a node that is not a genesis validator. */
-    public static boolean hasOtherValidators(Ledger ledger) {
-        ValidatorSet founders = ledger.genesis().validators();
-        return ledger.config().validators().validators().stream()
-                .anyMatch(validator -> founders.indexOf(validator.node()).isEmpty());
-    }
-
-    /** Permanently records, in a tenant or node directory, that a ledger created with one validator has had others. */
-    public static void markNotAlone(Path directory) throws IOException {
-        FileTrees.write(directory.resolve(NOT_ALONE), ""); // empty, so that it can be written on a full disk
-    }
-
-    /** Whether {@link #markNotAlone} has been called for a directory. */
-    public static boolean isMarkedNotAlone(Path directory) {
-        return !Files.notExists(directory.resolve(NOT_ALONE));
-    }
-
-    /** Whether, as far as recorded, the founding validator has always been the only validator of the tenant's ledger. */
-    public static boolean wasAlwaysSoleValidator(Path directory, Genesis genesis) {
-        return genesis.validators().size() == 1 && !isMarkedNotAlone(directory);
-    }
-
     /**
      * Stages a backup in a tenant or staging directory; the tenant may keep running. The restore takes effect at
-     * {@link #complete}. The vote journal is retained, as when a corrupt database is replaced. Only a validator that has always
-     * been the sole one starts a new journal, because no peer has the blocks of its later votes.
+     * {@link #complete}. The vote journal is retained, as when a corrupt database is replaced. A ledger created with one validator
+     * starts a new journal, because no peer may have the blocks of its later votes; its signing watermark still applies.
      */
     public static void prepareRestore(Path directory, Path backup, Genesis genesis) throws IOException {
         Path store = FileTrees.createDirectory(directory.resolve(STORE)); // renames must stay within the volume
@@ -154,7 +129,7 @@ public record TenantFiles(Path home) {
         FileTrees.delete(work);
         try {
             LedgerStores.restore(backup, RocksDbStorage.at(work), genesis);
-            boolean keepsVotes = !wasAlwaysSoleValidator(directory, genesis);
+            boolean keepsVotes = genesis.validators().size() > 1;
             for (String part : FileTrees.namesIn(work)) {
                 if (!part.equals("db") && (keepsVotes || !part.equals("votes"))) {
                     FileTrees.delete(work.resolve(part));

@@ -1,6 +1,6 @@
 package org.tallystick.testkit.sim.fault;
 
-/** A disk that ignores fsync: a crash loses the newest vote journal records. The validator loses its votes. */
+/** A disk that ignores fsync: a crash loses the newest vote journal records. The signing watermark is intact. */
 record Amnesia() implements Fault {
     @Override
     public String name() {

@@ -48,7 +48,8 @@ public final class FaultCatalogue {
             rules("upgrade-contract", SimOperators::upgradeContract),
             rules("raise-protocol", SimOperators::raiseProtocol),
             rules("change-members", SimOperators::changeMembers),
-            rules("change-keys", SimOperators::changeKeys));
+            rules("change-keys", SimOperators::changeKeys),
+            plain("rolled-back-stores", Scope.CLUSTER, new RolledBackStores()));
 
     private FaultCatalogue() {}
 

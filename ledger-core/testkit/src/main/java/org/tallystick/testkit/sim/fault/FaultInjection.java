@@ -1,5 +1,7 @@
 package org.tallystick.testkit.sim.fault;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.tallystick.testkit.sim.SimCluster;
@@ -14,6 +16,7 @@ public final class FaultInjection {
     private final BooleanSupplier active;
     private final Runnable relink;
     private boolean[] left;
+    private final List<Runnable> undoTasks = new ArrayList<>();
 
     /**
      * Creates an injection.
@@ -87,6 +90,16 @@ public final class FaultInjection {
                 task.run();
             }
         });
+    }
+
+    /** Registers a task for {@link #undo}. */
+    void onUndo(Runnable task) {
+        undoTasks.add(task);
+    }
+
+    /** Runs the registered tasks in order. */
+    void undo() {
+        undoTasks.forEach(Runnable::run);
     }
 
     /** Reconfigures all links. */

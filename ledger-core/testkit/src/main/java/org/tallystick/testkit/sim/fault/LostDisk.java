@@ -1,6 +1,6 @@
 package org.tallystick.testkit.sim.fault;
 
-/** A disk is replaced by an empty one. The validator loses its votes. */
+/** A disk is replaced by an empty one. The validator loses its votes and its signing watermark. */
 record LostDisk() implements Fault {
     @Override
     public String name() {

@@ -1,6 +1,6 @@
 package org.tallystick.testkit.sim.fault;
 
-/** A disk is rolled back to its state at the start of the fault. The validator loses its votes. */
+/** A whole machine is rolled back to the start of the fault, including its signing watermark. It counts towards f. */
 record RestoredDisk() implements Fault {
     @Override
     public String name() {

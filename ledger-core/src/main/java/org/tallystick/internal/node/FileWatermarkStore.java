@@ -1,0 +1,108 @@
+package org.tallystick.internal.node;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.model.Hash;
+import org.tallystick.spi.storage.SigningPosition;
+import org.tallystick.spi.storage.SigningWatermark;
+import org.tallystick.spi.storage.StorageException;
+import org.tallystick.spi.storage.WatermarkStore;
+
+/**
+ * Stores each chain's watermark in a file named by the chain id. A file is created atomically, and then overwritten in place
+ * without a sync. It is smaller than a disk sector, so a write is not torn. No file stays open.
+ *
+ * @param directory created at the first write
+ */
+public record FileWatermarkStore(Path directory) implements WatermarkStore {
+    private static final byte VERSION = 1;
+    private static final int POSITION_BYTES = 2 * Long.BYTES + Integer.BYTES;
+    private static final int HEADER_BYTES = 1 + Hash.SIZE;
+    private static final int FILE_BYTES = HEADER_BYTES + 2 * POSITION_BYTES + Long.BYTES + Integer.BYTES;
+
+    @Override
+    public Optional<SigningWatermark> read(Hash chainId) {
+        Path file = directory.resolve(chainId.toHex());
+        try {
+            return Optional.of(OwnerOnlyFile.read(file, FILE_BYTES)
+                    .flatMap(content -> decode(chainId, content))
+                    .orElseThrow(() -> new StorageException(
+                            StorageException.Kind.IO,
+                            "the signing watermark " + file + " is corrupt. Make sure that the store is the one"
+                                    + " that this node last used, and then delete that file")));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw failure("read", e);
+        }
+    }
+
+    @Override
+    public void write(Hash chainId, SigningWatermark watermark) {
+        Path file = directory.resolve(chainId.toHex());
+        byte[] content = encode(chainId, watermark);
+        try {
+            // Unlike a channel, a stream stays open when its thread is interrupted.
+            try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.WRITE)) {
+                out.write(content);
+            } catch (NoSuchFileException e) {
+                if (!Files.isDirectory(directory)) {
+                    OwnerOnlyFile.directory(directory);
+                }
+                OwnerOnlyFile.create(file, directory.resolve(chainId.toHex() + ".tmp"), out -> out.write(content));
+            }
+        } catch (IOException e) {
+            throw failure("write", e);
+        }
+    }
+
+    private StorageException failure(String action, IOException cause) {
+        return new StorageException(
+                StorageException.Kind.IO,
+                "cannot " + action + " the signing watermark in " + directory + " (" + cause
+                        + "). It needs a writable directory outside the store: see the setting watermarks (in Java:"
+                        + " LedgerBuilder.watermarks)",
+                cause);
+    }
+
+    private static byte[] encode(Hash chainId, SigningWatermark watermark) {
+        ByteBuffer out = ByteBuffer.allocate(FILE_BYTES)
+                .put(VERSION)
+                .put(chainId.toBytes().toArray());
+        for (SigningPosition position : List.of(watermark.signed(), watermark.declaredLost())) {
+            out.putLong(position.epoch()).putLong(position.view()).putInt(position.step());
+        }
+        out.putLong(watermark.declarations());
+        CRC32C checksum = new CRC32C();
+        checksum.update(out.array(), 0, out.position());
+        return out.putInt((int) checksum.getValue()).array();
+    }
+
+    /** Encoding the result again checks the version, the chain and the checksum. */
+    private static Optional<SigningWatermark> decode(Hash chainId, byte[] content) {
+        if (content.length != FILE_BYTES) {
+            return Optional.empty();
+        }
+        ByteBuffer in = ByteBuffer.wrap(content).position(HEADER_BYTES);
+        try {
+            return Optional.of(new SigningWatermark(readPosition(in), readPosition(in), in.getLong()))
+                    .filter(watermark -> Arrays.equals(encode(chainId, watermark), content));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty(); // a negative number
+        }
+    }
+
+    private static SigningPosition readPosition(ByteBuffer in) {
+        return new SigningPosition(in.getLong(), in.getLong(), in.getInt());
+    }
+}

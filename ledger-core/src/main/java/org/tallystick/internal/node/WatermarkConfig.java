@@ -1,0 +1,50 @@
+package org.tallystick.internal.node;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.crypto.Identity;
+import org.tallystick.spi.storage.Storage;
+import org.tallystick.spi.storage.WatermarkStore;
+
+/**
+ * The configuration of a node's double-sign protection.
+ *
+ * @param store holds the signing watermark
+ * @param declaredLosses the operator's loss codes
+ */
+public record WatermarkConfig(WatermarkStore store, Set<String> declaredLosses) {
+    private static final Logger LOG = LoggerFactory.getLogger(WatermarkConfig.class);
+
+    public WatermarkConfig {
+        declaredLosses = Set.copyOf(declaredLosses);
+    }
+
+    static WatermarkConfig inMemory() {
+        return new WatermarkConfig(new InMemoryWatermarkStore(), Set.of());
+    }
+
+    /**
+     * Selects the directory next to the key file, or else next to the store. An existing directory has priority, so that a change
+     * of permissions cannot hide a watermark.
+     */
+    public static WatermarkStore defaultStore(Identity identity, Storage storage) {
+        List<Path> candidates = Stream.concat(identity.keyFile().stream(), storage.location().stream())
+                .map(path -> Path.of(path.toAbsolutePath().normalize() + ".watermarks"))
+                .toList();
+        if (candidates.isEmpty()) {
+            LOG.warn("neither the keys nor the store are files, so the signing watermark is held in memory;"
+                    + " a validator with a durable store needs LedgerBuilder.watermarks");
+            return new InMemoryWatermarkStore();
+        }
+        return new FileWatermarkStore(Stream.concat(
+                        candidates.stream().filter(Files::exists),
+                        candidates.stream().filter(directory -> Files.isWritable(directory.getParent())))
+                .findFirst()
+                .orElse(candidates.get(candidates.size() - 1)));
+    }
+}

@@ -1,0 +1,66 @@
+package org.tallystick.internal.node;
+
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.spi.storage.SigningPosition;
+import org.tallystick.spi.storage.SigningWatermark;
+import org.tallystick.spi.storage.WatermarkStore;
+
+/** The signing watermark of a running node. One thread at a time raises it; any thread may read it. */
+final class WatermarkTracker {
+    private static final Logger LOG = LoggerFactory.getLogger(WatermarkTracker.class);
+    private static final int CODE_LENGTH = 12;
+
+    private final WatermarkStore store;
+    private final Hash chainId;
+    private final NodeId self;
+    private volatile SigningWatermark watermark;
+
+    /** Reads the watermark, and applies a declared loss. Creates a missing one, so that an unwritable location fails early. */
+    WatermarkTracker(WatermarkConfig config, Hash chainId, NodeId self) {
+        this.store = config.store();
+        this.chainId = chainId;
+        this.self = self;
+        Optional<SigningWatermark> stored = store.read(chainId);
+        watermark = stored.orElse(SigningWatermark.NONE);
+        if (stored.isEmpty()) {
+            write(watermark);
+        } else if (config.declaredLosses().contains(lossCode())) {
+            LOG.warn("the history up to {} is declared lost; this validator may sign there again", watermark.signed());
+            write(watermark.afterDeclaredLoss());
+        }
+    }
+
+    SigningWatermark watermark() {
+        return watermark;
+    }
+
+    void raise(SigningPosition position) {
+        if (position.isAfter(watermark.signed())) {
+            write(watermark.raisedTo(position));
+        }
+    }
+
+    /** Returns the code that declares the history up to exactly this watermark lost, once and on this node only. */
+    String lossCode() {
+        SigningWatermark current = watermark;
+        CanonicalWriter content = new CanonicalWriter(128)
+                .hash(chainId)
+                .raw(self.key().encoded())
+                .u64(current.signed().epoch())
+                .u64(current.signed().view())
+                .u64(current.signed().step())
+                .u64(current.declarations());
+        return Sha256.hash(content.toArray()).toHex().substring(0, CODE_LENGTH);
+    }
+
+    private void write(SigningWatermark next) {
+        store.write(chainId, next);
+        watermark = next;
+    }
+}
