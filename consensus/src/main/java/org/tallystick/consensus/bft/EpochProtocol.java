@@ -178,6 +178,9 @@ final class EpochProtocol {
         }
         boolean changed = envelope.repeat();
         for (Item item : envelope.items()) {
+            if (!envelope.repeat() && (item instanceof Vote || item instanceof BftProposal)) {
+                pacemaker.heardFrom(from);
+            }
             changed |= dispatch(item, from);
         }
         if (envelope.repeat()) {

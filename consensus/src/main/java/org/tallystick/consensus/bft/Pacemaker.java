@@ -1,6 +1,7 @@
 package org.tallystick.consensus.bft;
 
 import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
 
 /**
  * Manages the view timers (rule: Timers). It reconciles them with the state after every event, so other rules need not handle
@@ -16,6 +17,7 @@ final class Pacemaker {
     private final Voter voter;
     private final Proposer proposer;
     private final BftLostJournalGuard guard;
+    private final long[] lastHeardIn; // by validator, the view in which its latest vote arrived
     private long viewTimer = OFF;
     private long emptyTimer = OFF;
     private Hash heartbeatAfter;
@@ -26,6 +28,18 @@ final class Pacemaker {
         this.guard = guard;
         this.voter = voter;
         this.proposer = proposer;
+        this.lastHeardIn = new long[core.committee().size()];
+    }
+
+    /**
+     * Records that a node has sent a vote or proposal, however late. A distant validator's votes reach no certificate, and with
+     * the shortened timeout it would never lead again after one missed view.
+     */
+    void heardFrom(NodeId node) {
+        int validator = core.committee().indexOf(node);
+        if (validator >= 0) {
+            lastHeardIn[validator] = core.views().current();
+        }
     }
 
     /** Starts and cancels timers to match the state. */
@@ -68,7 +82,7 @@ final class Pacemaker {
     }
 
     /**
-     * Whether the leader missed its last view and has signed no certificate since, which shortens the timeout. Safety holds for
+     * Whether the leader missed its last view and has sent no vote since, which shortens the timeout. Safety holds for
      * any timeout. Liveness is unaffected, since a validator needed for a quorum appears in every certificate.
      */
     private boolean isLeaderSilent() {
@@ -77,7 +91,7 @@ final class Pacemaker {
         long heard = guard.lastVotedView(leader);
         return leader != core.committee().self()
                 && heard >= 0
-                && core.committee().leaders().ledAfter(heard, view);
+                && core.committee().leaders().ledAfter(Math.max(heard, lastHeardIn[leader]), view);
     }
 
     private void updateView() {
