@@ -12,7 +12,7 @@ import java.util.Objects;
  * @param unbonding for how long stake can still be burned after it last carried power; at most a year, and 1 to
  *     {@link #MAX_ERAS} times {@code electionInterval}
  * @param electionInterval the minimum time between epochs started by elections; at least {@code round}
- * @param round for how long a round stays open after a quorum has signed it; at least a second
+ * @param round the minimum duration of a round, at whose end fees are distributed; at least a second
  * @param maxMissedRounds after how many missed rounds in a row a validator is suspended; at least 2
  * @param slashPercent the part of its stake that a validator loses, once, for any number of offences; 1 to 100
  */

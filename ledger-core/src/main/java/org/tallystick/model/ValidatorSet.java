@@ -116,6 +116,16 @@ public record ValidatorSet(long epoch, List<Validator> validators, List<Long> po
         return totalPower() - maxFaulty();
     }
 
+    /**
+     * Returns the number of consecutive views of an epoch in which the validator at an index leads at least once: the number of
+     * validators if all powers are equal, otherwise twice the total power divided by its own, rounded up. Staking relies on the
+     * engine to meet this bound.
+     */
+    public long turnInterval(int index) {
+        long own = power(index);
+        return powers.stream().allMatch(power -> power == own) ? size() : (2 * totalPower() + own - 1) / own;
+    }
+
     /** Returns the number of validators that may be faulty, even if they are the most powerful. For display. */
     public int toleratedCount() {
         List<Long> descending =

@@ -92,6 +92,9 @@ record StakingScenario(OpenNetwork network, LocalCluster local, Cluster cluster)
                 .filter(profile -> profile.candidate().standing() == Standing.CONVICTED)
                 .forEach(profile ->
                         problems.add(profile.candidate().validator().name() + " was convicted of equivocation"));
+        if (summary.candidates().stream().allMatch(profile -> profile.earned().isZero())) {
+            problems.add("no validator was rewarded for its blocks");
+        }
         return problems;
     }
 

@@ -69,6 +69,26 @@ class LeaderScheduleTest {
         }
     }
 
+    /** Staking counts missed turns by this bound. */
+    @Test
+    void everyValidatorLeadsWithinItsTurnInterval() {
+        SplittableRandom random = new SplittableRandom(2);
+        for (int epoch = 0; epoch < 200; epoch++) {
+            ValidatorSet validators = set(
+                    epoch, random.longs(2L + epoch % 7, 1, 2L + epoch).boxed().toList());
+            LeaderSchedule schedule = new LeaderSchedule(validators);
+            for (int validator = 0; validator < validators.size(); validator++) {
+                long without = 0;
+                long longest = 0;
+                for (long view = 1; view <= 3_000; view++) {
+                    without = schedule.leader(view) == validator ? 0 : without + 1;
+                    longest = Math.max(longest, without);
+                }
+                assertThat(longest).as("%s", validators.powers()).isLessThan(validators.turnInterval(validator));
+            }
+        }
+    }
+
     @Test
     void aLeaderHasMissedATurnOnlyIfItHadOne() {
         LeaderSchedule schedule = new LeaderSchedule(set(0, List.of(5L, 3L, 2L))); // validator 2 leads 3 and 8

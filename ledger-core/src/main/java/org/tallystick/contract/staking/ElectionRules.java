@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.StateMap;
@@ -18,6 +19,8 @@ import org.tallystick.contract.staking.StakingRecords.Round;
 import org.tallystick.contract.staking.StakingRecords.Seat;
 import org.tallystick.contract.staking.StakingRecords.Standing;
 import org.tallystick.contract.staking.StakingRecords.Suspended;
+import org.tallystick.contract.staking.UptimeRules.Status;
+import org.tallystick.contract.staking.UptimeRules.Uptime;
 import org.tallystick.contract.staking.ValidatorElection.Contender;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
@@ -31,34 +34,81 @@ record ElectionRules(StakingTables tables, CandidateRegistry registry, EraHistor
     /** The most severe outcome of a round, in ascending order. */
     enum Absence {
         NONE,
-        MISSED,
+        SUSPECTED,
         SUSPENDED
     }
 
-    /** Counts a miss for each validator and standby candidate that did not attest, and suspends those with too many. */
-    Absence countAbsence(Round round, SystemContext context) {
-        List<PublicKey> validators = context.config().validators().validators().stream()
-                .map(Validator::key)
-                .toList();
-        return Collections.max(
-                List.of(countAbsence(validators, round, context), countAbsence(round.called(), round, context)));
+    /** The effect of a round on a candidate's consecutive missed rounds. */
+    private enum MissCount {
+        RESET,
+        KEEP,
+        INCREMENT
     }
 
-    private Absence countAbsence(List<PublicKey> expected, Round round, CallContext context) {
+    /** A candidate's result in a round; {@code isSuspected} if further rounds can show whether it is offline. */
+    private record Attendance(PublicKey key, MissCount missCount, boolean isSuspected) {}
+
+    /** Counts the missed rounds of validators and standby candidates, and suspends those with too many. */
+    Absence countAbsence(Round round, List<Uptime> uptimes, SystemContext context) {
+        ValidatorSet active = context.config().validators();
+        List<Attendance> validators = IntStream.range(0, active.size())
+                .mapToObj(i -> attendance(round, uptimes.get(i), UptimeRules.isSmall(active, i)))
+                .toList();
+        List<Attendance> standby = standby(round, active)
+                .map(key -> round.ready().contains(key)
+                        ? new Attendance(key, MissCount.RESET, false)
+                        : new Attendance(key, MissCount.INCREMENT, true))
+                .toList();
+        return Collections.max(
+                List.of(countAbsence(validators, round, context), countAbsence(standby, round, context)));
+    }
+
+    private static Attendance attendance(Round round, Uptime uptime, boolean isSmall) {
+        PublicKey key = uptime.key();
+        if (uptime.status() == Status.ABSENT
+                || (round.called().contains(key) && !round.ready().contains(key) && !uptime.proposedInRound())) {
+            return new Attendance(key, MissCount.INCREMENT, true);
+        }
+        MissCount missCount = uptime.exceedsTolerance() ? MissCount.KEEP : MissCount.RESET;
+        return new Attendance(key, missCount, uptime.status() == Status.UNPROVEN && !isSmall);
+    }
+
+    private static Stream<PublicKey> standby(Round round, ValidatorSet active) {
+        return round.called().stream().filter(key -> active.indexOf(key).isEmpty());
+    }
+
+    /** The keys that proposed a block in the round, or announced readiness without their missed turns contradicting it. */
+    private static List<PublicKey> online(Round round, List<Uptime> uptimes, ValidatorSet active) {
+        Stream<PublicKey> validators = uptimes.stream()
+                .filter(uptime -> uptime.proposedInRound()
+                        || (round.ready().contains(uptime.key()) && !uptime.exceedsTolerance()))
+                .map(Uptime::key);
+        return Stream.concat(validators, standby(round, active).filter(round.ready()::contains))
+                .toList();
+    }
+
+    private Absence countAbsence(List<Attendance> attendances, Round round, CallContext context) {
         int maxMissed = tables.terms(context).maxMissedRounds();
         List<AccountId> suspended = new ArrayList<>();
-        boolean anyMissed = false;
-        for (PublicKey key : expected) {
-            Optional<StateMap.Entry<AccountId, Candidate>> found =
-                    registry.withKey(context, key).filter(entry -> entry.value().standing() == Standing.GOOD);
+        boolean anySuspected = false;
+        for (Attendance attendance : attendances) {
+            Optional<StateMap.Entry<AccountId, Candidate>> found = registry.withKey(context, attendance.key())
+                    .filter(entry -> entry.value().standing() == Standing.GOOD);
             if (found.isEmpty()) {
                 continue;
             }
             AccountId operator = found.get().key();
             Candidate candidate = found.get().value();
-            int missed = round.signers().contains(key) ? 0 : Math.min(candidate.missedRounds(), maxMissed - 1) + 1;
-            anyMissed |= missed > 0;
-            if (missed == maxMissed) {
+            int missed = switch (attendance.missCount()) {
+                case RESET -> 0;
+                case KEEP -> candidate.missedRounds();
+                case INCREMENT -> Math.min(candidate.missedRounds(), maxMissed - 1) + 1;
+            };
+            anySuspected |= attendance.isSuspected();
+            // A validator that resumed in its seat has until the next election round to propose a block.
+            boolean hadChance = attendance.missCount() == MissCount.INCREMENT
+                    || round.election().isPresent();
+            if (missed == maxMissed && hadChance) {
                 registry.update(context, operator, candidate.with(Standing.SUSPENDED, missed));
                 suspended.add(operator);
             } else if (missed != candidate.missedRounds()) {
@@ -69,7 +119,7 @@ record ElectionRules(StakingTables tables, CandidateRegistry registry, EraHistor
             context.emit(new Suspended(suspended));
             return Absence.SUSPENDED;
         }
-        return anyMissed ? Absence.MISSED : Absence.NONE;
+        return anySuspected ? Absence.SUSPECTED : Absence.NONE;
     }
 
     /** The earliest time at which an election may end the latest era, which must have started. */
@@ -81,11 +131,12 @@ record ElectionRules(StakingTables tables, CandidateRegistry registry, EraHistor
 
     /**
      * Starts an epoch if the seats change, or unbonding stake is waiting for the era to end. Without contenders the validators
-     * stay. The election is deferred while the attesters would not form a quorum, which would stall the ledger.
+     * stay. The election is deferred while the online validators would not form a quorum, which would stall the ledger.
      */
-    void elect(Round round, SystemContext context) {
+    void elect(Round round, List<Uptime> uptimes, SystemContext context) {
         Era era = eras.latest(context).value();
-        List<Contender> contenders = contenders(era, round, context);
+        List<PublicKey> online = online(round, uptimes, context.config().validators());
+        List<Contender> contenders = contenders(era, online, context);
         if (!isBackedByStake(era, contenders)) {
             return; // a registration or a resumption triggers the next round
         }
@@ -94,7 +145,7 @@ record ElectionRules(StakingTables tables, CandidateRegistry registry, EraHistor
         boolean isWanted = !seats.isEmpty()
                 && (!seats.equals(era.seats())
                         || tables.stakeLeft().get(context).orElse(false));
-        if (isWanted && !schedule(seats, round, context)) {
+        if (isWanted && !schedule(seats, online, context)) {
             tables.electionWanted().set(context, true);
         }
     }
@@ -107,19 +158,17 @@ record ElectionRules(StakingTables tables, CandidateRegistry registry, EraHistor
     private static boolean isBackedByStake(Era era, List<Contender> contenders) {
         Stream<Validator> fromTheStart =
                 era.seats().stream().filter(seat -> !seat.weight().isZero()).map(Seat::validator);
-        Stream<Validator> now = contenders.stream().filter(Contender::signed).map(Contender::validator);
+        Stream<Validator> now = contenders.stream().filter(Contender::online).map(Contender::validator);
         return hasQuorum(
                 EraHistory.validators(0, era.seats()),
                 Stream.concat(fromTheStart, now).map(Validator::key).toList());
     }
 
-    private boolean schedule(List<Seat> seats, Round round, SystemContext context) {
+    private boolean schedule(List<Seat> seats, List<PublicKey> online, SystemContext context) {
         long epoch = context.config().epoch();
         ValidatorSet next = EraHistory.validators(epoch + 1, seats);
         boolean isChangePending = context.decidedConfig().epoch() != epoch;
-        if (isChangePending
-                || context.timestamp().isBefore(nextElection(context))
-                || !hasQuorum(next, round.signers())) {
+        if (isChangePending || context.timestamp().isBefore(nextElection(context)) || !hasQuorum(next, online)) {
             return false;
         }
         GovernanceState.elect(context.stateOf(GovernanceContract.ID), context.config(), next);
@@ -129,32 +178,35 @@ record ElectionRules(StakingTables tables, CandidateRegistry registry, EraHistor
         return true;
     }
 
-    static boolean hasQuorum(ValidatorSet validators, List<PublicKey> signers) {
-        return validators.powerOf(i -> signers.contains(validators.get(i).key())) >= validators.quorum();
+    private static boolean hasQuorum(ValidatorSet validators, List<PublicKey> keys) {
+        return validators.powerOf(i -> keys.contains(validators.get(i).key())) >= validators.quorum();
     }
 
-    /** The validators in order, then the standby candidates that attested. */
-    private List<Contender> contenders(Era era, Round round, StateReader state) {
+    /** The validators in order, then the standby candidates that are ready. */
+    private List<Contender> contenders(Era era, List<PublicKey> online, StateReader state) {
         List<Contender> contenders = new ArrayList<>();
         for (Seat seat : era.seats()) {
-            contender(seat.validator().key(), Optional.of(seat), round, state)
+            contender(
+                            seat.validator().key(),
+                            Optional.of(seat),
+                            online.contains(seat.validator().key()),
+                            state)
                     .filter(found ->
                             // a recovery may assign a different node
                             found.validator().node().equals(seat.validator().node()))
                     .ifPresent(contenders::add);
         }
-        for (PublicKey key : round.called()) {
-            contender(key, Optional.empty(), round, state)
-                    .filter(Contender::signed)
-                    .ifPresent(contenders::add);
+        for (PublicKey key : online) {
+            if (EraHistory.seatOf(era, key).isEmpty()) {
+                contender(key, Optional.empty(), true, state).ifPresent(contenders::add);
+            }
         }
         return contenders;
     }
 
-    private Optional<Contender> contender(PublicKey key, Optional<Seat> seat, Round round, StateReader state) {
-        boolean signed = round.signers().contains(key);
+    private Optional<Contender> contender(PublicKey key, Optional<Seat> seat, boolean online, StateReader state) {
         return registry.withKey(state, key)
                 .flatMap(found -> registry.electableStake(state, found.key())
-                        .map(stake -> new Contender(found.value().validator(), stake, seat, signed)));
+                        .map(stake -> new Contender(found.value().validator(), stake, seat, online)));
     }
 }

@@ -28,8 +28,8 @@ import org.tallystick.model.ValidatorSet;
  * The built-in proof-of-stake contract, which elects the validators of an open network. {@link StakingRecords} defines its
  * calls.
  *
- * <p>Operators register candidates, and any account can bond tokens to them. Validator nodes run <em>rounds</em> in which each
- * attests to a block. Closing a round distributes the collected fees to the attesters and their delegators, suspends validators
+ * <p>Operators register candidates, and any account can bond tokens to them. Validator nodes run <em>rounds</em>. Closing one
+ * distributes the collected fees to the validators that propose final blocks and to their delegators, suspends validators
  * with extended downtime, and elects the largest stakes. Evidence of equivocation slashes stake until one unbonding period
  * after that stake last carried voting power.
  *
@@ -65,6 +65,8 @@ public final class StakingContract extends StakingRecords {
             table("unbondings", Departure.class, Unbonding.class),
             table("eras", Long.class, Era.class),
             lookup("offences", Offence.class, Amount.class),
+            lookup("lastBlocks", PublicKey.class, Long.class),
+            table("downtimes", PublicKey.class, Downtime.class),
             value("round", Round.class),
             value("leftOver", Amount.class),
             value("burned", Amount.class),
@@ -76,8 +78,9 @@ public final class StakingContract extends StakingRecords {
     private final CandidateRegistry registry =
             new CandidateRegistry(tables, index(tables.ranks(), "value.order"), eras);
     private final StakeRules stakes = new StakeRules(tables, registry, eras, rewards);
+    private final UptimeRules uptimeRules = new UptimeRules(tables);
     private final RoundRules rounds =
-            new RoundRules(tables, registry, eras, rewards, new ElectionRules(tables, registry, eras));
+            new RoundRules(tables, registry, eras, rewards, uptimeRules, new ElectionRules(tables, registry, eras));
     private final SlashingRules offences;
 
     /** Creates an instance for encoding and reading, which rejects all evidence. */
@@ -101,7 +104,8 @@ public final class StakingContract extends StakingRecords {
         call(Claim.class, (call, context) -> stakes.claim(call, (SystemContext) context));
         act(Resume.class, (call, context) -> registry.resume(context));
         act(OpenRound.class, (call, context) -> rounds.open(call, (SystemContext) context));
-        act(Attest.class, (call, context) -> rounds.attest(call, (SystemContext) context));
+        act(AnnounceReady.class, (call, context) -> rounds.announce(call, (SystemContext) context));
+        act(ExtendRound.class, (call, context) -> rounds.extend(call, (SystemContext) context));
         act(CloseRound.class, (call, context) -> rounds.close(call, (SystemContext) context));
         act(Report.class, (call, context) -> offences.report(call, (SystemContext) context));
         StakingViews views = new StakingViews(tables, registry, eras, rewards, stakes, rounds);
@@ -127,26 +131,38 @@ public final class StakingContract extends StakingRecords {
         }
         List<Seat> seats = eras.seatsOf(context, validators);
         tables.eras().put(context, 0L, new Era(-1, Optional.of(context.timestamp()), seats));
-        tables.round().set(context, new Round(0, 0, Hash.ZERO, List.of(), List.of(), Optional.empty(), true));
+        tables.round().set(context, new Round(0, 0, 1, 0, context.timestamp(), Optional.empty(), true));
         tables.electionWanted().set(context, false);
     }
 
+    /** Returns the table with the height of each voting key's latest block. Block execution writes it; no call does. */
+    public StateMap<PublicKey, Long> lastBlocks() {
+        return tables.lastBlocks();
+    }
+
+    /** Whether a block of the given height finds that the validator at an index has proposed within its turn interval. */
+    public boolean hasRecentBlock(StateReader state, ValidatorSet active, int index, long height) {
+        return uptimeRules.hasRecentBlock(state, active, index, height);
+    }
+
     /**
-     * Returns the {@link OpenRound} or {@link CloseRound} call that would succeed at the given time, if any.
+     * Returns the {@link OpenRound}, {@link ExtendRound} or {@link CloseRound} call that would succeed in the next block, if any.
      *
      * @param fees the balance of the fee collection account
+     * @param height the height of the next block
      */
-    public Optional<Call<Void>> roundStep(StateReader state, ValidatorSet active, Amount fees, Instant now) {
-        return rounds.step(state, active, fees, now);
+    public Optional<Call<Void>> roundStep(
+            StateReader state, ValidatorSet active, Amount fees, long height, Instant now) {
+        return rounds.step(state, active, fees, height, now);
     }
 
-    /** Returns the attestation of a voting key for the open round, if one is expected and still missing. */
-    public Optional<Attest> attestation(StateReader state, ValidatorSet active, PublicKey key) {
-        return rounds.attestation(state, active, key);
+    /** Returns the announcement of a voting key for the open round, if one is expected and still missing. */
+    public Optional<AnnounceReady> announcement(StateReader state, ValidatorSet active, PublicKey key) {
+        return rounds.announcement(state, active, key);
     }
 
-    /** Returns the voting key accounts of the latest round's standby candidates. */
-    public List<AccountId> standbyAccounts(StateReader state) {
+    /** Returns the accounts of the voting keys that the latest round has called. */
+    public List<AccountId> calledAccounts(StateReader state) {
         return tables.round().get(state).map(Round::called).orElse(List.of()).stream()
                 .map(AccountCodec::idOf)
                 .toList();

@@ -10,7 +10,8 @@ final class StakingLabels {
             Claim = Claim the rewards from the validator of {operator}.
             Resume = End the suspension of this account's validator.
             OpenRound = Open round {round}.
-            Attest = Sign round {round}.
+            AnnounceReady = Announce readiness for election in round {round}.
+            ExtendRound = Extend round {round} by one block.
             CloseRound = Close round {round}.
             Report = Report that a validator equivocated.
             Registered = {operator} registered the validator {validator.name}.
@@ -18,7 +19,7 @@ final class StakingLabels {
             Unbonded = {delegator} began to unbond {amount} from the validator of {operator}.
             Withdrawn = {delegator} withdrew {amount} from the validator of {operator}.
             Claimed = {delegator} received {amount} as rewards from the validator of {operator}.
-            RoundClosed = {signed} validators signed round {round}. Of the fees {paid} was shared and {burned} burned.
+            RoundClosed = {rewarded} validators were rewarded in round {round}. Of the fees {paid} was shared and {burned} burned.
             Suspended = The validators of {operators} were suspended for absence.
             Resumed = The validator of {operator} is no longer suspended.
             Elected = {validators} validators were elected for epoch {epoch}.
@@ -56,7 +57,8 @@ final class StakingLabels {
             Claim = Neem de beloning op bij de validator van {operator}.
             Resume = Beëindig de schorsing van de eigen validator.
             OpenRound = Open ronde {round}.
-            Attest = Onderteken ronde {round}.
+            AnnounceReady = Meld gereed voor de verkiezing in ronde {round}.
+            ExtendRound = Verleng ronde {round} met één blok.
             CloseRound = Sluit ronde {round}.
             Report = Meld dat een validator dubbel heeft gestemd.
             Registered = {operator} registreerde de validator {validator.name}.
@@ -64,7 +66,7 @@ final class StakingLabels {
             Unbonded = {delegator} begon {amount} terug te trekken uit de validator van {operator}.
             Withdrawn = {delegator} nam {amount} op bij de validator van {operator}.
             Claimed = {delegator} kreeg {amount} als beloning van de validator van {operator}.
-            RoundClosed = {signed} validators ondertekenden ronde {round}. Van de kosten is {paid} verdeeld en {burned} vernietigd.
+            RoundClosed = {rewarded} validators zijn beloond in ronde {round}. Van de kosten is {paid} verdeeld en {burned} vernietigd.
             Suspended = De validators van {operators} zijn geschorst wegens afwezigheid.
             Resumed = De validator van {operator} is niet meer geschorst.
             Elected = Er zijn {validators} validators gekozen voor tijdvak {epoch}.
@@ -93,10 +95,10 @@ final class StakingLabels {
             Standing.CONVICTED = veroordeeld
             Standing.RETIRED = gestopt
             account = account
+            after = na blok
             amount = aantal
-            attest = ronde ondertekenen
+            announceReady = gereed melden
             began = begonnen
-            block = blok
             bond = inzetten
             bonded = ingezet
             burned = vernietigd
@@ -111,32 +113,41 @@ final class StakingLabels {
             collected = te verdelen
             commission = commissie
             commissionPercent = commissie in procenten
+            countedUpTo = geteld tot en met blok
             delegations = delegaties
             delegator = inzetter
+            downtimes = afwezigheid
             earned = verdiend
             earnings = verdiensten
             elected = gekozen
+            election = verkiezing
             electionInterval = tijd tussen verkiezingen
             electionWanted = verkiezing gewenst
             epoch = tijdvak
+            epochSeenAt = eerste ronde van het tijdvak in blok
             era = periode
             eras = perioden
             evidence = bewijs
             exits = vertrekkende inzet
+            extendedAt = verlengd in blok
+            extendRound = ronde verlengen
             key = sleutel
             keys = sleutels
             keySignature = handtekening van de stemsleutel
+            lastBlocks = laatste blokken
             leftOver = restant
             maxMissedRounds = gemiste ronden tot schorsing
             maxValidators = hoogste aantal validators
             minStake = minimale inzet
             missedRounds = gemiste ronden
+            missedTurns = gemiste beurten
             name = naam
             names = namen
             node = node
             nodeSignature = handtekening van de node
             number = nummer
             offences = overtredingen
+            openedAt = geopend in blok
             openRound = ronde openen
             operator = beheerder
             operators = beheerders
@@ -149,12 +160,14 @@ final class StakingLabels {
             power = stemgewicht
             previous = vorige
             ranks = rangorde
+            ready = gereed
             register = validator registreren
             registered = geregistreerd
             releasedAt = komt vrij op
             report = dubbele stem melden
             resume = schorsing beëindigen
             resumed = schorsing beëindigd
+            rewarded = beloond
             rewards = beloning
             round = ronde
             roundClosed = ronde gesloten
@@ -163,8 +176,6 @@ final class StakingLabels {
             seats = zetels
             settled = afgerond
             shares = aandelen
-            signed = ondertekend
-            signers = ondertekenaars
             since = sinds
             slashed = bestraft
             slashPercent = straf in procenten
@@ -187,6 +198,7 @@ final class StakingLabels {
             weight = gewicht
             withdraw = inzet opnemen
             withdrawn = opgenomen
+            withheld = ingehouden
             """;
 
     private StakingLabels() {}

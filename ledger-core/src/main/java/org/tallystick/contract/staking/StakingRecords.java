@@ -113,7 +113,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** Pays out the sender's rewards from a candidate, plus the commission if the sender is its operator. Returns the amount. */
     public record Claim(AccountId operator) implements Call<Amount> {}
 
-    /** Lifts the suspension of the sender's candidate. It can be elected again once its node has attested in a round. */
+    /** Lifts the suspension of the sender's candidate. It can be elected again once its node has announced that it is ready. */
     public record Resume() implements Call<Void> {}
 
     private static void requirePositive(Amount amount) {
@@ -127,8 +127,18 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** Opens the next round if there are fees to distribute or the validator set may change. Any account may send it. */
     public record OpenRound(long round) implements Call<Void> {}
 
-    /** Attests to the block of the open round with a voting key. The sender is that key's account. */
-    public record Attest(PublicKey key, long round, Hash block) implements Call<Void> {}
+    /**
+     * Announces that the node of a key that the round has called is ready to vote. This is a precondition for election, and
+     * earns nothing. The sender is that key's account.
+     */
+    public record AnnounceReady(PublicKey key, long round) implements Call<Void> {}
+
+    /**
+     * Causes one more block in an election round in which a validator has yet to propose. Any account may send it.
+     *
+     * @param after the height of the block that opened or last extended the round
+     */
+    public record ExtendRound(long round, long after) implements Call<Void> {}
 
     /** Closes a round that is due: distributes fees, tracks downtime, and runs the election. Any account may send it. */
     public record CloseRound(long round) implements Call<Void> {}
@@ -164,7 +174,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
      * The ledger's token. The current supply plus the burned amount equals the genesis supply.
      *
      * @param collected the fees that the next round will distribute
-     * @param burned burned stake, plus the fees of validators that did not sign
+     * @param burned burned stake, plus the rewards that validators forfeited
      */
     public record TokenFigures(@MaxBytes(32) String symbol, Amount supply, Amount collected, Amount burned) {}
 
@@ -175,6 +185,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
      * @param ownStake the operator's part of that stake
      * @param power its voting power from the latest election; 0 if it is not a validator
      * @param earned the cumulative rewards of the candidate and its delegators; saturates at the maximum amount
+     * @param withheld the rewards that it earns with its next block, or forfeits by missing its turns or losing its seat
      * @param commission the commission that its operator can claim
      */
     public record Profile(
@@ -184,6 +195,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
             Amount ownStake,
             long power,
             Amount earned,
+            Amount withheld,
             Amount commission) {}
 
     /** The stake of an account. */
@@ -212,8 +224,12 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** Rewards were paid out. */
     public record Claimed(AccountId delegator, AccountId operator, Amount amount) implements Event {}
 
-    /** A round was closed. The fee share of validators that did not sign, or have no eligible stake, was burned. */
-    public record RoundClosed(long round, int signed, Amount paid, Amount burned) implements Event {}
+    /**
+     * A round was closed. Both amounts include rewards that earlier rounds withheld.
+     *
+     * @param rewarded the number of validators that were paid
+     */
+    public record RoundClosed(long round, int rewarded, Amount paid, Amount burned) implements Event {}
 
     /** Candidates missed too many rounds. */
     public record Suspended(
@@ -261,7 +277,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** The sender has no fully unbonded stake with the candidate. */
     public record NothingReleased() implements Reason {}
 
-    /** The round cannot be opened, signed or closed now, or not by this sender. */
+    /** The round does not expect this call now, or not from this sender. */
     public record NotDue(long round) implements Reason {}
 
     /** The bytes do not prove that a candidate equivocated as a validator of this ledger. */
@@ -373,18 +389,53 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     public record Offence(AccountId operator, long epoch) {}
 
     /**
+     * The downtime of a validator that has not proposed a block recently.
+     *
+     * @param countedUpTo the height of the last block that {@code missedTurns} accounts for
+     * @param missedTurns a lower bound on the turns as leader that it has had since its last block
+     * @param withheld its rewards that are neither paid nor burned yet
+     */
+    public record Downtime(long countedUpTo, long missedTurns, Amount withheld) {}
+
+    /**
      * The latest round. It stays open until it is closed or its epoch ends.
      *
-     * @param block the hash to sign: the parent of the block that opened the round
-     * @param called the voting keys of the non-validator candidates with the most stake, which also sign
-     * @param closesAt set when a quorum of the validators has signed
+     * @param epochSeenAt the height of the block that opened the first round of this epoch
+     * @param openedAt the height of the block that opened this round
+     * @param closesAt the earliest time at which it can be closed
+     * @param election present in an election round
      */
     public record Round(
             long number,
             long epoch,
-            Hash block,
-            List<PublicKey> called,
-            List<PublicKey> signers,
-            Optional<Instant> closesAt,
-            boolean closed) {}
+            long epochSeenAt,
+            long openedAt,
+            Instant closesAt,
+            Optional<Election> election,
+            boolean closed) {
+        Round with(Election next) {
+            return new Round(number, epoch, epochSeenAt, openedAt, closesAt, Optional.of(next), closed);
+        }
+
+        Round asClosed() {
+            return new Round(number, epoch, epochSeenAt, openedAt, closesAt, election, true);
+        }
+
+        List<PublicKey> called() {
+            return election.map(Election::called).orElse(List.of());
+        }
+
+        List<PublicKey> ready() {
+            return election.map(Election::ready).orElse(List.of());
+        }
+    }
+
+    /**
+     * The progress of an election round.
+     *
+     * @param called the voting keys that are not guaranteed a turn in it: small validators, then standby candidates
+     * @param ready those of them that have sent {@link AnnounceReady}
+     * @param extendedAt the height of the block that opened or last extended the round
+     */
+    public record Election(List<PublicKey> called, List<PublicKey> ready, long extendedAt) {}
 }

@@ -6,6 +6,7 @@ import org.tallystick.contract.StateValue;
 import org.tallystick.contract.staking.StakingRecords.Candidate;
 import org.tallystick.contract.staking.StakingRecords.Delegation;
 import org.tallystick.contract.staking.StakingRecords.Departure;
+import org.tallystick.contract.staking.StakingRecords.Downtime;
 import org.tallystick.contract.staking.StakingRecords.Earnings;
 import org.tallystick.contract.staking.StakingRecords.Era;
 import org.tallystick.contract.staking.StakingRecords.Exit;
@@ -28,9 +29,11 @@ import org.tallystick.model.StakingTerms;
  * @param names the operator that owns each name, keyed so that confusable names collide
  * @param ranks the eligible candidates
  * @param offences the amount slashed for each offence
+ * @param lastBlocks the height of the latest block that each voting key proposed
+ * @param downtimes by voting key, only for validators without a recent block
  * @param leftOver the undistributed remainder of the last round's fees
  * @param roundsToFollow how many more rounds run without fees, to see whether absent candidates return
- * @param electionWanted whether stake has changed since the latest round opened, or its election was deferred
+ * @param electionWanted whether stake has changed since the latest election round opened, or its election was deferred
  * @param stakeLeft whether unbonding stake waits for the end of the latest era
  */
 record StakingTables(
@@ -46,6 +49,8 @@ record StakingTables(
         StateMap<Departure, Unbonding> unbondings,
         StateMap<Long, Era> eras,
         StateMap<Offence, Amount> offences,
+        StateMap<PublicKey, Long> lastBlocks,
+        StateMap<PublicKey, Downtime> downtimes,
         StateValue<Round> round,
         StateValue<Amount> leftOver,
         StateValue<Amount> burned,

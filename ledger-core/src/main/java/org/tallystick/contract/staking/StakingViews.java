@@ -10,6 +10,7 @@ import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.staking.StakingRecords.BondedStake;
 import org.tallystick.contract.staking.StakingRecords.Delegation;
 import org.tallystick.contract.staking.StakingRecords.Departure;
+import org.tallystick.contract.staking.StakingRecords.Downtime;
 import org.tallystick.contract.staking.StakingRecords.Earnings;
 import org.tallystick.contract.staking.StakingRecords.Era;
 import org.tallystick.contract.staking.StakingRecords.Exit;
@@ -77,8 +78,19 @@ record StakingViews(
                     .map(Seat::power)
                     .orElse(0L);
             Earnings earnings = rewards.of(state, operator);
+            Amount withheld = tables.downtimes()
+                    .get(state, candidate.validator().key())
+                    .map(Downtime::withheld)
+                    .orElse(Amount.ZERO);
             return new Profile(
-                    operator, candidate, pool.tokens(), own.tokens(), power, earnings.earned(), earnings.commission());
+                    operator,
+                    candidate,
+                    pool.tokens(),
+                    own.tokens(),
+                    power,
+                    earnings.earned(),
+                    withheld,
+                    earnings.commission());
         });
     }
 

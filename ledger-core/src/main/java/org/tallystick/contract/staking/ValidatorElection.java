@@ -16,7 +16,7 @@ import org.tallystick.model.ValidatorSet;
  * liveness:
  *
  * <ul>
- * <li>A validator that did not attest in the round gains no weight.
+ * <li>A validator that was not online in the round gains no weight.
  * <li>Newcomers have not yet shown that they vote. In their first era their total is capped at a quarter of the weight, less
  *     that of absent validators, or at the departing weight if that is more. The cap therefore never increases a remaining
  *     validator's share, unless its own stake has grown.
@@ -27,15 +27,15 @@ final class ValidatorElection {
      * An eligible candidate.
      *
      * @param seat its seat in the outgoing era; empty for a newcomer
-     * @param signed whether it signed the round; always true for a newcomer
+     * @param online whether the round found it online; always true for a newcomer
      */
-    record Contender(Validator validator, Amount stake, Optional<Seat> seat, boolean signed) {
+    record Contender(Validator validator, Amount stake, Optional<Seat> seat, boolean online) {
         boolean isNewcomer() {
             return seat.isEmpty();
         }
 
         long weight() {
-            return signed
+            return online
                     ? stake.units()
                     : Math.min(
                             stake.units(),
@@ -82,7 +82,7 @@ final class ValidatorElection {
         if (staying == 0) {
             return Long.MAX_VALUE;
         }
-        long absent = sum(elected, contender -> !contender.signed());
+        long absent = sum(elected, contender -> !contender.online());
         long before =
                 incumbents.stream().mapToLong(seat -> seat.weight().units()).sum();
         return Math.max(0, Math.max(before - staying, (staying - absent) / 3 - absent));

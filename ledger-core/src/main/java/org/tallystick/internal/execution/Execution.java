@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateMap;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -35,16 +36,18 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Fee;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Parameters;
+import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 
 /**
- * Executes the transactions of one block sequentially. Deterministic: the result depends only on the parent's state, the
+ * Executes the transactions of one block sequentially. Deterministic: the result depends only on the parent block, the
  * header's height and timestamp, and the transactions. Not thread-safe.
  */
 public final class Execution {
@@ -367,6 +370,7 @@ public final class Execution {
     public BlockState.Executed finish() {
         if (fees != null) {
             fees.finish();
+            recordParentProposer();
         }
         if (!receipts.isEmpty()) {
             salts.addToSubtrees(block, receipts.get(receipts.size() - 1), keys);
@@ -378,6 +382,18 @@ public final class Execution {
                 changes,
                 parent.tree().with(treeChanges(changes)),
                 EpochConfigResolver.after(parent.epochInfo(), height, block, contracts.has(GovernanceContract.ID)));
+    }
+
+    /** Records the proposer for staking rewards. The genesis block and recovery blocks have none. */
+    private void recordParentProposer() {
+        PublicKey proposer = parent.header().proposer();
+        if (contracts.has(Genesis.STAKING_CONTRACT)
+                && parent.epochInfo().config().validators().indexOf(proposer).isPresent()) {
+            StateMap<PublicKey, Long> lastBlocks = BuiltInContracts.staking().lastBlocks();
+            block.put(
+                    HashedKey.of(StateKey.of(Genesis.STAKING_CONTRACT, lastBlocks.stateKey(proposer)), keys),
+                    lastBlocks.encode(parent.height()));
+        }
     }
 
     /** Sorts the changes by hashed key once, for both the trie and the store. */

@@ -30,10 +30,10 @@ public final class FeeRules {
             StateKey.of(FeesContract.ID, BuiltInContracts.fees().tariff().stateKey()));
 
     /**
-     * Extra allowance reserved for round attestations. Others can front-run a validator's remaining staking calls so that they
+     * Extra allowance reserved for readiness announcements. Others can front-run a validator's remaining staking calls so that they
      * fail, and must not be able to get it suspended that way.
      */
-    private static final long UNITS_TO_ATTEST = AllowanceUse.UNITS_PER_DAY / 10;
+    private static final long UNITS_TO_ANNOUNCE = AllowanceUse.UNITS_PER_DAY / 10;
 
     /** The prices for one block, or for the current time. */
     public record Prices(Tariff tariff, Instant time, long basePrice) {
@@ -126,7 +126,7 @@ public final class FeeRules {
                 .get(state.of(FeesContract.ID), party)
                 .map(use -> use.unitsAt(time))
                 .orElse(0L);
-        return used < AllowanceUse.UNITS_PER_DAY + (PayerResolver.isAttestation(body) ? UNITS_TO_ATTEST : 0)
+        return used < AllowanceUse.UNITS_PER_DAY + (PayerResolver.isReadinessAnnouncement(body) ? UNITS_TO_ANNOUNCE : 0)
                 ? new Charge.Free(HashedKey.of(StateKey.of(FeesContract.ID, allowances.stateKey(party))), used)
                 : underpaid("its sender's allowance for free calls is used up; offer a fee, or wait for the refill");
     }

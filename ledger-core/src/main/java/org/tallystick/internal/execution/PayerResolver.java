@@ -75,11 +75,11 @@ public final class PayerResolver {
 
     /** Calls that a validator's node sends to {@code staking}. None can succeed repeatedly without limit. */
     private static final List<Bytes> STAKING_MAINTENANCE_CALLS = Stream.of(
-                    "OpenRound", "Attest", "CloseRound", "Report")
+                    "OpenRound", "AnnounceReady", "ExtendRound", "CloseRound", "Report")
             .map(name -> Bytes.utf8(name + '\0'))
             .toList();
 
-    private static final List<Bytes> ATTESTATION = List.of(Bytes.utf8("Attest\0"));
+    private static final List<Bytes> READINESS_ANNOUNCEMENT = List.of(Bytes.utf8("AnnounceReady\0"));
 
     private final Supplier<ContractSet> contracts;
     private final boolean hasMembers;
@@ -131,9 +131,9 @@ public final class PayerResolver {
         return body.contract().equals(Genesis.STAKING_CONTRACT) && isOneOf(STAKING_MAINTENANCE_CALLS, body.call());
     }
 
-    /** Whether a transaction is an attestation for a staking round. */
-    static boolean isAttestation(Transaction body) {
-        return body.contract().equals(Genesis.STAKING_CONTRACT) && isOneOf(ATTESTATION, body.call());
+    /** Whether a transaction announces readiness for a staking election. */
+    static boolean isReadinessAnnouncement(Transaction body) {
+        return body.contract().equals(Genesis.STAKING_CONTRACT) && isOneOf(READINESS_ANNOUNCEMENT, body.call());
     }
 
     /** Whether the success of a transaction entitles an account to a free objection. */
@@ -245,10 +245,10 @@ public final class PayerResolver {
         return contracts.get().has(GovernanceContract.ID) && privileged.isGovernor(sender, state);
     }
 
-    /** A candidate that a round has called also attests before it has a seat; it sends no other maintenance calls. */
+    /** A candidate that a round has called announces its readiness before it has a seat; it sends no other maintenance calls. */
     private boolean maySendStakingMaintenance(Transaction body, StateReads state) {
         return privileged.isValidator(body.sender(), state)
-                || (isAttestation(body) && privileged.isCalled(body.sender(), state));
+                || (isReadinessAnnouncement(body) && privileged.isCalled(body.sender(), state));
     }
 
     /** The capacity belongs to the organisation, not the account, since an admin can grant the role to any number of accounts. */

@@ -41,7 +41,7 @@ final class PrivilegedSenders {
     private final StateMemo<Map<AccountId, PublicKey>> validators =
             new StateMemo<>(GovernanceContract.ID, PrivilegedSenders::validatorsIn);
     private final StateMemo<List<AccountId>> called = new StateMemo<>(
-            Genesis.STAKING_CONTRACT, state -> BuiltInContracts.staking().standbyAccounts(state));
+            Genesis.STAKING_CONTRACT, state -> BuiltInContracts.staking().calledAccounts(state));
     private final StateMemo<Roster> roster = new StateMemo<>(MembersContract.ID, PrivilegedSenders::rosterIn);
     private final StateMemo<Map<Release, Progress>> pendingReleases =
             new StateMemo<>(RegistryContract.ID, RegistryState::pendingReleases);

@@ -82,7 +82,7 @@ final class FeeFilter {
         };
     }
 
-    /** A muted candidate cannot sign a round, and would never be elected. */
+    /** A muted candidate cannot announce its readiness, and would never be elected. */
     private static boolean isCandidate(NodeId peer, BlockState head) {
         return BuiltInContracts.staking().isElectable(head.of(Genesis.STAKING_CONTRACT), peer);
     }

@@ -10,7 +10,7 @@ import org.tallystick.internal.codec.TransactionEncoder;
  * unauthenticated clients. Thread-safe.
  */
 final class VerificationBacklogs {
-    /** Large enough for a staking attestation or an evidence report. */
+    /** Large enough for a call of a staking round or an evidence report. */
     static final int MAX_FREE_BYTES = 2_048;
 
     /** Slots per peer for small calls without a fee. */

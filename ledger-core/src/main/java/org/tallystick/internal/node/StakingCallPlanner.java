@@ -4,10 +4,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.api.Health;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.StateReader;
@@ -38,6 +42,7 @@ final class StakingCallPlanner {
     /**
      * A snapshot of the node's inputs.
      *
+     * @param nextHeight the height of the block after the state's
      * @param config the active configuration after the state's block
      * @param evidence all evidence that the node holds
      * @param now the ledger time
@@ -45,6 +50,7 @@ final class StakingCallPlanner {
      */
     record Situation(
             StateReads state,
+            long nextHeight,
             LedgerConfig config,
             EngineStatus engine,
             List<Evidence> evidence,
@@ -66,9 +72,9 @@ final class StakingCallPlanner {
         this.configOfEpoch = configOfEpoch;
     }
 
-    /** Returns the next call to send from the account of one of the node's voting keys. Round attestations have priority. */
+    /** Returns the next call to send from the account of one of the node's voting keys. Announcements have priority. */
     Optional<Call<Void>> nextCall(Situation situation, PublicKey key) {
-        return attestation(situation, key).or(() -> sharedCall(situation, key));
+        return announcement(situation, key).or(() -> sharedCall(situation, key));
     }
 
     /** Returns a warning, with a remedy, if the candidate with the given voting key cannot be elected. */
@@ -96,10 +102,10 @@ final class StakingCallPlanner {
         };
     }
 
-    /** A validator attests only while it is voting, and a candidate only if it could vote from the start of the next epoch. */
-    private Optional<Call<Void>> attestation(Situation situation, PublicKey key) {
+    /** A validator is ready only while it is voting, and a candidate only if it could vote from the start of the next epoch. */
+    private Optional<Call<Void>> announcement(Situation situation, PublicKey key) {
         ValidatorSet active = situation.config().validators();
-        return STAKING.attestation(situation.staking(), active, key)
+        return STAKING.announcement(situation.staking(), active, key)
                 .filter(due -> active.indexOf(key).isPresent()
                         ? seatOf(key, active).isPresent() && situation.engine().role() == Role.VALIDATOR
                         : situation.engine().votesNext() && isRegisteredHere(situation, key))
@@ -128,10 +134,24 @@ final class StakingCallPlanner {
         Amount fees = TokenBalances.of(state).get(state, FeesContract.ACCOUNT);
         List<Call<Void>> due = new ArrayList<>();
         report(situation, key).ifPresent(due::add);
-        STAKING.roundStep(situation.staking(), config.validators(), fees, situation.now())
+        STAKING.roundStep(situation.staking(), config.validators(), fees, situation.nextHeight(), situation.now())
                 .ifPresent(due::add);
-        long waitMs = (long) seat.getAsInt() * config.parameters().viewTimeoutMs();
+        long waitMs = due.isEmpty()
+                ? 0
+                : senderRank(situation, seat.getAsInt()) * config.parameters().viewTimeoutMs();
         return dueTasks.firstOverdue(due, waitMs, situation.monotonicMs());
+    }
+
+    /** Validators with a recent block come first, so that offline ones do not delay every extension of a round. */
+    private static long senderRank(Situation situation, int seat) {
+        ValidatorSet active = situation.config().validators();
+        Map<Boolean, List<Integer>> seats = IntStream.range(0, active.size())
+                .boxed()
+                .collect(Collectors.partitioningBy(
+                        i -> STAKING.hasRecentBlock(situation.staking(), active, i, situation.nextHeight())));
+        return Stream.concat(seats.get(true).stream(), seats.get(false).stream())
+                .toList()
+                .indexOf(seat);
     }
 
     private Optional<Call<Void>> report(Situation situation, PublicKey own) {

@@ -23,8 +23,8 @@ import org.tallystick.model.Transaction;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Background task that sends the calls chosen by {@link StakingCallPlanner}. It signs rounds and, on a validator, opens and
- * closes them and reports the node's evidence. One call is in flight at a time, from a voting key's account.
+ * Background task that sends the calls chosen by {@link StakingCallPlanner}. It announces readiness and, on a validator,
+ * advances rounds and reports the node's evidence. One call is in flight at a time, from a voting key's account.
  */
 final class StakingMaintenanceTask {
     static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -94,6 +94,7 @@ final class StakingMaintenanceTask {
             long now = node.clock().now();
             Situation situation = new Situation(
                     view::state,
+                    view.head().height() + 1,
                     view.head().epochInfo().config(),
                     node.health().driver().status(),
                     node.evidence().all(),

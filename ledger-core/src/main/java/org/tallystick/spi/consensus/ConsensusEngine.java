@@ -49,6 +49,8 @@ public interface ConsensusEngine {
     /**
      * Whether the engine supports validator and parameter changes. If so, it must follow {@link EpochInfo}: pad an ending epoch
      * with empty blocks, then switch to the configuration announced by a final block. Required for ledgers with governors.
+     * With staking, the engine must also authenticate each header's proposer, and let every validator lead within its
+     * {@linkplain org.tallystick.model.ValidatorSet#turnInterval turn interval}.
      */
     default boolean supportsReconfiguration() {
         return false;

@@ -97,6 +97,7 @@ public final class ContractTestHarness {
     /**
      * Creates a harness with the initial state and all contracts of a genesis. Contract code in the genesis takes precedence.
      * The harness can sign only for accounts from {@link #account}. With an economy they pay fees; see {@link #receipt}.
+     * With staking, every validator counts as online.
      *
      * @throws IllegalArgumentException as the other constructor, or if a contract's records do not fit the genesis
      */

@@ -12,11 +12,13 @@ import java.util.TreeMap;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateMap;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.crypto.MerkleFrontier;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.Execution;
@@ -35,11 +37,14 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Fee;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Parameters;
+import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
+import org.tallystick.model.Validator;
 import org.tallystick.spi.consensus.EpochInfo;
 
 /** The state, clock and keys of a {@link ContractTestHarness}, and the execution of encoded calls. Not thread-safe. */
@@ -175,7 +180,18 @@ final class HarnessChain {
         skip(1);
         tree = run.executed().tree();
         store(run.executed().changes());
+        if (contracts.has(Genesis.STAKING_CONTRACT)) {
+            recordAllValidatorsAsProposers();
+        }
         return run;
+    }
+
+    /** The harness has no leaders, so that otherwise no validator would earn staking rewards. */
+    private void recordAllValidatorsAsProposers() {
+        StateMap<PublicKey, Long> lastBlocks = BuiltInContracts.staking().lastBlocks();
+        for (Validator validator : config.validators().validators()) {
+            write(Genesis.STAKING_CONTRACT, Map.of(lastBlocks.stateKey(validator.key()), lastBlocks.encode(height)));
+        }
     }
 
     /** Executes a transaction on a synthetic parent block, without changing the state. */

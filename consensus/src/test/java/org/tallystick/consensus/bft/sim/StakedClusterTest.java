@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -44,6 +45,7 @@ import org.tallystick.testkit.sim.SimCaller;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimStaking;
+import org.tallystick.testkit.sim.byzantine.KeyOnly;
 
 /** Whole clusters whose validators are elected by stake. Tests make only the calls of people; the nodes do the rest. */
 @Tag("slow")
@@ -242,20 +244,63 @@ class StakedClusterTest {
     }
 
     @Test
-    void aValidatorWhoseVotesAlwaysComeTooLateIsNotAbsent() {
-        start(0);
-        for (int other = 1; other < 4; other++) {
-            cluster.network().link(0, other).addDelay(SECOND / 4, 0);
-            cluster.network().link(other, 0).addDelay(SECOND / 4, 0);
-        }
+    void aScriptWithAValidatorsKeysEarnsNothingAndIsSuspended() {
+        start(0, KeyOnly.NAME);
+        payAFee();
 
-        for (int i = 0; i <= SimStaking.TERMS.maxMissedRounds(); i++) {
-            asOperator(1, new Bond(operator(1), Amount.of(1)));
-            cluster.run(5 * SECOND);
-            assertThat(profile(0).candidate().missedRounds()).isZero();
+        await(() -> powerOf(0) == 0);
+
+        assertThat(profile(0).candidate().standing()).isEqualTo(Standing.SUSPENDED);
+        assertThat(profile(0).earned()).isEqualTo(Amount.ZERO);
+        assertThat(caller.query(new Overview()).token().burned())
+                .isEqualTo(profile(1).earned())
+                .isNotEqualTo(Amount.ZERO);
+        assertFallsIdle();
+    }
+
+    @Test
+    void aValidatorWhoseVotesAlwaysComeTooLateEarnsInFullEvenAfterAMissedTurn() {
+        start(0);
+        payFees(8, 0);
+        delayLinksOf(0, SECOND);
+        payFees(4, 0);
+        delayLinksOf(0, -4 * SECOND / 5); // leaves a round trip of 400 ms, with a view timeout of 500 ms
+        cluster.run(3 * SECOND / 2); // the delayed messages arrive
+
+        assertEarnsInFull(0);
+    }
+
+    @Test
+    void aLeaderThatIgnoresItsSuccessorAndWithholdsItsBlocksCostsItNothing() {
+        start(0);
+        cluster.network().link(0, 1).setBlocked(true);
+        cluster.network().link(1, 0).setBlocked(true);
+
+        assertEarnsInFull(1);
+    }
+
+    private void delayLinksOf(int machine, long delay) {
+        IntStream.range(0, 4).filter(other -> other != machine).forEach(other -> {
+            cluster.network().link(machine, other).addDelay(delay, 0);
+            cluster.network().link(other, machine).addDelay(delay, 0);
+        });
+    }
+
+    private void payFees(int count, long pause) {
+        for (int i = 0; i < count; i++) {
+            payAFee();
+            cluster.run(pause);
         }
+    }
+
+    /** First on a busy ledger, then on a nearly idle one. */
+    private void assertEarnsInFull(int machine) {
+        payFees(60, 0);
+        payFees(SimStaking.TERMS.maxMissedRounds() + 1, 5 * SECOND);
+        assertFallsIdle();
 
         assertThat(caller.query(new Overview()).token().burned()).isEqualTo(Amount.ZERO);
+        assertThat(profile(machine).earned()).isEqualTo(profile(2).earned()).isNotEqualTo(Amount.ZERO);
     }
 
     @Test

@@ -54,7 +54,7 @@ final class EconomyOptions {
             description = "Minimum time between epochs. Default: 1h.")
     private String electionInterval;
 
-    @Option(names = "--round", paramLabel = "TIME", description = "Window in which a validator must sign. Default: 1m.")
+    @Option(names = "--round", paramLabel = "TIME", description = "Minimum time between reward payments. Default: 1m.")
     private String round;
 
     @Option(

@@ -130,7 +130,7 @@ final class StakeCommand implements Remote {
 
     private String advice() {
         return switch (args.get(0)) {
-            case "register", "resume" -> "\nKeep the node running: it signs the next round, and can then be elected.";
+            case "register", "resume" -> "\nKeep the node running: it must be online to be elected.";
             case "unbond" ->
                 "\ntallystick stake shows when it is released. A validator's node must run until it has no power.";
             default -> "";

@@ -25,6 +25,12 @@ record StakeReport(Summary summary, AccountId account, Stakes own) {
         StringBuilder text = new StringBuilder(
                 String.format(Locale.ROOT, ROW, "name", "state", "power", "stake", "rewards", "commission"));
         summary.candidates().forEach(profile -> text.append(row(profile)));
+        for (Profile profile : summary.candidates()) {
+            if (!profile.withheld().isZero()) {
+                text.append(nameOf(profile.operator()) + " earns another " + profile.withheld()
+                        + " with its next block.\n");
+            }
+        }
         text.append("\nToken " + token.symbol() + ": supply " + token.supply() + ", burned " + token.burned() + "\n");
         text.append("Asset " + asset + "\n");
         for (BondedStake stake : own.bonded()) {
@@ -91,6 +97,7 @@ record StakeReport(Summary summary, AccountId account, Stakes own) {
         json.put("power", Long.toString(profile.power()));
         json.put("stake", profile.stake().toString());
         json.put("rewards", profile.earned().toString());
+        json.put("withheld", profile.withheld().toString());
         return json;
     }
 

@@ -34,6 +34,7 @@ class StakeReportTest {
                 stake,
                 power,
                 Amount.of(12),
+                Amount.of(number == 2 ? 5 : 0),
                 Amount.of(number));
     }
 
@@ -56,6 +57,8 @@ class StakeReportTest {
                 .containsPattern("v2 +elected +75.0% +4000000000 +12 +5%")
                 .containsPattern("v3 +convicted +25.0%")
                 .containsPattern("v4 +candidate +- ")
+                .contains("v2 earns another 5 with its next block.")
+                .doesNotContain("v3 earns")
                 .contains("As the operator of v3 you can also claim a commission of 3.")
                 .contains("You are unbonding 7 from v2; it still carries power.");
         assertThat(text.lines()).allMatch(line -> line.length() <= 80);

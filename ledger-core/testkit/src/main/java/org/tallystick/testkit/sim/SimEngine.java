@@ -2,11 +2,13 @@ package org.tallystick.testkit.sim;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
+import org.tallystick.testkit.sim.byzantine.KeyOnly;
 import org.tallystick.testkit.sim.byzantine.Lying;
 import org.tallystick.testkit.sim.byzantine.Silent;
 import org.tallystick.testkit.sim.byzantine.Withholding;
@@ -39,12 +41,12 @@ public interface SimEngine {
     }
 
     /**
-     * Returns the Byzantine behaviour with the given name.
+     * Returns the Byzantine behaviour with the given name: one of {@link #byzantine}, or {@link KeyOnly}.
      *
      * @throws IllegalArgumentException if the name is unknown; the message lists the valid names
      */
     default ByzantineBehaviour behaviour(String name) {
-        return byzantine().stream()
+        return Stream.concat(byzantine().stream(), Stream.of(new KeyOnly()))
                 .filter(behaviour -> behaviour.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no Byzantine behaviour \"" + name

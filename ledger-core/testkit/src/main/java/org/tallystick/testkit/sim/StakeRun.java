@@ -8,10 +8,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.tallystick.api.Health;
+import org.tallystick.contract.staking.StakingRecords.CandidateOf;
+import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.EngineEvent;
+import org.tallystick.testkit.sim.byzantine.KeyOnly;
 
 /**
  * Runs a {@link StakeScenario} with real nodes and the {@code staking} contract. It applies the checks of a {@link SimRun},
@@ -177,6 +180,20 @@ public final class StakeRun {
             }
         }
         new SimAudit(cluster, workload).run();
+        int keyOnly = scenario.shape().byzantine().indexOf(KeyOnly.NAME);
+        if (keyOnly >= 0) {
+            requireNoRewards(scenario.shape().twins() + keyOnly);
+        }
+    }
+
+    private void requireNoRewards(int machine) {
+        Amount earned = new SimCaller(cluster)
+                .query(new CandidateOf(SimStaking.operatorId(cluster.crypto(), machine)))
+                .orElseThrow()
+                .earned();
+        if (!earned.isZero()) {
+            checks.violation("SAFETY: n" + machine + " has earned " + earned + " without building a block");
+        }
     }
 
     private int machineOf(ValidatorSet validators, int index) {

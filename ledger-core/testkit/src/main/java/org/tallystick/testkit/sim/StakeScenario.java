@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.tallystick.model.Parameters;
+import org.tallystick.testkit.sim.byzantine.KeyOnly;
 import org.tallystick.testkit.sim.fault.FaultCatalogue;
 import org.tallystick.testkit.sim.fault.FaultType;
 
@@ -79,6 +80,9 @@ public record StakeScenario(
             byzantine.add(engine.byzantine()
                     .get(random.nextInt(engine.byzantine().size()))
                     .name());
+        }
+        if (!byzantine.isEmpty() && seed % 3 == 0) {
+            byzantine.set(0, KeyOnly.NAME);
         }
         SimCluster.Shape shape = new SimCluster.Shape(
                 validators, random.nextInt(3) == 0 ? 1 : 0, twins, byzantine, parameters(random), engine.name());

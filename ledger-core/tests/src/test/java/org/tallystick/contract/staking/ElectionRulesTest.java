@@ -52,9 +52,8 @@ class ElectionRulesTest {
         chain.collect(STAKE);
         chain.takeStep();
         chain.register(4, STAKE);
-        IntStream.range(0, 4).forEach(chain::sign);
-        chain.advance(TERMS.round());
-        chain.takeStep();
+        chain.addBlocks(4);
+        chain.closeRound();
 
         chain.settle();
 
@@ -65,9 +64,8 @@ class ElectionRulesTest {
     void epochsAreAnIntervalApartAndNoRoundsAreHeldWhileWaiting() {
         chain.bond(7, 0, STAKE);
         chain.takeStep();
-        IntStream.range(0, 4).forEach(chain::sign);
-        chain.advance(TERMS.round());
-        chain.takeStep();
+        chain.addBlocks(4);
+        chain.closeRound();
 
         assertThat(chain.config().epoch()).isZero();
         assertThat(chain.step()).isEmpty();
@@ -92,7 +90,7 @@ class ElectionRulesTest {
 
         chain.call(3, new Resume());
         chain.round(3);
-        assertThat(chain.powers()).as("it must sign first").containsOnlyKeys(0, 1, 2);
+        assertThat(chain.powers()).as("it must be ready first").containsOnlyKeys(0, 1, 2);
         chain.settle();
         assertThat(chain.powers()).containsOnlyKeys(0, 1, 2, 3);
     }
@@ -151,10 +149,9 @@ class ElectionRulesTest {
     }
 
     @Test
-    void afterARecoveryStakeElectsAgainAmongThoseThatSign() {
+    void afterARecoveryStakeElectsAgainAmongThoseThatAreOnline() {
         chain.collect(STAKE);
         chain.takeStep();
-        IntStream.range(0, 4).forEach(chain::sign);
 
         chain.recover(StakedChain.validator(0), StakedChain.validator(9));
         chain.register(9, STAKE);

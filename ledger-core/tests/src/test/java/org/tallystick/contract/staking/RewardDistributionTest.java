@@ -49,7 +49,7 @@ class RewardDistributionTest {
     }
 
     @Test
-    void noneEarnsMoreWhenAnotherIsKeptFromSigning() {
+    void noneEarnsMoreWhenAnotherIsKeptFromProposing() {
         share(4_000_003, 3);
 
         assertThat(chain.profile(0).earned()).isEqualTo(Amount.of(1_000_000));

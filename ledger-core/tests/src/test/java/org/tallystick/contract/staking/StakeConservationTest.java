@@ -16,8 +16,8 @@ import org.tallystick.contract.staking.StakingRecords.Bond;
 import org.tallystick.contract.staking.StakingRecords.BondedStake;
 import org.tallystick.contract.staking.StakingRecords.CandidateOf;
 import org.tallystick.contract.staking.StakingRecords.Claim;
-import org.tallystick.contract.staking.StakingRecords.CloseRound;
 import org.tallystick.contract.staking.StakingRecords.Earnings;
+import org.tallystick.contract.staking.StakingRecords.OpenRound;
 import org.tallystick.contract.staking.StakingRecords.Overview;
 import org.tallystick.contract.staking.StakingRecords.Profile;
 import org.tallystick.contract.staking.StakingRecords.Resume;
@@ -27,6 +27,7 @@ import org.tallystick.contract.staking.StakingRecords.Unbond;
 import org.tallystick.contract.staking.StakingRecords.UnbondingStake;
 import org.tallystick.contract.staking.StakingRecords.Withdraw;
 import org.tallystick.model.Amount;
+import org.tallystick.model.ValidatorSet;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 
@@ -97,17 +98,23 @@ class StakeConservationTest {
 
     private void carryOnWithTheRound(int absent) {
         chain.advance(TERMS.electionInterval());
+        ValidatorSet validators = chain.validators();
+        if (validators.powerOf(i -> chain.numberOf(validators.get(i)) != absent) >= validators.quorum()) {
+            chain.setOffline(absent);
+        }
+        chain.addBlocks(random.nextInt(24));
+        chain.setOffline();
         if (chain.step().isPresent()) {
             chain.takeStep();
         }
-        IntStream.range(0, PLAYERS).filter(candidate -> candidate != absent).forEach(chain::sign);
+        IntStream.range(0, PLAYERS).filter(candidate -> candidate != absent).forEach(chain::announce);
     }
 
     /** All players take out what they have. Nothing but the stake of the last validator stays, not even dust. */
     private void leave() {
-        IntStream.range(0, PLAYERS).forEach(chain::sign);
+        IntStream.range(0, PLAYERS).forEach(chain::announce);
         chain.advance(TERMS.round());
-        chain.step().filter(CloseRound.class::isInstance).ifPresent(close -> chain.takeStep());
+        chain.step().filter(step -> !(step instanceof OpenRound)).ifPresent(step -> chain.closeRound());
         chain.register(PLAYERS, STAKE);
         for (int player = 0; player < PLAYERS; player++) {
             for (BondedStake stake : chain.stakes(player).bonded()) {
@@ -149,6 +156,10 @@ class StakeConservationTest {
                 .sum();
         for (int candidate = 0; candidate <= PLAYERS; candidate++) {
             Earnings earnings = new RewardDistribution(tables).of(chain.staking(), id(candidate));
+            sum += tables.downtimes()
+                    .get(chain.staking(), StakedChain.validator(candidate).key())
+                    .map(downtime -> downtime.withheld().units())
+                    .orElse(0L);
             sum += tables.pool(chain.staking(), id(candidate)).tokens().units();
             sum += earnings.unclaimed().units() + earnings.commission().units();
         }

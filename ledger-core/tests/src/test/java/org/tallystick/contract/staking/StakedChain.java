@@ -27,9 +27,10 @@ import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.governance.ScheduledChange;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Versions;
-import org.tallystick.contract.staking.StakingRecords.Attest;
+import org.tallystick.contract.staking.StakingRecords.AnnounceReady;
 import org.tallystick.contract.staking.StakingRecords.Bond;
 import org.tallystick.contract.staking.StakingRecords.CandidateOf;
+import org.tallystick.contract.staking.StakingRecords.ExtendRound;
 import org.tallystick.contract.staking.StakingRecords.Overview;
 import org.tallystick.contract.staking.StakingRecords.Profile;
 import org.tallystick.contract.staking.StakingRecords.Register;
@@ -68,6 +69,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Outcome;
+import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.StakingTerms;
 import org.tallystick.model.Transaction;
@@ -80,7 +82,8 @@ import org.tallystick.testkit.MockVerifier;
 
 /**
  * A ledger with stake, in memory, under the real execution with fees and epochs. Each call is a block, a millisecond after
- * the one before. Candidates and other accounts are known by numbers; the founders come first.
+ * the one before. Candidates and other accounts are known by numbers; the founders come first. Validators propose
+ * in proportion to their power, as in {@code bft}, unless they are offline.
  */
 public final class StakedChain {
     static final StakingTerms TERMS = new StakingTerms(
@@ -111,6 +114,9 @@ public final class StakedChain {
     private long height;
     private Instant now = Instant.parse("2027-01-01T00:00:00Z");
     private Receipt receipt;
+    private List<Integer> offline = List.of();
+    private long view;
+    private PublicKey proposer = account(0).publicKey();
     private final int candidates;
 
     /** With four founders of equal stake. */
@@ -118,7 +124,7 @@ public final class StakedChain {
         this(TERMS, STAKE, STAKE, STAKE, STAKE);
     }
 
-    StakedChain(StakingTerms terms, long... stakes) {
+    public StakedChain(StakingTerms terms, long... stakes) {
         genesis = genesis(terms, now, stakes).build();
         chainId = GenesisCodec.chainId(genesis);
         asset = FeesContract.asset(genesis.economy().orElseThrow());
@@ -209,17 +215,55 @@ public final class StakedChain {
         now = now.plusMillis(1);
         Execution execution = new Execution(CONTRACTS, head(), now.toEpochMilli());
         assertThat(execution.add(transaction(key, call, fee))).isEmpty();
-        BlockState.Executed executed = execution.finish();
-        store(executed.changes());
-        height++;
-        if (executed.epochInfo().isEnding()) {
-            config = GovernanceState.activeConfig(reads.of(GovernanceContract.ID), ++height + 1);
-        }
-        receipt = executed.receipts().receipts().get(0);
+        receipt = finish(execution).receipts().receipts().get(0);
         if (receipt.outcome() instanceof Outcome.Failed) {
             throw new AssertionError(call + " failed", execution.lastThrown().orElse(null));
         }
         return receipt.outcome() instanceof Outcome.Reverted reverted ? reverted.code() : "done";
+    }
+
+    private BlockState.Executed finish(Execution execution) {
+        BlockState.Executed executed = execution.finish();
+        store(executed.changes());
+        height++;
+        proposer = nextProposer();
+        if (executed.epochInfo().isEnding()) {
+            config = GovernanceState.activeConfig(reads.of(GovernanceContract.ID), ++height + 1);
+            view = 0;
+        }
+        return executed;
+    }
+
+    private PublicKey nextProposer() {
+        Validator leader = validators().get(leader(++view));
+        return offline.contains(numberOf(leader)) ? nextProposer() : leader.key();
+    }
+
+    private int leader(long ofView) {
+        ValidatorSet set = validators();
+        if (!set.hasPowers()) {
+            return (int) (ofView % set.size());
+        }
+        double point = (ofView * (Math.sqrt(5) - 1) / 2 % 1) * set.totalPower();
+        return (int) IntStream.range(0, set.size())
+                .filter(last -> (double) set.powerOf(i -> i <= last) <= point)
+                .count();
+    }
+
+    /** Sets the candidates that propose no blocks from now on. */
+    public void setOffline(Integer... numbers) {
+        offline = List.of(numbers);
+    }
+
+    /** Adds empty blocks. */
+    public void addBlocks(int count) {
+        for (int i = 0; i < count; i++) {
+            finish(new Execution(CONTRACTS, head(), now.toEpochMilli()));
+        }
+    }
+
+    public long nextHeight() {
+        return height + 1;
     }
 
     static EncodedCall encode(Call<?> call) {
@@ -229,8 +273,8 @@ public final class StakedChain {
 
     private BlockState head() {
         Hash none = Hash.ZERO;
-        BlockHeader header = new BlockHeader(
-                chainId, height, none, 0, validator(0).key(), 0, none, none, none, none, none, none, Bytes.EMPTY);
+        BlockHeader header =
+                new BlockHeader(chainId, height, none, 0, proposer, 0, none, none, none, none, none, none, Bytes.EMPTY);
         return new BlockState(
                 header,
                 ContractTestHarness.hashOf(height),
@@ -286,13 +330,14 @@ public final class StakedChain {
 
     // Rounds
 
-    /** The call that opens or closes a round, if one is due. */
+    /** The call that opens, extends or closes a round, if one is due. */
     Optional<Call<Void>> step() {
-        return STAKING.roundStep(staking(), validators(), Amount.of(balance(FeesContract.ACCOUNT)), now);
+        return STAKING.roundStep(staking(), validators(), Amount.of(balance(FeesContract.ACCOUNT)), nextHeight(), now);
     }
 
-    Optional<Attest> attestation(int candidate) {
-        return STAKING.attestation(staking(), validators(), validator(candidate).key());
+    Optional<AnnounceReady> announcement(int candidate) {
+        return STAKING.announcement(
+                staking(), validators(), validator(candidate).key());
     }
 
     /** Makes the due step from the node of a validator. */
@@ -301,20 +346,36 @@ public final class StakedChain {
         assertThat(asNode(first, step().orElseThrow())).isEqualTo("done");
     }
 
-    public void sign(int candidate) {
-        attestation(candidate)
+    public void announce(int candidate) {
+        announcement(candidate)
                 .ifPresent(call -> assertThat(asNode(candidate, call)).isEqualTo("done"));
     }
 
-    /** Runs a round one election interval from now; it must be due. All requested signers sign, except the absent ones. */
-    void round(Integer... absent) {
+    /** Opens a round one election interval from now; it must be due. */
+    public void openRound() {
         advance(terms().electionInterval());
         takeStep();
-        IntStream.range(0, candidates)
-                .filter(number -> !List.of(absent).contains(number))
-                .forEach(this::sign);
+    }
+
+    /** Waits for the open round's time, extends it as needed, and closes it. */
+    void closeRound() {
         advance(terms().round());
+        while (step().orElseThrow() instanceof ExtendRound) {
+            takeStep();
+        }
         takeStep();
+    }
+
+    /** Runs a round with three blocks per validator. The absent candidates neither propose nor announce. */
+    void round(Integer... absent) {
+        setOffline(absent);
+        openRound();
+        IntStream.range(0, candidates)
+                .filter(number -> !offline.contains(number))
+                .forEach(this::announce);
+        addBlocks(3 * validators().size() + 1);
+        closeRound();
+        setOffline();
     }
 
     /** Holds rounds until none is due. */

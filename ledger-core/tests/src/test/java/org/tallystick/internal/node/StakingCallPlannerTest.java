@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.Health;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.staking.StakedChain;
-import org.tallystick.contract.staking.StakingRecords.Attest;
+import org.tallystick.contract.staking.StakingRecords.AnnounceReady;
 import org.tallystick.contract.staking.StakingRecords.OpenRound;
 import org.tallystick.contract.staking.StakingRecords.Report;
 import org.tallystick.contract.staking.StakingRecords.Resume;
@@ -24,7 +24,7 @@ import org.tallystick.spi.consensus.EngineStatus.Role;
 class StakingCallPlannerTest {
     private static final long VIEW_TIMEOUT_MS = Parameters.DEFAULT.viewTimeoutMs();
 
-    private final StakedChain chain = new StakedChain();
+    private StakedChain chain = new StakedChain();
     private final List<Evidence> evidence = new ArrayList<>();
     private Optional<LedgerConfig> configOfEvidence = Optional.of(chain.config());
     private EngineStatus engine = status(Role.VALIDATOR, true);
@@ -40,7 +40,7 @@ class StakingCallPlannerTest {
 
     private Optional<Call<Void>> next(StakingCallPlanner node, int key) {
         StakingCallPlanner.Situation situation = new StakingCallPlanner.Situation(
-                chain.state(), chain.config(), engine, evidence, chain.now(), steadyMs);
+                chain.state(), chain.nextHeight(), chain.config(), engine, evidence, chain.now(), steadyMs);
         return node.nextCall(situation, StakedChain.validator(key).key());
     }
 
@@ -74,10 +74,20 @@ class StakingCallPlannerTest {
     }
 
     @Test
-    void aNodeThatDoesNotVoteSignsNoRound() {
+    void aValidatorWithoutARecentBlockDelaysNoOtherSender() {
+        chain.setOffline(0);
+        chain.addBlocks(4);
         payAFee();
-        chain.takeStep();
-        assertThat(next(node(1), 1)).containsInstanceOf(Attest.class);
+        assertThat(next(node(0), 0)).isEmpty();
+        assertThat(next(node(1), 1)).contains(new OpenRound(1));
+    }
+
+    @Test
+    void aSmallValidatorThatDoesNotVoteIsNotReady() {
+        chain = new StakedChain(chain.terms(), 100_000, 1_000);
+        payAFee();
+        chain.openRound();
+        assertThat(next(node(1), 1)).containsInstanceOf(AnnounceReady.class);
         for (Role role : List.of(Role.OBSERVER, Role.CONFIRMING, Role.LOST_JOURNAL)) {
             engine = status(role, true);
             assertThat(next(node(1), 1)).isEmpty();
@@ -89,31 +99,35 @@ class StakingCallPlannerTest {
         chain.register(4, 5_000);
         assertThat(next(node(0), 1)).isEmpty();
         assertThat(next(node(7), 0)).isEmpty();
-        chain.takeStep();
+        chain.openRound();
         assertThat(next(node(0), 1)).isEmpty();
         assertThat(next(node(7), 4)).isEmpty();
     }
 
     @Test
-    void aCandidateSignsOnlyIfItWouldVoteAndHasNoOtherTask() {
+    void aCandidateIsReadyOnlyIfItWouldVoteAndHasNoOtherTask() {
         chain.register(4, 5_000);
         evidence.add(chain.evidence(3, 0));
         engine = status(Role.OBSERVER, true);
         assertThat(next(node(4), 4)).isEmpty();
-        chain.takeStep();
-        assertThat(next(node(4), 4)).containsInstanceOf(Attest.class);
+        chain.openRound();
+        assertThat(next(node(4), 4)).containsInstanceOf(AnnounceReady.class);
         engine = status(Role.OBSERVER, false);
         assertThat(next(node(4), 4)).isEmpty();
     }
 
     @Test
-    void evidenceKeepsNoNodeFromSigningAndIsReportedOnce() {
+    void evidenceKeepsNoNodeFromAnnouncingAndIsReportedOnce() {
+        chain = new StakedChain(chain.terms(), 1_000, 100_000, 100_000, 100_000);
+        configOfEvidence = Optional.of(chain.config());
         payAFee();
-        chain.takeStep();
+        chain.openRound();
         evidence.add(chain.evidence(3, 0));
         StakingCallPlanner node = node(0);
-        assertThat(next(node, 0)).containsInstanceOf(Attest.class);
-        chain.sign(0);
+        assertThat(next(node, 0)).containsInstanceOf(AnnounceReady.class);
+        chain.announce(0);
+        assertThat(next(node, 0)).as("those with a recent block go first").isEmpty();
+        steadyMs += 3 * VIEW_TIMEOUT_MS;
 
         assertThat(chain.asNode(0, next(node, 0).orElseThrow())).isEqualTo("done");
 

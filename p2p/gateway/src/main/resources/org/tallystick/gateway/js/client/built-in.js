@@ -15,7 +15,7 @@ const SCHEMA_HASHES = new Map([
   ['governance', 'b098903671c63dd8fc1da0317437423191ab5bbfb1b14f7c124797c817097187'],
   ['members', '0130f0c0ab047853bf10074ccc4f798aad1fdbebcd1be1dcb52b1ca5f5350a26'],
   ['registry', 'd5ecbae392e2b309800470c3bf7cb7ab703f2114f36da0f4eccb2b05c58015aa'],
-  ['staking', '58419d44c5b3f0fbd9986bd0882bb8172c99d233996967052460af9e50ca6c91'],
+  ['staking', '8b23c79221681ac342ac339531ba15e02c369a32c454922295363452918bd1d6'],
   ['token', '2a514342582c167cf34369cecae3e5048f40fe23bcd2845e2275a91664de71ba'],
 ]);
 
@@ -31,7 +31,7 @@ const LABEL_HASHES = new Map([
   ['governance', '06547aacf3c6dee771ee408553fb5b855c19a9c89a6b256849cc2a41e0c5963f'],
   ['members', 'd49efd4fe8672b7a0e33531ca5b9bdf8b38cf3fd29c830cb1d9a27e8baaae1ff'],
   ['registry', 'a0853124ea4a864439e247774a9f8335de134d39fab23520e6ae1cc3f6b11b70'],
-  ['staking', 'a7908c7175e3b72efc5f347b9794c99fcc085b17dc757ac15619fcf45c91ea3b'],
+  ['staking', '9784faea24dd96d91f5df9db51f89f33af39550c5947a350201ad6c686d60593'],
   ['token', 'fb22a291fc02dd55b4918392b6af039321d2d708ddbf296b543f280719a50411'],
 ]);
 

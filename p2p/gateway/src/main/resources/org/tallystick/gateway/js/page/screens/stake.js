@@ -19,6 +19,7 @@ import { ABSENT } from '../values.js';
  * @property {string} ownStake
  * @property {string} power
  * @property {string} earned
+ * @property {string} withheld what it earns with its next block
  * @property {string} commission what its operator can claim
  */
 
@@ -66,6 +67,11 @@ function standingBadges({ candidate: { standing, missedRounds }, power }) {
   return [seat, missedRounds > 0 && el('small', phrase('stake.missed', { count: number(missedRounds) }))];
 }
 
+/** @param {Profile} profile */
+function rewards({ earned, withheld }) {
+  return [number(earned), withheld !== '0' && el('small', phrase('stake.withheld', { amount: number(withheld) }))];
+}
+
 /** @param {number} part of all voting power */
 function powerGauge(part) {
   return part === 0 ? ABSENT : [percent(part), el('meter', { value: part, 'aria-hidden': 'true' })];
@@ -87,7 +93,7 @@ function candidatesCard({ candidates, token }) {
     standingBadges(profile),
     powerGauge(Number(profile.power) / (totalPower || 1)),
     [number(profile.stake), el('small', phrase('stake.ofOperator', { amount: number(profile.ownStake) }))],
-    number(profile.earned),
+    rewards(profile),
     percent(profile.candidate.commissionPercent / 100),
   ]);
   const name = t('stake.candidates');

@@ -13,10 +13,11 @@ export const STAKE_EN = {
   'stake.power': 'Voting power',
   'stake.ofOperator': '{amount} own',
   'stake.rewards': 'Rewards',
+  'stake.withheld': '{amount} withheld',
   'stake.commission': 'Commission',
   'stake.hint':
     'Amounts are in {symbol}. Rewards are all fees that a validator and its delegators have earned so far. ' +
-    'Its part of a round that it has not signed is burned.',
+    'They are withheld until it proposes a block, and burned if it keeps missing its turns.',
   'stake.token': 'The token {symbol}',
   'stake.supply': 'Supply',
   'stake.collected': 'Fees to be shared',

@@ -13,10 +13,11 @@ export const STAKE_NL = {
   'stake.power': 'Stemgewicht',
   'stake.ofOperator': '{amount} eigen',
   'stake.rewards': 'Beloning',
+  'stake.withheld': '{amount} ingehouden',
   'stake.commission': 'Commissie',
   'stake.hint':
     'Bedragen zijn in {symbol}. De beloning is alles wat een validator en zijn inzetters tot nu toe aan vergoedingen kregen. ' +
-    'Zijn deel van een ronde die hij niet tekende, wordt vernietigd.',
+    'Ze wordt ingehouden tot hij een blok voorstelt, en vernietigd als hij zijn beurten blijft missen.',
   'stake.token': 'De munt {symbol}',
   'stake.supply': 'In omloop',
   'stake.collected': 'Nog te verdelen',
