@@ -63,6 +63,7 @@ public interface AccountClient {
 
     /**
      * Pipelines calls in order, one transaction each, with up to 128 in flight in one lane. Used for the steps of an order.
+     * On a ledger with fees only one is in flight, so that each resource limit is estimated on the state that the call will see.
      *
      * <p>The results end with the first unsuccessful call. Later calls that were already in flight may still be executed, so
      * each call must check that it is next in sequence. No call is signed twice.

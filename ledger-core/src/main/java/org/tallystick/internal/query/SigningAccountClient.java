@@ -121,7 +121,9 @@ public record SigningAccountClient(
         if (results.size() == calls.size()) {
             return CompletableFuture.completedFuture(List.copyOf(results));
         }
-        List<Call<R>> next = calls.subList(results.size(), Math.min(calls.size(), results.size() + MAX_IN_FLIGHT));
+        // With fees, a call's resource limit comes from a dry run, which needs the state after its predecessors.
+        int inFlight = fees.isPresent() ? 1 : MAX_IN_FLIGHT;
+        List<Call<R>> next = calls.subList(results.size(), Math.min(calls.size(), results.size() + inFlight));
         List<Call<?>> untyped = List.copyOf(next);
         return afterDeposits(untyped, () -> signInOneLane(untyped))
                 .thenCompose(signed -> submitInOrder(next, signed, results))
@@ -131,27 +133,10 @@ public record SigningAccountClient(
     }
 
     private CompletableFuture<List<SignedTransaction>> signInOneLane(List<Call<?>> calls) {
-        List<CompletableFuture<Optional<Fee.Quote>>> quotes = new ArrayList<>();
-        for (Call<?> call : calls) {
-            ContractCodec codec = ledger.state().codec(call.getClass());
-            quotes.add(
-                    fees.isEmpty()
-                            ? CompletableFuture.completedFuture(Optional.empty())
-                            : ledger.state().quote(id, codec.id(), codec.encode(call)));
+        if (calls.size() == 1) {
+            ContractCodec codec = ledger.state().codec(calls.get(0).getClass());
+            return signTransaction(codec.id(), codec.encode(calls.get(0)), VALID_FOR).thenApply(List::of);
         }
-        return CompletableFuture.allOf(quotes.toArray(CompletableFuture<?>[]::new))
-                .thenCompose(quoted -> signInOneLane(
-                        calls, quotes.stream().map(CompletableFuture::join).toList()));
-    }
-
-    /** A dry run cannot predict a call's needs after its predecessors, so each gets the highest limit of all. */
-    private CompletableFuture<List<SignedTransaction>> signInOneLane(
-            List<Call<?>> calls, List<Optional<Fee.Quote>> quotes) {
-        long limit = quotes.stream()
-                .flatMap(Optional::stream)
-                .mapToLong(Fee.Quote::resourceLimit)
-                .max()
-                .orElse(0);
         long validUntil = lanes.validUntil(VALID_FOR);
         return lanes.acquire(id, validUntil).thenApply(slot -> {
             try {
@@ -159,9 +144,8 @@ public record SigningAccountClient(
                 List<SignedTransaction> signed = new ArrayList<>();
                 for (Call<?> call : calls) {
                     ContractCodec codec = ledger.state().codec(call.getClass());
-                    Optional<Fee.Quote> quote = quotes.get(signed.size()).map(own -> own.withResourceLimit(limit));
                     signed.add(signAt(
-                            slot.lane, first + signed.size(), codec.id(), codec.encode(call), validUntil, quote));
+                            slot.lane, first + signed.size(), codec.id(), codec.encode(call), validUntil, Optional.empty()));
                 }
                 slot.sequence = first + calls.size() - 1; // the lane is held until the last call completes
                 return signed;

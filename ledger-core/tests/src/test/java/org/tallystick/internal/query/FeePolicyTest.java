@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
@@ -18,6 +20,9 @@ import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contract.token.TokenContract.Transfer;
 import org.tallystick.crypto.Signer;
+import org.tallystick.internal.code.CodePackager;
+import org.tallystick.internal.code.LoadedCode;
+import org.tallystick.internal.node.CodePolicy;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -27,6 +32,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
+import org.tallystick.samples.Interest;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.node.SoloLedger;
@@ -127,5 +133,26 @@ class FeePolicyTest {
 
         assertThat(first.succeeded()).isTrue();
         assertThat(ledger.submit(signed).join().receiptOrThrow()).isEqualTo(first);
+    }
+
+    @Test
+    void aClientChoosesALimitThatCoversTheComputation() {
+        Interest interest = new Interest();
+        SoloLedger solo = new SoloLedger()
+                .economy(Economy.of("TLY", Map.of(RICH, Amount.of(100_000_000))))
+                .code(CodePackager.of(interest))
+                .policy(new CodePolicy(List.of(interest), Optional.empty(), Set.of(), false, LoadedCode::load));
+        try (Ledger withCode = solo.open()) {
+            AccountClient alice = withCode.account(ALICE);
+            Interest.Accrue accrue = new Interest.Accrue(400_000);
+
+            var results = alice.callInOrder(List.of(accrue, accrue)).join();
+
+            assertThat(results).hasSize(2).allSatisfy(CallResult::resultOrThrow);
+            assertThat(results.get(0).receiptOrThrow().resourcesUsed()).isLessThan(200);
+            assertThat(results.get(1).receiptOrThrow().resourcesUsed()).isGreaterThan(200_000);
+            alice.call(accrue).join().resultOrThrow();
+            alice.callAll(accrue, new Interest.Accrue(0)).join().resultOrThrow();
+        }
     }
 }
