@@ -335,4 +335,11 @@ class BadDecisionsTest {
         assertThat(approve(propose(0, new SimCounter.Count()))).isEqualTo("Stopped");
         decide(new AccessContract.Resume(new AccessContract.Veto("counter", "v1")), new SimCounter.Count());
     }
+
+    @Test
+    void callsThatExceedALimitBecomeFinalAsFailures() {
+        for (SimCounter.Limit limit : SimCounter.Limit.values()) {
+            assertThat(call(alice, new SimCounter.Exhaust(limit))).contains("OUT_OF_RESOURCES");
+        }
+    }
 }

@@ -51,6 +51,10 @@ final class RulesAudit {
         Call<?> call = codec.call(body.call());
         if (call instanceof AccountsContract.ChangeKeys change && receipt.succeeded()) {
             keys.put(body.sender(), change.keys().keys());
+        } else if (call instanceof SimCounter.Exhaust) {
+            if (!receipt.outcome().equals(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES)) || receipt.resourcesUsed() != body.resourceLimit()) {
+                violation.accept("SAFETY: a call that exceeds a limit is not billed in full: " + receipt);
+            }
         } else if (call instanceof SimCounter.Count count) {
             int executed =
                     receipt.outcome() instanceof Outcome.Succeeded good ? codec.decodeResult(count, good.result()) : 0;

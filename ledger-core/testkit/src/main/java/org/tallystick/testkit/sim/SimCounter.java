@@ -9,6 +9,16 @@ public final class SimCounter extends RecordContract {
     /** Adds the version number to a sum, and returns the version. */
     public record Count() implements Call<Integer> {}
 
+    /** The execution limit that a call exceeds. */
+    public enum Limit {
+        STEPS,
+        ALLOCATION,
+        DEPTH
+    }
+
+    /** Changes the sum, and then exceeds a limit in little real time. */
+    public record Exhaust(Limit limit) implements Call<Void> {}
+
     /** Selects the contract version. */
     record Settings(int version) {}
 
@@ -21,5 +31,19 @@ public final class SimCounter extends RecordContract {
             sum.set(context, sum.get(context).orElse(0L) + version);
             return version;
         });
+        act(Exhaust.class, (exhaust, context) -> {
+            sum.set(context, 0L);
+            exceed(exhaust.limit());
+        });
+    }
+
+    private static void exceed(Limit limit) {
+        if (limit == Limit.DEPTH) {
+            exceed(limit);
+        }
+        byte[] bytes = new byte[limit == Limit.ALLOCATION ? Integer.MAX_VALUE : 100_000];
+        for (int i = 0; i < bytes.length; i++) {
+            System.arraycopy(bytes, 0, bytes, i, 1); // billed for the whole array
+        }
     }
 }

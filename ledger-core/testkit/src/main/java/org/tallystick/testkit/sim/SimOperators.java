@@ -30,6 +30,8 @@ import org.tallystick.model.NodeId;
 public final class SimOperators {
     private static final int FIRST_KEY = 3_000;
     private static final long POLL_INTERVAL = 500_000_000;
+    private static final int EXHAUSTING_CALLS = 9;
+    private static final int FIRST_EXHAUSTING_LANE = 20;
 
     private final SimCluster cluster;
     private final SimGovernors governors;
@@ -103,6 +105,18 @@ public final class SimOperators {
                 now -> List.of(new AccountsContract.ChangeKeys(keys)),
                 new AccountsContract.KeysOf(clerk()),
                 keys::equals);
+    }
+
+    /** Has the clerk send several blocks' worth of calls that exceed an execution limit. */
+    public void exhaustResources() {
+        List<SimMachine> running = cluster.running();
+        SimCounter.Limit[] limits = SimCounter.Limit.values();
+        for (int i = 0; i < EXHAUSTING_CALLS && !running.isEmpty(); i++) {
+            SimMachine via = running.get(random.nextInt(running.size()));
+            int lane = FIRST_EXHAUSTING_LANE + i;
+            Call<?> call = new SimCounter.Exhaust(limits[i % limits.length]);
+            via.runtime().enter(SimTrace.Kind.SUBMIT, via.number(), () -> sendAsClerk(via, lane, call));
+        }
     }
 
     private <R> void addGoal(SimGovernors.Goal calls, Query<R> query, Predicate<R> fulfilled) {

@@ -49,7 +49,8 @@ public final class FaultCatalogue {
             rules("raise-protocol", SimOperators::raiseProtocol),
             rules("change-members", SimOperators::changeMembers),
             rules("change-keys", SimOperators::changeKeys),
-            plain("rolled-back-stores", Scope.CLUSTER, new RolledBackStores()));
+            plain("rolled-back-stores", Scope.CLUSTER, new RolledBackStores()),
+            rules("exhausting-calls", SimOperators::exhaustResources));
 
     private FaultCatalogue() {}
 

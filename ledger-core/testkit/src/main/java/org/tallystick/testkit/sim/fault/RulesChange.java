@@ -3,7 +3,7 @@ package org.tallystick.testkit.sim.fault;
 import java.util.function.Consumer;
 import org.tallystick.testkit.sim.SimOperators;
 
-/** An upgrade, membership change or key rotation during the faults. Scenarios that include one run on a closed network. */
+/** An action of {@link SimOperators}, such as an upgrade. Scenarios that include one run on a closed network. */
 record RulesChange(String name, Consumer<SimOperators> change) implements Fault {
     @Override
     public void start(FaultInjection injection) {
