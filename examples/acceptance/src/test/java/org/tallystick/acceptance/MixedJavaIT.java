@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ import org.tallystick.acceptance.RandomPlay.Move;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
@@ -42,10 +44,12 @@ import org.tallystick.model.Outcome;
 import org.tallystick.model.PublicKey;
 import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.testkit.ContractTestHarness;
 
 /**
  * Trap 13: two validators on Java 17, in this JVM, and two on Java 25 run all example contracts under random play. No block is
- * final without a vote from each version of Java, and at the end all four have the same roots.
+ * final without a vote from each version of Java, and at the end all four have the same roots, which cover the
+ * resource units of every receipt.
  */
 @Timeout(300)
 class MixedJavaIT {
@@ -59,9 +63,7 @@ class MixedJavaIT {
 
     @Test
     void twoNodesOnJava17AndTwoOn25HaveEqualRoots() throws IOException {
-        String java25 = System.getenv("JAVA_25_HOME");
-        assumeTrue(java25 != null, "JAVA_25_HOME names no JDK 25; .ci/acceptance finds or installs one");
-        assumeTrue(Runtime.version().feature() == 17, "the tests themselves must run on Java 17");
+        String java25 = java25Home();
         try (LocalCluster cluster = createCluster()) {
             List<ChildJvm> others = List.of(spawn(cluster, 2, java25), spawn(cluster, 3, java25));
             cluster.start(0, node -> node.holdFor(TOWN));
@@ -83,6 +85,32 @@ class MixedJavaIT {
         }
     }
 
+    /** Without consensus, a difference shows as two receipts instead of a stalled ledger. */
+    @Test
+    void eachReceiptOfTheIdiomsIsEqualOnJava17And25() throws IOException {
+        long seed = Long.getLong("seed", System.nanoTime());
+        System.out.println("MixedJavaIT computes with -Dseed=" + seed);
+        SplittableRandom random = new SplittableRandom(seed);
+        try (ChildJvm other = ChildJvm.command(Harness.class)
+                .javaHome(Path.of(java25Home()))
+                .jvmOptions("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
+                .exitsOnEndOfInput()
+                .start()) {
+            Harness own = new Harness();
+            for (int i = 1; i <= MAX_ROUNDS; i++) {
+                String call = random.nextInt() + " " + (i == MAX_ROUNDS ? 2_000 : random.nextInt(30));
+                assertThat(other.ask(call)).as(call).isEqualTo(own.receiptOf(call));
+            }
+        }
+    }
+
+    private static String java25Home() {
+        String home = System.getenv("JAVA_25_HOME");
+        assumeTrue(home != null, "JAVA_25_HOME names no JDK 25; .ci/acceptance finds or installs one");
+        assumeTrue(Runtime.version().feature() == 17, "the tests themselves must run on Java 17");
+        return home;
+    }
+
     private LocalCluster createCluster() {
         return LocalCluster.in(directory)
                 .names(TOWN, "neighbour", "province", "state")
@@ -95,6 +123,7 @@ class MixedJavaIT {
                 .contract(new Entitlement())
                 .contract(new Offers())
                 .contract(new Auction())
+                .contract(new Idioms())
                 .found();
     }
 
@@ -106,7 +135,8 @@ class MixedJavaIT {
                         .javaHome(Path.of(javaHome))
                         .jvmOptions("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
                         .jvmOptions("--enable-native-access=ALL-UNNAMED", "-Djava.io.tmpdir=" + temporary)
-                        .jvmOptions("-Duser.language=tr", "-Duser.timezone=Pacific/Kiritimati")
+                        .jvmOptions(
+                                "-XX:AutoBoxCacheMax=9999", "-Duser.language=tr", "-Duser.timezone=Pacific/Kiritimati")
                         .exitsOnEndOfInput());
     }
 
@@ -160,6 +190,8 @@ class MixedJavaIT {
                     succeeded.add(kind);
                 } else if (outcome instanceof Outcome.Reverted reverted) {
                     reasons.add(reverted.code());
+                } else if (outcome instanceof Outcome.Failed failed) {
+                    reasons.add(failed.cause().name());
                 }
             }
         }
@@ -167,7 +199,7 @@ class MixedJavaIT {
                 .as("calls that succeeded; others reverted with " + reasons)
                 .isEqualTo(tried);
         assertThat(reasons).contains("AlreadyWritten"); // there are more rounds than people
-        assertThat(reasons).contains("NeedsApproval");
+        assertThat(reasons).contains("NeedsApproval", "OUT_OF_RESOURCES");
     }
 
     /** Blocks until a node has executed a block; it would fail if its own results differed from the header. */
@@ -192,6 +224,27 @@ class MixedJavaIT {
                         .forEach(roots ->
                                 System.out.println("Java " + Runtime.version().feature() + ": " + roots));
             }
+        }
+    }
+
+    /** Prints the receipt of {@link Idioms.Compute} for each seed and size read from its input. */
+    static final class Harness {
+        private final ContractTestHarness harness = new ContractTestHarness(new Idioms());
+
+        String receiptOf(String seedAndSize) {
+            String[] words = seedAndSize.split(" ", -1);
+            Call<?> call = new Idioms.Compute(Integer.parseInt(words[0]), Integer.parseInt(words[1]));
+            try {
+                harness.call(harness.account("player"), call);
+            } catch (ContractRevert | IllegalStateException e) {
+                assertThat(harness.receipt().succeeded()).isFalse();
+            }
+            return harness.receipt().toString();
+        }
+
+        public static void main(String[] arguments) {
+            BufferedReader calls = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+            calls.lines().map(new Harness()::receiptOf).forEach(System.out::println);
         }
     }
 }

@@ -107,6 +107,9 @@ final class RandomPlay {
                 new Move(person(), new Guestbook.Write("gr\u00fc\u00dfe \ud83d\ude00 " + random.nextInt())),
                 new Move(person(), new SchoolCosts.Claim(Attachment.of(bill), amount(500))),
                 new Move(person(), new Auction.Bid(random.nextInt(Auction.LOTS), amount(20), delivery)),
+                new Move(person(), new Idioms.Inspect()),
+                new Move(
+                        person(), new Idioms.Compute(random.nextInt(), round % 6 == 0 ? 2_000 : random.nextInt(4, 60))),
                 new Move(person(), new Auction.Report(random.nextInt(-1, 6))));
     }
 

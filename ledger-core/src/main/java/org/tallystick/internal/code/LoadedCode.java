@@ -14,6 +14,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.internal.code.check.CodeCheck;
 import org.tallystick.internal.code.check.ImmutabilityCheck;
+import org.tallystick.internal.code.check.JdkConformance;
 import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.ExecutionLimits;
@@ -174,6 +175,7 @@ public final class LoadedCode {
     }
 
     private static <T> T open(ContractCode code, Work<T> work) {
+        requireNone(code.mainClass(), JdkConformance.problem().stream().toList());
         CodeLoader loader = checkedLoader(code);
         try {
             return ExecutionLimiter.forConstruction().run(() -> {

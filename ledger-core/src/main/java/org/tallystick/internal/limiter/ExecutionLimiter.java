@@ -215,7 +215,7 @@ public final class ExecutionLimiter {
 
     /** Returns a value's deep size in bytes. The traversal is charged too. */
     public long deepSize(Object value) {
-        return Sizes.deep(value, this, 1, false);
+        return Sizes.deep(value, this, 1, Sizes.Use.READ);
     }
 
     /**
@@ -223,12 +223,12 @@ public final class ExecutionLimiter {
      * objects.
      */
     public long comparedSize(Object value) {
-        return Sizes.deep(value, this, 1, true);
+        return Sizes.deep(value, this, 1, Sizes.Use.COMPARED);
     }
 
     /** Returns the deep size of the key of a lookup. An entry set compares the value of an entry with {@code equals}. */
     public long keySize(Object value) {
-        return Sizes.deep(value, this, 1, value instanceof Map.Entry<?, ?>);
+        return value instanceof Map.Entry<?, ?> ? comparedSize(value) : deepSize(value);
     }
 
     /** Charges for the text of a record's fields, which each enclosing record copies again. */

@@ -48,6 +48,14 @@ public final class Sizes {
         }
     };
 
+    /** What an operation does with a value. */
+    enum Use {
+        READ,
+        COMPARED,
+        /** Compared as part of a record whose fields each JDK visits in its own order, so no billed code may run. */
+        COMPARED_IN_ANY_ORDER
+    }
+
     private Sizes() {}
 
     static long shallow(Object value) {
@@ -74,20 +82,39 @@ public final class Sizes {
     }
 
     /** Charges one step per part, so it terminates even for cyclic or heavily shared structures. */
-    static long deep(Object value, ExecutionLimiter limiter, int nesting, boolean isCompared) {
+    static long deep(Object value, ExecutionLimiter limiter, int nesting, Use use) {
         long size = shallow(value);
         if (value == null || value instanceof String || value instanceof Bytes || isSmall(value)) {
             return size;
         }
-        if (isCompared) {
+        if (use != Use.READ) {
             requireValue(value, limiter);
         }
+        if (use == Use.COMPARED_IN_ANY_ORDER && mayRunContractCode(value)) {
+            throw limiter.noValue("a record of the library with an element of the wrong type");
+        }
+        // The library's generic records, which are meant to hold contract objects, compare their fields in a fixed
+        // order.
+        boolean hasGeneratedEquals =
+                use == Use.COMPARED && isCoreRecord(value) && value.getClass().getTypeParameters().length == 0;
         limiter.nest(nesting);
         for (Object part : partsOf(value)) {
             limiter.step(2);
-            size += ELEMENT + deep(part, limiter, nesting + 1, isCompared);
+            size += ELEMENT + deep(part, limiter, nesting + 1, hasGeneratedEquals ? Use.COMPARED_IN_ANY_ORDER : use);
         }
         return size;
+    }
+
+    private static boolean isCoreRecord(Object value) {
+        return value instanceof Record && value.getClass().getClassLoader() == Sizes.class.getClassLoader();
+    }
+
+    /** A set or a map may have a comparator. */
+    private static boolean mayRunContractCode(Object value) {
+        ClassLoader loader = value.getClass().getClassLoader();
+        return value instanceof Set<?>
+                || value instanceof Map<?, ?>
+                || (loader != null && loader != Sizes.class.getClassLoader());
     }
 
     private static void requireValue(Object value, ExecutionLimiter limiter) {
@@ -121,7 +148,7 @@ public final class Sizes {
             return Arrays.asList(entry.getKey(), entry.getValue());
         } else if (value instanceof Object[] items) {
             return Arrays.asList(items);
-        } else if (value instanceof Record && value.getClass().getClassLoader() == Sizes.class.getClassLoader()) {
+        } else if (isCoreRecord(value)) {
             return fieldsOf(value);
         }
         return List.of();

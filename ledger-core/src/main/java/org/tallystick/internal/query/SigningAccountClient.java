@@ -135,7 +135,8 @@ public record SigningAccountClient(
     private CompletableFuture<List<SignedTransaction>> signInOneLane(List<Call<?>> calls) {
         if (calls.size() == 1) {
             ContractCodec codec = ledger.state().codec(calls.get(0).getClass());
-            return signTransaction(codec.id(), codec.encode(calls.get(0)), VALID_FOR).thenApply(List::of);
+            return signTransaction(codec.id(), codec.encode(calls.get(0)), VALID_FOR)
+                    .thenApply(List::of);
         }
         long validUntil = lanes.validUntil(VALID_FOR);
         return lanes.acquire(id, validUntil).thenApply(slot -> {
@@ -145,7 +146,12 @@ public record SigningAccountClient(
                 for (Call<?> call : calls) {
                     ContractCodec codec = ledger.state().codec(call.getClass());
                     signed.add(signAt(
-                            slot.lane, first + signed.size(), codec.id(), codec.encode(call), validUntil, Optional.empty()));
+                            slot.lane,
+                            first + signed.size(),
+                            codec.id(),
+                            codec.encode(call),
+                            validUntil,
+                            Optional.empty()));
                 }
                 slot.sequence = first + calls.size() - 1; // the lane is held until the last call completes
                 return signed;

@@ -52,7 +52,8 @@ final class RulesAudit {
         if (call instanceof AccountsContract.ChangeKeys change && receipt.succeeded()) {
             keys.put(body.sender(), change.keys().keys());
         } else if (call instanceof SimCounter.Exhaust) {
-            if (!receipt.outcome().equals(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES)) || receipt.resourcesUsed() != body.resourceLimit()) {
+            if (!receipt.outcome().equals(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES))
+                    || receipt.resourcesUsed() != body.resourceLimit()) {
                 violation.accept("SAFETY: a call that exceeds a limit is not billed in full: " + receipt);
             }
         } else if (call instanceof SimCounter.Count count) {

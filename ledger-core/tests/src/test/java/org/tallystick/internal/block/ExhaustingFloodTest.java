@@ -61,14 +61,19 @@ class ExhaustingFloodTest {
     private static final int HONEST_CALLS = 500;
     private static final long LIMIT = 1_000_000;
     private static final long NOW = 20;
-    private static final Validator SELF = new Validator("assen", MockSigner.numbered(3).publicKey(), new NodeId(MockSigner.numbered(4).publicKey()));
+    private static final Validator SELF = new Validator(
+            "assen",
+            MockSigner.numbered(3).publicKey(),
+            new NodeId(MockSigner.numbered(4).publicKey()));
 
     private static AccountId id(Signer key) {
         return AccountCodec.idOf(key.publicKey());
     }
 
     private static Genesis.Builder genesis() {
-        return Genesis.builder("flooded", "sequencer", Instant.EPOCH).validator(SELF).contract(ContractRef.of(CodePackager.of(HAZARDS)));
+        return Genesis.builder("flooded", "sequencer", Instant.EPOCH)
+                .validator(SELF)
+                .contract(ContractRef.of(CodePackager.of(HAZARDS)));
     }
 
     private static EncodedTransaction sign(Genesis genesis, Signer sender, int sequence, long rounds, long limit) {
@@ -92,7 +97,10 @@ class ExhaustingFloodTest {
         try (LedgerStore store = new InMemoryStorage().open(chain, 1)) {
             BlockState parent = FinalChain.open(store, genesis).head();
             boolean hasFees = genesis.economy().isPresent();
-            Mempool mempool = new Mempool(MempoolLimits.DEFAULT, new AccountValidator(genesis.parameters()), new PayerResolver(() -> contracts.executing(parent), genesis));
+            Mempool mempool = new Mempool(
+                    MempoolLimits.DEFAULT,
+                    new AccountValidator(genesis.parameters()),
+                    new PayerResolver(() -> contracts.executing(parent), genesis));
             for (int i = 0; i < FLOOD_CALLS; i++) {
                 Signer flooder = MockSigner.numbered(FIRST_FLOODER + i % flooders);
                 mempool.add(sign(genesis, flooder, i / flooders, Long.MAX_VALUE, LIMIT), () -> parent, NOW, NOW);
@@ -100,12 +108,22 @@ class ExhaustingFloodTest {
             for (int i = 0; i < HONEST_CALLS; i++) {
                 mempool.add(sign(genesis, HONEST, i, 1, hasFees ? 1_200 : LIMIT), () -> parent, NOW, NOW);
             }
-            BlockBuilder builder = new BlockBuilder(chain, contracts, mempool, (id, why) -> fail(why.message()), SELF.node(), Set.of(SELF.key()), () -> 0, parameters -> 0);
+            BlockBuilder builder = new BlockBuilder(
+                    chain,
+                    contracts,
+                    mempool,
+                    (id, why) -> fail(why.message()),
+                    SELF.node(),
+                    Set.of(SELF.key()),
+                    () -> 0,
+                    parameters -> 0);
             BlockState block = builder.build(parent, NOW, Bytes.EMPTY, false).orElseThrow();
             List<Receipt> receipts = block.receipts();
 
             assertThat(receipts).filteredOn(Receipt::succeeded).hasSize(HONEST_CALLS);
-            check.accept(block, receipts.stream().filter(receipt -> !receipt.succeeded()).toList());
+            check.accept(
+                    block,
+                    receipts.stream().filter(receipt -> !receipt.succeeded()).toList());
         }
     }
 
@@ -117,25 +135,39 @@ class ExhaustingFloodTest {
             balances.put(id(MockSigner.numbered(number)), Amount.of(1_000_000_000_000L));
         }
 
-        flood(genesis().economy(Economy.of("FEE", balances)).build(), flooders, (block, exhausted) -> assertThat(exhausted)
-                .hasSize(included)
-                .allMatch(receipt -> receipt.fee().orElseThrow().amount().units() > LIMIT));
+        flood(
+                genesis().economy(Economy.of("FEE", balances)).build(),
+                flooders,
+                (block, exhausted) -> assertThat(exhausted)
+                        .hasSize(included)
+                        .allMatch(
+                                receipt -> receipt.fee().orElseThrow().amount().units() > LIMIT));
     }
 
     @ParameterizedTest
     @CsvSource({"20, true", "1, false"})
     void withQuotasTheFloodIsChargedAndGetsOneCallPerBlock(int flooders, boolean isOtherOrganisation) {
         Signer governor = isOtherOrganisation ? HONEST : MockSigner.numbered(2);
-        Genesis.Builder genesis = genesis().closedNetwork().governance(new Governance(List.of(new Governor("assen", id(governor), MockSigner.numbered(5).publicKey())), 1, 1));
+        Genesis.Builder genesis = genesis()
+                .closedNetwork()
+                .governance(new Governance(
+                        List.of(new Governor(
+                                "assen", id(governor), MockSigner.numbered(5).publicKey())),
+                        1,
+                        1));
         for (int number = 1; number < FIRST_FLOODER + flooders; number++) {
             Signer key = MockSigner.numbered(number);
             genesis.account(id(key), new AccountRecord(List.of(key.publicKey()), 1, List.of()));
         }
-        Transaction next = sign(genesis.build(), MockSigner.numbered(FIRST_FLOODER), 1, 0, LIMIT).transaction().body();
+        Transaction next = sign(genesis.build(), MockSigner.numbered(FIRST_FLOODER), 1, 0, LIMIT)
+                .transaction()
+                .body();
 
         flood(genesis.build(), flooders, (block, exhausted) -> {
             assertThat(exhausted).extracting(Receipt::resourcesUsed).containsExactly(LIMIT);
-            assertThat(new PayerResolver(() -> ContractSet.NONE, true).quotaCharge(next, 0, block, NOW).quotas())
+            assertThat(new PayerResolver(() -> ContractSet.NONE, true)
+                            .quotaCharge(next, 0, block, NOW)
+                            .quotas())
                     .anyMatch(use -> use.bytesLeft() <= use.quota().bytesPerDay() - LIMIT);
         });
     }

@@ -9,6 +9,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,12 +23,14 @@ import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractCode;
 
 /** Code that passes the check, and leaves the harm to the JDK or the library. The cases are in {@code Hostile.txt}. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HostileCodeTest {
-    private static final Contract<?> HOSTILE =
-            LoadedCode.load(Compiled.of(source()).code("Hostile"));
+    private static final Compiled COMPILED = Compiled.of(source());
+    private static final ContractCode CODE = COMPILED.code("Hostile");
+    private static final Contract<?> HOSTILE = LoadedCode.load(CODE);
 
     private static String source() {
         try (InputStream in = HostileCodeTest.class.getResourceAsStream("/code-samples/Hostile.txt")) {
@@ -104,7 +108,16 @@ class HostileCodeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"equalExceptions", "equalIterators", "equalLambdas", "equalArrays", "equalViews"})
+    @ValueSource(
+            strings = {
+                "equalExceptions",
+                "equalIterators",
+                "equalLambdas",
+                "equalArrays",
+                "equalViews",
+                "equalCollectors",
+                "equalInLibraryRecord"
+            })
     void equalsCannotShowWhichObjectsTheJvmShares(String name) {
         assertStopped(name, "which is not a value type");
     }
@@ -135,5 +148,33 @@ class HostileCodeTest {
     @Test
     void replacedMembersMeanWhatTheyMeanInJava() throws Exception {
         assertThat(ask("meaning")).isEqualTo("b,a,dd,cc a,b,cc,dd dd,cc,b,a cc,dd,a,b dd,x,a 1:b;a 2:dd;cc b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"typesOfFunctions", "orderOfFields", "orderOfEntry"})
+    void theImplementationOfTheJdkIsNotObservable(String name) throws Exception {
+        assertThat(ask(name)).isEqualTo("done");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"enumConstants", "identityInReason", "rangeOfConstant", "meaning"})
+    void theFirstCallAfterARestartTakesTheSameStepsAsLaterOnes(String name) throws Exception {
+        Contract<?> restarted = LoadedCode.load(CODE);
+        Set<Long> steps = new TreeSet<>();
+        for (int i = 0; i < 4; i++) {
+            ExecutionLimiter limiter = ExecutionLimiter.forQuery();
+            limiter.run(() -> restarted.query(Bytes.utf8("Ask\0" + name + "\0"), key -> Optional.empty()));
+            steps.add(limiter.steps());
+        }
+
+        assertThat(steps).hasSize(1);
+    }
+
+    @Test
+    void aRangeViewCannotBeAConstantButCanBeTakenInTheCall() throws Exception {
+        assertThatRuntimeException()
+                .isThrownBy(() -> COMPILED.code("RangeInConstant"))
+                .withMessageContaining("take it in the call");
+        assertThat(ask("rangeOfConstant")).isEqualTo("done");
     }
 }
