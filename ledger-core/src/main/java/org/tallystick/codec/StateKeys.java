@@ -108,7 +108,7 @@ public final class StateKeys {
     }
 
     /**
-     * Returns the key of a contract's version history, oldest first. Each entry has a four-byte version, an eight-byte
+     * Returns the key of a contract's latest versions, oldest first. Each entry has a four-byte version, an eight-byte
      * activation height, and the code hash, or zeros for a built-in contract.
      */
     public static Bytes schemaHistory(ContractId contract) {

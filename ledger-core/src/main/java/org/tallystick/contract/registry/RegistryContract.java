@@ -268,10 +268,8 @@ public final class RegistryContract extends RecordContract {
     public record PartOfProtocol(@MaxBytes(64) String name) implements Reason {}
 
     /** The registry is full. */
-    @Label(in = "en", value = "A ledger has at most 256 contracts of 1,000 versions each, and 16 pending versions.")
-    @Label(
-            in = "nl",
-            value = "Een grootboek heeft hoogstens 256 contracten met elk 1.000 versies, en 16 komende versies.")
+    @Label(in = "en", value = "A ledger has at most 256 contracts and 16 pending versions.")
+    @Label(in = "nl", value = "Een grootboek heeft hoogstens 256 contracten en 16 komende versies.")
     public record RegistryFull() implements Reason {}
 
     /** No version with this name, number and code is pending. */
@@ -453,7 +451,6 @@ public final class RegistryContract extends RecordContract {
         ContractCode taken = code.take(release.code().orElseThrow(), proposal, context.approvers(), context);
         require(release.isOf(taken), new OtherCode(taken.id().name(), taken.version()));
         List<Bytes> past = context.schemaHistory(taken.id());
-        require(past.size() < ReleaseRules.MAX_VERSIONS, new RegistryFull());
         require(
                 SchemaEvolution.problems(past, taken.id(), taken.version(), taken.schema())
                         .isEmpty(),

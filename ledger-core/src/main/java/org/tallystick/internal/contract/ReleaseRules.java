@@ -4,9 +4,6 @@ import java.util.List;
 
 /** Rules for release names and version numbers. They affect receipts, so they change only with the protocol version. */
 public final class ReleaseRules {
-    /** Maximum number of versions per contract, so that their list fits in one state value. */
-    public static final int MAX_VERSIONS = 1_000;
-
     /** Built-in contracts that can be enabled only in the genesis. */
     private static final List<String> FROM_GENESIS =
             List.of("batch", "fees", "governance", "members", "registry", "staking");

@@ -121,6 +121,6 @@ public interface SystemContext extends CallContext {
         }
     }
 
-    /** Returns the schema of every version that was ever active, oldest first; empty bytes for a version without records. Metered. */
+    /** Returns the schemas that a new version must be compatible with, oldest first; empty bytes for a version without records. Metered. */
     List<Bytes> schemaHistory(ContractId contract);
 }

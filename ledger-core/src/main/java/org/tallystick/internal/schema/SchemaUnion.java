@@ -2,8 +2,10 @@ package org.tallystick.internal.schema;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -49,6 +51,23 @@ public final class SchemaUnion {
                 last.tables(), // no table is ever dropped
                 union.personal(),
                 union.labels());
+    }
+
+    /** Returns whether an earlier version adds nothing to a compatible later one. Calls, queries and tables are never dropped. */
+    public static boolean covers(ContractSchema later, ContractSchema earlier) {
+        return droppableNames(later).containsAll(droppableNames(earlier));
+    }
+
+    private static Set<String> droppableNames(ContractSchema schema) {
+        Set<String> names = new HashSet<>();
+        schema.events().forEach(event -> names.add("event " + event.name()));
+        schema.reasons().forEach(reason -> names.add("reason " + reason.name()));
+        schema.personal()
+                .forEach(record -> names.add("personal " + record.type().name()));
+        schema.labels()
+                .forEach((language, texts) ->
+                        texts.keySet().forEach(path -> names.add("label " + language + " " + path)));
+        return names;
     }
 
     private List<Operation> operations(Function<ContractSchema, List<Operation>> part) {
