@@ -404,6 +404,19 @@ public sealed interface Health {
         }
 
         /**
+         * Snapshot sync has made no progress for 20 seconds. The node keeps trying.
+         *
+         * @param reason what the peers offer, or why it was rejected
+         */
+        record SnapshotUnavailable(String reason) implements StallReport {
+            @Override
+            public String suggestion() {
+                return "This node cannot join: " + reason + ". Connect a peer that is in sync, or restart with a recent"
+                        + " checkpoint from a member that you trust.";
+            }
+        }
+
+        /**
          * All peers have pruned the next block this node needs, and none offers a usable snapshot.
          *
          * @param height this node's block height

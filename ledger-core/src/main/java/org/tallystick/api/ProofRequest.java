@@ -13,7 +13,8 @@ import org.tallystick.proof.Checkpoint;
  *
  * @param subject the claim to prove
  * @param sinceEpoch the epoch that the verifier already trusts, from 0. The proof starts there, so a later checkpoint gives a
- *     shorter proof, and an older block is attested by that epoch's validators
+ *     shorter proof, and an older block is attested by that epoch's validators. A proof has at most 4,096 epoch transitions, and
+ *     about 8 MiB of them. If more lie in between, it has the latest, and the verifier first advances with {@link #epochs()}
  * @param links at most {@link #MAX_LINKS} heights whose block hashes the proof also shows; it is attested at or above all of them
  */
 public record ProofRequest(Subject subject, long sinceEpoch, List<Long> links) {
@@ -86,6 +87,23 @@ public record ProofRequest(Subject subject, long sinceEpoch, List<Long> links) {
 
         /** Consistency: the blocks below a height are a prefix of the current chain. */
         record HistoryOf(long height) implements Subject {}
+
+        /**
+         * Finality of the latest block that a bounded number of epoch transitions reach.
+         *
+         * @param maxSteps from 1 to {@link #MAX_STEPS}; exceeded only to pass a recovery
+         */
+        record Epochs(int maxSteps) implements Subject {
+            /** Maximum number of transitions per request. */
+            public static final int MAX_STEPS = 1_024;
+
+            /** Checks the bounds. */
+            public Epochs {
+                if (maxSteps < 1 || maxSteps > MAX_STEPS) {
+                    throw new IllegalArgumentException("request 1 to " + MAX_STEPS + " epochs, not " + maxSteps);
+                }
+            }
+        }
     }
 
     /** Requests proof that the block at a height is final. */
@@ -133,6 +151,14 @@ public record ProofRequest(Subject subject, long sinceEpoch, List<Long> links) {
      */
     public static ProofRequest history(long height) {
         return new ProofRequest(new Subject.HistoryOf(height), 0);
+    }
+
+    /**
+     * Requests an epoch proof, which advances a verifier from {@linkplain #since its epoch} by up to 1,024 epochs or about
+     * 512 KiB. It attests the latest final block if that is within reach, and otherwise the last block of an epoch.
+     */
+    public static ProofRequest epochs() {
+        return new ProofRequest(new Subject.Epochs(Subject.Epochs.MAX_STEPS), 0);
     }
 
     /** Returns a copy for a verifier that already trusts the given epoch. */

@@ -1,5 +1,6 @@
 package org.tallystick.proof;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -137,17 +138,68 @@ public final class LightClient {
         try {
             return verify(Proof.read(file));
         } catch (MalformedException e) {
-            return new Rejected(Reason.UNREADABLE, "not a readable proof: " + e.getMessage());
+            return unreadable(e);
         }
     }
 
     /** Verifies a proof. Never throws on bad input. */
     public VerificationResult verify(Proof proof) {
+        return verify(proof, List.of());
+    }
+
+    private VerificationResult verify(Proof proof, List<RecoveryNotice> earlier) {
         try {
-            return verifyOrThrow(fromTrustedEpoch(proof));
+            return verifyOrThrow(fromTrustedEpoch(proof), earlier);
         } catch (InvalidProofException e) {
             return new Rejected(e.reason, e.getMessage());
         }
+    }
+
+    /**
+     * Verifies a proof file that may start any number of epochs after the trusted one. The gap is closed with epoch proofs, one
+     * in memory at a time. Keep the result's checkpoint, so that they are not fetched again. A client that requires
+     * continuity must instead advance before it requests the file, which has to link the checkpoint reached.
+     *
+     * @param source untrusted; called on this thread, and only if there is a gap
+     * @throws IOException if the source does
+     */
+    public VerificationResult verify(Bytes file, EpochProofSource source) throws IOException {
+        Proof proof;
+        try {
+            proof = Proof.read(file);
+        } catch (MalformedException e) {
+            return unreadable(e);
+        }
+        LightClient client = this;
+        List<RecoveryNotice> recoveries = new ArrayList<>();
+        while (client.trusted.config().epoch() < firstEpoch(proof)) {
+            VerificationResult result =
+                    client.verify(source.since(client.trusted.config().epoch()));
+            if (!(result instanceof Verified epochs)) {
+                return result;
+            } else if (epochs.proof().steps().isEmpty()) {
+                break;
+            }
+            recoveries.addAll(epochs.recoveries());
+            client = client.movedTo(epochs.checkpoint());
+        }
+        return client.verify(proof, recoveries);
+    }
+
+    /** Supplies epoch proofs, from a node or a gateway. */
+    @FunctionalInterface
+    public interface EpochProofSource {
+        /** Returns the proof file for {@code ProofRequest.epochs().since(epoch)}. May block. */
+        Bytes since(long epoch) throws IOException;
+    }
+
+    private static Rejected unreadable(MalformedException cause) {
+        return new Rejected(Reason.UNREADABLE, "not a readable proof: " + cause.getMessage());
+    }
+
+    /** Returns the epoch that a proof's first step claims to end; 0 if there is no step. */
+    private static long firstEpoch(Proof proof) {
+        return proof.steps().isEmpty() ? 0 : proof.steps().get(0).next().epoch() - 1;
     }
 
     /** Drops the steps before the trusted epoch, so that a proof from genesis also verifies from a later checkpoint. */
@@ -159,14 +211,20 @@ public final class LightClient {
         return new Proof(steps, proof.attested(), proof.certificate(), proof.ancestor(), proof.claims());
     }
 
-    private Verified verifyOrThrow(Proof proof) throws InvalidProofException {
+    private Verified verifyOrThrow(Proof proof, List<RecoveryNotice> earlier) throws InvalidProofException {
         Optional<Instant> now = trusted.trust().map(trust -> clock.instant());
         if (now.isPresent()) {
             checkTime(proof.attested(), now.get());
         }
         LedgerConfig config = trusted.config();
         long height = config.epoch() == 0 ? 0 : -1;
-        List<RecoveryNotice> recoveries = new ArrayList<>();
+        require(
+                firstEpoch(proof) <= config.epoch()
+                        || proof.steps().get(0).last().configHash().equals(ConfigCodec.hash(config)),
+                Reason.NOT_FROM_HERE,
+                "the proof starts in epoch " + firstEpoch(proof) + ", but epoch " + config.epoch()
+                        + " is trusted; use a recent checkpoint, or advance with epoch proofs first");
+        List<RecoveryNotice> recoveries = new ArrayList<>(earlier);
         for (EpochTransition step : proof.steps()) {
             if (RecoveryCertificate.isRecoveryBlock(step.last())) {
                 recoveries.add(checkRecovery(step, config));

@@ -77,7 +77,7 @@ record ClientUpdater(RelayTarget target) {
      * @param isContended whether to link the next heights too, so that a competing update of a few blocks does not invalidate it
      */
     private Optional<Bytes> nextUpdate(RelaySource source, Client client, long height, boolean isContended) {
-        ProofResult whole = source.prove(ProofRequest.block(height), client.epoch());
+        ProofResult whole = source.prove(ProofRequest.block(source.withinReach(height, client.epoch())), client.epoch());
         if (whole instanceof ProofResult.NotFinalYet) {
             return Optional.empty();
         }

@@ -44,6 +44,13 @@ record RelaySource(Ledger ledger) {
         return await(ledger.chain().block(height));
     }
 
+    /** Lowers a height to the end of one epoch proof, so that a proof of it starts in the given epoch. */
+    long withinReach(long height, long epoch) {
+        return prove(ProofRequest.epochs(), epoch) instanceof ProofResult.Created made
+                ? Math.min(height, made.proof().attested().height())
+                : height;
+    }
+
     /** Builds a proof that starts in the given epoch. */
     ProofResult prove(ProofRequest request, long epoch) {
         return await(ledger.prove(request.since(epoch)));

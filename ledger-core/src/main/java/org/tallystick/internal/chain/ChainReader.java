@@ -182,6 +182,11 @@ public record ChainReader(StoreReader store) {
         }
     }
 
+    /** Returns the epoch of a final block, or an earlier one if records are missing or corrupt. */
+    public long epochOf(long height) {
+        return EpochTransitionStore.epochOf(store, height);
+    }
+
     /** Reads a configuration record, which is absent on nodes that started from a snapshot. */
     Optional<LedgerConfig> configRecord(long epoch) {
         Supplier<String> what = () -> "configuration of epoch " + epoch;

@@ -30,16 +30,16 @@ final class EpochRecords {
         this.expectedHash = last.nextConfigHash();
     }
 
-    /** Finds the configuration if it is stored locally. Scans the later epochs, of which there are few. */
+    /** Finds the configuration if it is stored locally. */
     Optional<LedgerConfig> find() {
         if (isExpected(current)) {
             return Optional.of(current);
         }
-        for (long epoch = current.epoch(); epoch > 0; epoch--) {
+        for (long epoch = EpochTransitionStore.epochOf(store, last.height()) + 1; epoch <= current.epoch(); epoch++) {
             long at = epoch;
             Optional<EpochTransitionStore.Change> step = readIfIntact(() -> EpochTransitionStore.read(store, at));
             if (step.isPresent() && step.get().height() != last.height()) {
-                if (step.get().height() < last.height()) {
+                if (step.get().height() > last.height()) {
                     break;
                 }
                 continue;

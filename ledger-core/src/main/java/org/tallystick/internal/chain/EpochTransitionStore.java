@@ -1,13 +1,16 @@
 package org.tallystick.internal.chain;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.HeaderCodec;
+import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
@@ -23,6 +26,12 @@ import org.tallystick.spi.storage.WriteBatch;
 /** Stores epoch transitions for light clients that trust an older epoch: one small record per epoch, never pruned. */
 final class EpochTransitionStore {
     private static final byte[] PREFIX = Bytes.utf8("epoch").toArray();
+
+    /** The size at which the transitions of an epoch proof end. */
+    private static final int PAGE_BYTES = 512 << 10;
+
+    /** The size at which any other proof omits its earlier transitions. */
+    private static final int PROOF_BYTES = 8 << 20;
 
     /** The last block of an epoch, and the next configuration. */
     record Change(long height, LedgerConfig next) {
@@ -55,27 +64,58 @@ final class EpochTransitionStore {
                         .findFirst();
     }
 
-    /** Returns the transitions from an epoch to an attested block's epoch; empty if any is missing or the block is older. */
+    /**
+     * Returns the transitions from an epoch to an attested block's epoch, or the latest of them that fit in a proof. Empty if
+     * any is missing or the block is older.
+     */
     static Optional<List<EpochTransition>> between(StoreReader store, long sinceEpoch, BlockHeader attested) {
-        ChainReader reader = new ChainReader(store);
-        List<EpochTransition> steps = new ArrayList<>();
-        Optional<Hash> config = sinceEpoch == 0
-                ? reader.header(0).map(BlockHeader::configHash)
-                : read(store, sinceEpoch).map(change -> ConfigCodec.hash(change.next()));
-        for (long epoch = sinceEpoch + 1; config.isPresent() && steps.size() <= Proof.MAX_STEPS; epoch++) {
-            if (config.get().equals(attested.configHash())) {
-                return Optional.of(steps);
-            }
-            Optional<Change> change = read(store, epoch);
-            Optional<BlockHeader> last = change.flatMap(found -> reader.header(found.height()));
-            if (last.isEmpty()) {
+        long epoch = epochOf(store, attested.height());
+        Optional<Hash> config = epoch == 0
+                ? new ChainReader(store).header(0).map(BlockHeader::configHash)
+                : read(store, epoch).map(change -> ConfigCodec.hash(change.next()));
+        if (epoch < sinceEpoch || !config.equals(Optional.of(attested.configHash()))) {
+            return Optional.empty();
+        }
+        Deque<EpochTransition> steps = new ArrayDeque<>();
+        for (long bytes = 0; epoch > sinceEpoch && steps.size() < Proof.MAX_STEPS && bytes < PROOF_BYTES; epoch--) {
+            Optional<EpochTransition> step = step(store, epoch);
+            if (step.isEmpty()) {
                 return Optional.empty();
             }
-            Bytes certificate = reader.certificate(change.get().height());
-            steps.add(new EpochTransition(last.get(), certificate, change.get().next()));
-            config = Optional.of(last.get().nextConfigHash());
+            steps.addFirst(step.get());
+            bytes += size(step.get());
         }
-        return Optional.empty();
+        return Optional.of(List.copyOf(steps));
+    }
+
+    /** Returns the height at which an epoch proof ends; empty if it can include all stored transitions. */
+    static OptionalLong pageEnd(StoreReader store, long sinceEpoch, int maxSteps) {
+        long bytes = 0;
+        for (long epoch = sinceEpoch; epoch < Long.MAX_VALUE; epoch++) {
+            Optional<EpochTransition> step = step(store, epoch + 1);
+            if (step.isEmpty()) {
+                break;
+            }
+            boolean isFull = epoch - sinceEpoch >= maxSteps || bytes >= PAGE_BYTES;
+            if (isFull && !RecoveryCertificate.isRecoveryBlock(step.get().last())) {
+                return OptionalLong.of(step.get().last().height());
+            }
+            bytes += size(step.get());
+        }
+        return OptionalLong.empty();
+    }
+
+    private static Optional<EpochTransition> step(StoreReader store, long epoch) {
+        ChainReader reader = new ChainReader(store);
+        return read(store, epoch)
+                .flatMap(change -> reader.header(change.height())
+                        .map(last -> new EpochTransition(last, reader.certificate(change.height()), change.next())));
+    }
+
+    private static int size(EpochTransition step) {
+        return HeaderCodec.encode(step.last()).size()
+                + step.certificate().size()
+                + ConfigCodec.encode(step.next()).size();
     }
 
     /** Returns the configuration following an epoch's last block; empty if unreadable or the block does not end an epoch. */
@@ -83,32 +123,13 @@ final class EpochTransitionStore {
         if (last.configHash().equals(last.nextConfigHash())) {
             return Optional.empty();
         }
-        long height = 0;
-        for (long epoch = epochOf(store, last.height()) + 1; height < last.height(); epoch++) {
-            try {
-                byte[] stored = store.get(ColumnFamily.META, key(epoch));
-                if (stored == null) {
-                    break;
-                }
-                height =
-                        stored.length < Long.BYTES ? 0 : ByteBuffer.wrap(stored).getLong();
-                Optional<LedgerConfig> next =
-                        height == last.height() ? read(store, epoch).map(Change::next) : Optional.empty();
-                if (next.isPresent() && ConfigCodec.hash(next.get()).equals(last.nextConfigHash())) {
-                    return next;
-                }
-            } catch (StorageException e) {
-                e.requireCorrupt(); // the configuration may be in another record
-            }
-        }
-        return Optional.empty();
+        return StorageException.unlessCorrupt(() -> read(store, epochOf(store, last.height() + 1)))
+                .map(Change::next)
+                .filter(next -> ConfigCodec.hash(next).equals(last.nextConfigHash()));
     }
 
-    /**
-     * Returns the epoch of a block, or an earlier one if records are corrupt. Peers can request any block, so this avoids a
-     * full scan.
-     */
-    private static long epochOf(StoreReader store, long height) {
+    /** Returns the epoch of a block by binary search. The result may be too low if records are missing or corrupt. */
+    static long epochOf(StoreReader store, long height) {
         long epoch = 0;
         for (long stride = Long.highestOneBit(height); stride > 0; stride /= 2) {
             if (hasStarted(store, epoch + stride, height)) {
@@ -118,10 +139,18 @@ final class EpochTransitionStore {
         return epoch;
     }
 
+    /** For a corrupt record, the next intact one decides. */
     private static boolean hasStarted(StoreReader store, long epoch, long height) {
-        return StorageException.unlessCorrupt(() -> read(store, epoch))
-                .filter(change -> change.height() < height)
-                .isPresent();
+        for (long at = epoch; at <= height; at++) {
+            try {
+                return read(store, at)
+                        .filter(change -> change.height() < height)
+                        .isPresent();
+            } catch (StorageException e) {
+                e.requireCorrupt();
+            }
+        }
+        return false;
     }
 
     /** Reads the transition into an epoch. */

@@ -89,6 +89,14 @@ public final class FinalChain {
         oldState = StateHistory.open(store, retention.oldState(), last.height());
         cache = fresh;
         rows = StateRows.of(store);
+        if (retainedFrom()
+                > last.height()) { // a snapshot's block: if it ends an epoch, only its state has the next one
+            WriteBatch batch = new WriteBatch();
+            putConfig(batch, last);
+            if (!batch.changes().isEmpty()) {
+                store.commit(batch);
+            }
+        }
         head = last;
     }
 

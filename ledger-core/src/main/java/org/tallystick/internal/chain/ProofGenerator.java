@@ -110,6 +110,9 @@ public final class ProofGenerator {
             return schemas.height() > head ? notFinalYet(schemas.height()) : values(request, keysOf(schemas));
         } else if (what instanceof Subject.HistoryOf older) {
             return older.height() > head ? notFinalYet(older.height()) : history(request, older.height());
+        } else if (what instanceof Subject.Epochs epochs) {
+            OptionalLong end = EpochTransitionStore.pageEnd(view.snapshot(), request.sinceEpoch(), epochs.maxSteps());
+            return proveClaims(request, end.orElse(head), List.of());
         }
         throw new AssertionError(what);
     }

@@ -14,7 +14,6 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.EpochTransition;
-import org.tallystick.proof.Proof;
 
 /**
  * A final block from whose state a node can start.
@@ -23,14 +22,16 @@ import org.tallystick.proof.Proof;
  * @param certificate the block's own finality certificate
  * @param history the Merkle tree over the hashes of all earlier blocks
  * @param below the preceding headers that execution can access, highest first, up to {@link #HEADERS_BELOW}
- * @param steps the proven epoch transitions up to the block
+ * @param steps the latest proven epoch transitions up to the block
+ * @param stagedSteps the id of the earlier transitions in the {@link SnapshotStagingArea}; zero if there are none
  */
 public record Snapshot(
         BlockHeader header,
         Bytes certificate,
         MerkleFrontier history,
         List<BlockHeader> below,
-        List<EpochTransition> steps) {
+        List<EpochTransition> steps,
+        Hash stagedSteps) {
     /** The number of ancestor headers included in a snapshot. */
     public static final int HEADERS_BELOW = 256;
 
@@ -80,6 +81,18 @@ public record Snapshot(
         return HeaderCodec.hash(header);
     }
 
+    static void writeStep(CanonicalWriter out, EpochTransition step) {
+        out.bytes16(HeaderCodec.encode(step.last())).bytes32(step.certificate());
+        ConfigCodec.write(step.next(), out);
+    }
+
+    static EpochTransition readStep(CanonicalReader in) throws MalformedException {
+        return new EpochTransition(
+                HeaderCodec.decode(in.bytes16("header", MAX_HEADER)),
+                in.bytes32("certificate", MAX_CERTIFICATE),
+                ConfigCodec.read(in));
+    }
+
     /** The record of an installation in progress. */
     record Plan(Snapshot snapshot, List<TriePrefix> prefixes) {
         byte[] encode() {
@@ -90,11 +103,8 @@ public record Snapshot(
                     .u16(snapshot.below().size());
             snapshot.below().forEach(header -> out.bytes16(HeaderCodec.encode(header)));
             out.u32(snapshot.steps().size());
-            for (EpochTransition step : snapshot.steps()) {
-                out.bytes16(HeaderCodec.encode(step.last())).bytes32(step.certificate());
-                ConfigCodec.write(step.next(), out);
-            }
-            out.u32(prefixes.size());
+            snapshot.steps().forEach(step -> writeStep(out, step));
+            out.hash(snapshot.stagedSteps()).u32(prefixes.size());
             prefixes.forEach(place -> out.hash(place.prefix()).u16(place.depth()));
             return out.toArray();
         }
@@ -108,12 +118,8 @@ public record Snapshot(
                         in.list(
                                 in.u16("number of headers"),
                                 reader -> HeaderCodec.decode(reader.bytes16("header", MAX_HEADER))),
-                        in.list(
-                                in.u32("number of steps", Proof.MAX_STEPS),
-                                reader -> new EpochTransition(
-                                        HeaderCodec.decode(reader.bytes16("header", MAX_HEADER)),
-                                        reader.bytes32("certificate", MAX_CERTIFICATE),
-                                        ConfigCodec.read(reader))));
+                        in.list(in.u32("number of steps", Integer.MAX_VALUE), Snapshot::readStep),
+                        in.hash("staged steps"));
                 List<TriePrefix> prefixes = in.list(
                         in.u32("number of places", Integer.MAX_VALUE),
                         reader -> new TriePrefix(reader.hash("prefix"), reader.u16("depth")));

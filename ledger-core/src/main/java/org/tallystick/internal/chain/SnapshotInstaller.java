@@ -23,6 +23,7 @@ import org.tallystick.spi.storage.WriteBatch;
  */
 final class SnapshotInstaller {
     private static final int DELETES_PER_BATCH = 10_000;
+    private static final int STEPS_PER_BATCH = 256;
 
     private final LedgerStore store;
     private final Snapshot.Plan plan;
@@ -61,6 +62,7 @@ final class SnapshotInstaller {
                     "the fetched state has root " + tree.root() + ", not "
                             + snapshot.header().stateRoot());
         }
+        addSteps(stage, snapshot.stagedSteps());
         finish(snapshot);
         stage.clear();
     }
@@ -117,19 +119,34 @@ final class SnapshotInstaller {
         batch.put(ColumnFamily.BLOCK_HASHES, HeaderCodec.hash(header).toArray(), height);
     }
 
+    private void addSteps(SnapshotStagingArea stage, Hash last) {
+        Hash id = last;
+        while (!id.equals(Hash.ZERO)) {
+            WriteBatch batch = new WriteBatch();
+            for (int i = 0; i < STEPS_PER_BATCH && !id.equals(Hash.ZERO); i++) {
+                SnapshotStagingArea.StagedStep staged = stage.step(id);
+                putStep(batch, staged.step());
+                id = staged.previous();
+            }
+            store.commit(batch);
+        }
+    }
+
+    private static void putStep(WriteBatch batch, EpochTransition step) {
+        putHeader(batch, step.last());
+        batch.put(
+                ColumnFamily.CERTIFICATES,
+                Columns.height(step.last().height()),
+                step.certificate().toArray());
+        EpochTransitionStore.put(batch, step.last(), step.next());
+    }
+
     /** Makes the snapshot's block the head of the chain. */
     private void finish(Snapshot snapshot) {
         Hash leaf = BlockState.historyLeaf(snapshot.hash());
         WriteBatch batch = new WriteBatch();
         snapshot.below().forEach(header -> putHeader(batch, header));
-        for (EpochTransition step : snapshot.steps()) {
-            putHeader(batch, step.last());
-            batch.put(
-                    ColumnFamily.CERTIFICATES,
-                    Columns.height(step.last().height()),
-                    step.certificate().toArray());
-            EpochTransitionStore.put(batch, step.last(), step.next());
-        }
+        snapshot.steps().forEach(step -> putStep(batch, step));
         putHeader(batch, snapshot.header());
         batch.put(
                 ColumnFamily.CERTIFICATES,

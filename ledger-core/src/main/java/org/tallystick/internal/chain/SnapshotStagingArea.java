@@ -5,17 +5,24 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.codec.CanonicalReader;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.crypto.MerkleTree;
 import org.tallystick.internal.trie.StateChunk;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.Hash;
+import org.tallystick.proof.EpochTransition;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * Staging area for snapshot chunks. Each chunk is stored with its subtree hash, so unchanged chunks are reused after a restart
+ * Staging area for snapshot chunks and epoch transitions.
+ *
+ * <p>Each chunk is stored with its subtree hash, so unchanged chunks are reused after a restart
  * or a switch to a newer snapshot. Blocks on disk I/O.
  */
 public record SnapshotStagingArea(LedgerStore store) {
@@ -45,6 +52,43 @@ public record SnapshotStagingArea(LedgerStore store) {
         } catch (MalformedException e) {
             throw new StorageException(StorageException.Kind.CORRUPT, "the fetched state cannot be read", e);
         }
+    }
+
+    /**
+     * A staged epoch transition.
+     *
+     * @param previous the id of the transition before it; zero for the first
+     */
+    public record StagedStep(Hash previous, EpochTransition step) {}
+
+    /**
+     * Appends verified transitions to a staged one, and returns the id of the last. Ids form a hash chain over the headers, so
+     * a history is stored once however many peers send it, and a forged branch overwrites nothing.
+     */
+    public Hash putSteps(Hash previous, List<EpochTransition> steps) {
+        WriteBatch batch = new WriteBatch();
+        Hash id = previous;
+        for (EpochTransition step : steps) {
+            CanonicalWriter record = new CanonicalWriter(1024).hash(id);
+            Snapshot.writeStep(record, step);
+            id = MerkleTree.nodeHash(id, HeaderCodec.hash(step.last()));
+            batch.put(ColumnFamily.SNAPSHOT, id.toArray(), record.toArray());
+        }
+        store.commit(batch);
+        return id;
+    }
+
+    /** Reads a staged transition. Throws CORRUPT if it is missing. */
+    public StagedStep step(Hash id) {
+        String what = "staged epoch transition";
+        CanonicalReader.Part<StagedStep> part = in -> new StagedStep(in.hash("previous"), Snapshot.readStep(in));
+        return ChainReader.read(
+                        store,
+                        ColumnFamily.SNAPSHOT,
+                        id.toArray(),
+                        () -> what,
+                        record -> CanonicalReader.whole(record, what, part))
+                .orElseThrow(() -> new StorageException(StorageException.Kind.CORRUPT, "a " + what + " is missing"));
     }
 
     public void clear() {

@@ -28,6 +28,7 @@ import org.tallystick.internal.sync.SnapshotProgress;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
+import org.tallystick.model.SafeText;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.ConsensusEngine;
@@ -188,6 +189,13 @@ record HealthMonitor(
 
     private Health progress() {
         long height = chain.head().height();
+        Optional<String> snapshotProblem = synchronizer.snapshotProblem();
+        if (snapshotProblem.isPresent()) {
+            return new Health.Stalled(
+                    peerNetwork.peers().isEmpty()
+                            ? new StallReport.NoPeers(peerNetwork.attempts())
+                            : new StallReport.SnapshotUnavailable(SafeText.line(snapshotProblem.get())));
+        }
         Optional<SnapshotProgress> snapshot = synchronizer.snapshot();
         if (snapshot.isPresent()) {
             int percent = (int) (100 * snapshot.get().share());

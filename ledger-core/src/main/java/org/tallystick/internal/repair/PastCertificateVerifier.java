@@ -38,17 +38,19 @@ public final class PastCertificateVerifier implements BlockRecordChecker.Certifi
 
     @Override
     public Optional<Boolean> isFinal(BlockHeader header, Hash hash, Bytes certificate) {
-        return config(header.configHash())
+        return config(header)
                 .map(config -> new RecoveryFinalityVerifier(finality.apply(config.parameters()), config.governance())
                         .isFinal(header.chainId(), config.validators(), header, hash, certificate, signatures));
     }
 
-    /** Blocks are verified newest first, so the epoch is usually the last one used or its predecessor. */
-    private Optional<LedgerConfig> config(Hash wanted) {
+    /** Blocks are verified in sequence, so the epoch is usually the last one used. */
+    private Optional<LedgerConfig> config(BlockHeader header) {
+        Hash wanted = header.configHash();
         if (ConfigCodec.hash(last).equals(wanted)) {
             return Optional.of(last);
         }
-        for (long epoch = chain.head().epochInfo().config().epoch(); epoch >= 0; epoch--) {
+        long current = chain.head().epochInfo().config().epoch();
+        for (long epoch = chain.reader().epochOf(header.height()); epoch <= current; epoch++) {
             Optional<LedgerConfig> config = configOf(epoch);
             if (config.isPresent() && ConfigCodec.hash(config.get()).equals(wanted)) {
                 last = config.get();

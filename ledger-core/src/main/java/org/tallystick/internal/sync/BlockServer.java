@@ -86,11 +86,9 @@ public final class BlockServer {
     private byte[] respond(Object party, SyncCodec.Request request) {
         if (request instanceof SyncCodec.SnapshotMessage snapshot) {
             OfferMessage none = OfferMessage.none(snapshot.id());
-            byte[] offer = SyncCodec.response(readOrDefault(
-                    () -> snapshots.offer(party, snapshot.id(), snapshot.sinceEpoch(), snapshot.ownBlocks()),
-                    OptionalLong.empty(),
-                    none));
-            // The peer chooses how many epochs the proof spans, and a transport throws on a message that is too large.
+            byte[] offer = SyncCodec.response(
+                    readOrDefault(() -> snapshots.offer(party, snapshot), OptionalLong.empty(), none));
+            // An engine chooses the size of its certificates, and a transport throws on a message that is too large.
             return offer.length <= MessageKind.SYNC_RESPONSE.maxBytes() ? offer : SyncCodec.response(none);
         } else if (request instanceof SyncCodec.StateMessage state) {
             return SyncCodec.response(snapshots.part(party, state.id(), state.root(), state.place()));

@@ -124,6 +124,7 @@ public final class ChainSynchronizer {
     private boolean maySnapshotSync = true; // on the thread; whether a new node may start from a snapshot
     private boolean maySnapshotResync = true; // on the thread; whether to try a snapshot when blocks are pruned
     private volatile boolean blocksRemoved;
+    private volatile Optional<String> lastSnapshotProblem = Optional.empty(); // of an attempt that is being repeated
     private volatile SnapshotDownloader snapshotDownloader;
 
     public ChainSynchronizer(Dependencies dependencies) {
@@ -277,11 +278,12 @@ public final class ChainSynchronizer {
         maySnapshotSync = false;
         maySnapshotResync = false;
         snapshotDownloader =
-                new SnapshotDownloader(trust.fromHead(), trust::accepts, dependencies.stage(), new DownloaderPort());
+                new SnapshotDownloader(trust.fromHead(), trust::rejection, dependencies.stage(), new DownloaderPort());
         snapshotDownloader.run();
     }
 
     private void endSnapshotSync() {
+        lastSnapshotProblem = snapshotDownloader.problem().filter(problem -> isBelowCheckpoint());
         snapshotDownloader = null;
         outstanding.clear();
         later(SNAPSHOT_RETRY_DELAY, () -> {
@@ -295,6 +297,16 @@ public final class ChainSynchronizer {
     public Optional<SnapshotProgress> snapshot() {
         SnapshotDownloader now = snapshotDownloader;
         return now == null ? Optional.empty() : Optional.of(now.progress());
+    }
+
+    /** Returns why snapshot sync does not advance, if so. A failed attempt is reported until another has found a snapshot. */
+    public Optional<String> snapshotProblem() {
+        SnapshotDownloader now = snapshotDownloader;
+        return now == null
+                ? Optional.empty()
+                : now.problem()
+                        .or(() -> lastSnapshotProblem.filter(
+                                problem -> now.progress().height() == 0));
     }
 
     private final class DownloaderPort implements SnapshotDownloader.Port {

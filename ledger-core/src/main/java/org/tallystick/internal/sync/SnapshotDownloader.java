@@ -15,27 +15,19 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.chain.SnapshotStagingArea;
-import org.tallystick.internal.crypto.MerkleFrontier;
 import org.tallystick.internal.sync.SyncCodec.OfferMessage;
 import org.tallystick.internal.sync.SyncCodec.PartMessage;
 import org.tallystick.internal.trie.PartialSubtree;
 import org.tallystick.internal.trie.StateChunk;
 import org.tallystick.internal.trie.TriePrefix;
-import org.tallystick.model.BlockHeader;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.proof.Checkpoint;
-import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.LightClient;
-import org.tallystick.proof.Proof;
-import org.tallystick.proof.VerificationResult;
 import org.tallystick.proof.VerificationResult.Verified;
 
 /**
@@ -44,6 +36,9 @@ import org.tallystick.proof.VerificationResult.Verified;
  * against its hash in the parent chunk, or ultimately in the header. Invalid chunks are always detected, so a Byzantine peer
  * wastes one response, and an unresponsive one {@link #REQUEST_TIMEOUT}. Downloaded chunks survive restarts. Confined to one
  * thread.
+ *
+ * <p>A snapshot many epochs ahead is reached through a series of epoch proofs. All peers continue from the furthest verified
+ * epoch. Former validators may have forged that one, so a peer that contradicts it starts over with a cursor of its own.
  */
 final class SnapshotDownloader {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotDownloader.class);
@@ -51,6 +46,7 @@ final class SnapshotDownloader {
     private static final Duration ROUND = Duration.ofSeconds(1);
     private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(2);
     private static final int ROUNDS_WITHOUT_OFFER = 20;
+    private static final int ROUNDS_PER_OFFER = 10;
     private static final int MAX_DOUBLINGS = 4;
     /** Maximum number of peers queried concurrently. Bounds the memory for responses, even maximum-size ones from attackers. */
     private static final int MAX_CONCURRENT_PEERS = 4;
@@ -65,9 +61,20 @@ final class SnapshotDownloader {
         private int failures;
         private boolean paused;
         private boolean banned;
+        private EpochCursor cursor; // used once it is on its own branch
+        private EpochCursor requestedFrom; // where the proof of its next response starts
+        private boolean isOnOwnBranch; // it has contradicted the furthest cursor
+        private boolean sendsEpochs; // its last response was an epoch proof
+        private int retryRound; // until this round, its response is awaited
         private final SnapshotPeerStats sent = new SnapshotPeerStats();
         private int queueRound; // the round in which it was queued; the earliest are queried
         private boolean wasInFlight; // at the start of the last round
+    }
+
+    /** Decides whether the operator's trust settings allow a verified offer or epoch proof. */
+    interface TrustPolicy {
+        /** Returns the reason for a rejection; empty to accept. */
+        Optional<String> rejection(Verified proof, boolean isEpochProof);
     }
 
     /** The environment of the downloader. */
@@ -90,7 +97,7 @@ final class SnapshotDownloader {
     }
 
     private final LightClient trust;
-    private final Predicate<Verified> isAcceptable;
+    private final TrustPolicy policy;
     private final SnapshotStagingArea stage;
     private final Port port;
     private final Map<NodeId, Server> servers = new TreeMap<>();
@@ -98,6 +105,10 @@ final class SnapshotDownloader {
     private final Deque<ChunkRequest> stack = new ArrayDeque<>();
     private final List<TriePrefix> done = new ArrayList<>();
     private Snapshot chosen;
+    private EpochCursor furthest;
+    private Optional<String> lastRejection = Optional.empty();
+    private int lastProgressRound;
+    private volatile Optional<String> problem = Optional.empty();
     private Checkpoint newest; // newest among all offers; null until the first
     private long lastId;
     private int rounds;
@@ -105,9 +116,10 @@ final class SnapshotDownloader {
     private boolean ended;
     private volatile SnapshotProgress progress = new SnapshotProgress(0, 0, 0);
 
-    /** Offers must be verified by {@code trust} and pass {@code isAcceptable}, which in particular decides on their recoveries. */
-    SnapshotDownloader(LightClient trust, Predicate<Verified> isAcceptable, SnapshotStagingArea stage, Port port) {
-        this.isAcceptable = isAcceptable;
+    /** Offers must be verified by {@code trust} and pass {@code policy}, which in particular decides on their recoveries. */
+    SnapshotDownloader(LightClient trust, TrustPolicy policy, SnapshotStagingArea stage, Port port) {
+        this.policy = policy;
+        this.furthest = new EpochCursor(trust);
         this.trust = trust;
         this.stage = stage;
         this.port = port;
@@ -117,6 +129,20 @@ final class SnapshotDownloader {
         return progress;
     }
 
+    /** Returns why the download has not advanced for {@link #ROUNDS_WITHOUT_OFFER} rounds, if so. Thread-safe. */
+    Optional<String> problem() {
+        return problem;
+    }
+
+    private String diagnose() {
+        if (chosen != null) {
+            return "the peers that offered block " + chosen.header().height() + " do not send its state";
+        } else if (port.ahead().isEmpty()) {
+            return "no connected peer has reached the required block";
+        }
+        return lastRejection.orElse("no peer offers a snapshot that follows from epoch " + furthest.epoch());
+    }
+
     /** Requests snapshot offers and selects one; repeats every second until the download ends. */
     void run() {
         if (ended) {
@@ -124,27 +150,12 @@ final class SnapshotDownloader {
         }
         rounds++;
         queueRound++;
-        for (NodeId peer : port.ahead()) {
-            Server server = servers.computeIfAbsent(peer, added -> newServer());
-            boolean useless = chosen == null || !chosen.hash().equals(server.block);
-            if (useless
-                    && server.inFlight == null
-                    && !server.banned
-                    && !server.paused
-                    && (chosen == null || rounds % 5 == 0)) {
-                server.id = ++lastId;
-                port.send(
-                        peer,
-                        SyncCodec.snapshotRequest(
-                                server.id,
-                                trust.trusted().config().epoch(),
-                                trust.trusted().height() + 1));
-            }
-        }
+        problem = queueRound - lastProgressRound > ROUNDS_WITHOUT_OFFER ? Optional.of(diagnose()) : Optional.empty();
+        requestOffers();
         if (chosen == null && !offers.isEmpty() && rounds > 2) {
             choose();
         }
-        if (chosen == null && rounds > ROUNDS_WITHOUT_OFFER) {
+        if (chosen == null && rounds > ROUNDS_WITHOUT_OFFER && problem.isPresent()) {
             ended = true;
             port.onNoOffer();
             return;
@@ -160,8 +171,40 @@ final class SnapshotDownloader {
         port.later(ROUND, this::run);
     }
 
+    /** Of the peers that would send an epoch proof, one per round competes with the peer that sent the last. */
+    private void requestOffers() {
+        List<NodeId> peers = List.copyOf(port.ahead());
+        boolean asksAll = !offers.isEmpty() || queueRound - lastProgressRound > ROUNDS_PER_OFFER;
+        for (NodeId peer : peers) {
+            Server server = servers.computeIfAbsent(peer, added -> newServer());
+            boolean useless = chosen == null || !chosen.hash().equals(server.block);
+            boolean hasTurn = asksAll || !server.sendsEpochs || peer.equals(peers.get(queueRound % peers.size()));
+            if (useless
+                    && hasTurn
+                    && queueRound >= server.retryRound
+                    && server.inFlight == null
+                    && !server.banned
+                    && !server.paused
+                    && (chosen == null || rounds % 5 == 0)) {
+                requestOffer(peer, server);
+            }
+        }
+    }
+
+    private void requestOffer(NodeId peer, Server server) {
+        EpochCursor from = server.isOnOwnBranch ? server.cursor : furthest;
+        server.requestedFrom = from;
+        server.retryRound = queueRound + ROUNDS_PER_OFFER;
+        server.id = ++lastId;
+        port.send(
+                peer,
+                SyncCodec.snapshotRequest(
+                        server.id, from.epoch(), trust.trusted().height() + 1, from.window()));
+    }
+
     private Server newServer() {
         Server server = new Server();
+        server.cursor = new EpochCursor(trust);
         server.queueRound = queueRound;
         return server;
     }
@@ -275,6 +318,7 @@ final class SnapshotDownloader {
     }
 
     private void arrived(ChunkRequest part, long bytes) {
+        lastProgressRound = queueRound;
         progress = new SnapshotProgress(
                 progress.height(), Math.min(1, progress.share() + part.share()), progress.bytes() + bytes);
     }
@@ -351,63 +395,65 @@ final class SnapshotDownloader {
 
     void onOffer(NodeId peer, OfferMessage message) {
         Server server = servers.get(peer);
-        if (ended
-                || server == null
-                || server.inFlight != null
-                || server.id != message.id()
-                || message.proof().size() == 0) {
+        if (ended || server == null || server.inFlight != null || server.id == 0 || server.id != message.id()) {
+            return;
+        }
+        server.id = 0; // one offer per request
+        server.retryRound = 0;
+        server.sendsEpochs = false;
+        if (message.proof().size() == 0) {
             return;
         }
         try {
-            server.id = 0; // one offer per request
-            Verified verified = verify(message);
-            if (!isAcceptable.test(verified)) {
+            Verified verified = server.requestedFrom.verify(message);
+            Optional<String> rejection = policy.rejection(verified, message.isEpochProof());
+            if (rejection.isPresent()) {
+                lastRejection = rejection;
                 return; // not misbehaviour: its operator may trust another checkpoint
+            } else if (message.isEpochProof()) {
+                onEpochProof(peer, server, verified, message.proof().size());
+                return;
             }
-            Snapshot snapshot = read(verified, message);
+            Snapshot snapshot = server.requestedFrom.snapshot(verified, message, stage);
             if (snapshot.header().height() <= trust.trusted().height()) {
                 return; // unusable, but a lagging peer is not misbehaving
             }
             if (newest == null || verified.checkpoint().height() > newest.height()) {
                 newest = verified.checkpoint();
             }
+            if (server.requestedFrom.equals(furthest) && furthest.isFarBelow(verified)) {
+                furthest = furthest.advance(verified, stage); // other offers need not repeat these transitions
+            }
             server.block = snapshot.hash();
             offers.putIfAbsent(snapshot.hash(), snapshot);
             offers.keySet().removeIf(hash -> servers.values().stream().noneMatch(other -> hash.equals(other.block)));
             assign();
         } catch (MalformedException | IllegalArgumentException e) {
-            ban(peer, server, "an invalid snapshot offer: " + e.getMessage());
-        }
-    }
-
-    /** Treats every validly signed recovery as accepted, so that the caller can check the operator's consent to each. */
-    private Verified verify(OfferMessage message) throws MalformedException {
-        Proof proof = Proof.read(message.proof());
-        List<Hash> recoveries = new ArrayList<>();
-        for (EpochTransition step : proof.steps()) {
-            if (RecoveryCertificate.isRecoveryBlock(step.last())) {
-                RecoveryCertificate certificate = RecoveryCertificate.decode(step.certificate());
-                recoveries.add(certificate.statement().id(trust.trusted().chainId()));
+            if (server.isOnOwnBranch || server.requestedFrom.staged().equals(Hash.ZERO)) {
+                lastRejection = Optional.of("a peer's offer is invalid: " + e.getMessage());
+                ban(peer, server, "an invalid snapshot offer: " + e.getMessage());
+            } else {
+                server.isOnOwnBranch = true;
             }
         }
-        VerificationResult verdict = trust.acceptingRecoveries(recoveries).verify(proof);
-        if (verdict instanceof Verified verified && proof.ancestor().isEmpty()) {
-            return verified;
-        }
-        throw new MalformedException(verdict.toString());
     }
 
-    private static Snapshot read(Verified verified, OfferMessage message) throws MalformedException {
-        List<BlockHeader> below = new ArrayList<>();
-        for (Bytes header : message.headers()) {
-            below.add(HeaderCodec.decode(header));
+    private void onEpochProof(NodeId peer, Server server, Verified epochs, int bytes) {
+        EpochCursor next = server.requestedFrom.advance(epochs, stage);
+        server.sendsEpochs = true;
+        if (server.isOnOwnBranch) {
+            server.cursor = next;
+        } else if (next.epoch() > furthest.epoch()) {
+            furthest = next;
+        } else {
+            return; // another peer was faster
         }
-        return new Snapshot(
-                verified.proof().attested(),
-                verified.proof().certificate(),
-                MerkleFrontier.decode(message.history()),
-                below,
-                verified.proof().steps());
+        lastProgressRound = queueRound;
+        if (offers.isEmpty()) {
+            rounds = 0; // all peers get time to make an offer
+            progress = new SnapshotProgress(0, 0, progress.bytes() + bytes);
+        }
+        requestOffer(peer, server);
     }
 
     void onResponse(NodeId peer, PartMessage message) {

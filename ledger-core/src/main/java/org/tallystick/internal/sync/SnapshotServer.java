@@ -27,6 +27,7 @@ import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.proof.Proof;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StorageException;
@@ -153,11 +154,16 @@ public final class SnapshotServer {
         }
     }
 
-    /** Offers the newest snapshot; on the thread. */
-    OfferMessage offer(Object party, long id, long sinceEpoch, long blocksOfPeer) {
+    /** Offers the newest snapshot, or an epoch proof if the peer is too many epochs behind; on the thread. */
+    OfferMessage offer(Object party, SyncCodec.SnapshotMessage request) {
+        long id = request.id();
         long now = runtime.nanoTime();
         wantedUntil = now + WANTED_NANOS;
         cleanUp(now);
+        Optional<Proof> epochs = epochProof(request);
+        if (epochs.isPresent()) {
+            return new OfferMessage(id, epochs.get().toBytes(), Bytes.EMPTY, List.of());
+        }
         BlockHeader head = chain.head().header();
         boolean newest =
                 !retained.isEmpty() && retained.getFirst().view.head().header().equals(head);
@@ -169,13 +175,25 @@ public final class SnapshotServer {
         }
         RetainedView offered = retained.getFirst();
         use(offered, party, now);
-        ProofResult proof = prove(offered.view, sinceEpoch, blocksOfPeer);
+        ProofResult proof = prove(offered.view, request.sinceEpoch(), request.ownBlocks());
         Optional<Bytes> history = ProofGenerator.historyBelow(offered.view);
         List<Bytes> headers = new ChainReader(offered.view.snapshot())
                 .headersBelow(offered.view.head().height(), Snapshot.HEADERS_BELOW);
         return proof instanceof ProofResult.Created made && history.isPresent()
                 ? new OfferMessage(id, made.proof().toBytes(), history.get(), headers)
                 : OfferMessage.none(id);
+    }
+
+    /** Returns the peer's next epoch proof, unless it reaches the head. */
+    private Optional<Proof> epochProof(SyncCodec.SnapshotMessage request) {
+        ProofRequest epochs =
+                new ProofRequest(new ProofRequest.Subject.Epochs(request.maxEpochs()), request.sinceEpoch());
+        try (ChainView view = chain.view()) {
+            return ProofGenerator.generate(view, ContractSet.NONE, epochs) instanceof ProofResult.Created made
+                            && made.proof().attested().height() < view.head().height()
+                    ? Optional.of(made.proof())
+                    : Optional.empty();
+        }
     }
 
     /** Proves a view's block and, if that history is retained, the root that the peer checks its own blocks against. */

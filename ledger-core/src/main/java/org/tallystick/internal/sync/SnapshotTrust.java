@@ -31,10 +31,11 @@ record SnapshotTrust(ChainSynchronizer.Dependencies tools) {
                 tools.config().get()));
     }
 
-    /** Whether the node may accept an offer. Fails the node if a trusted offer proves that its own blocks are on another branch. */
-    boolean accepts(Verified offer) {
-        if (!isTrusted(offer)) {
-            return false;
+    /** Returns why the node rejects a proof, if so. Fails the node if a trusted one shows that its own blocks are on another branch. */
+    Optional<String> rejection(Verified offer, boolean isEpochProof) {
+        Optional<String> distrust = distrust(offer, isEpochProof);
+        if (distrust.isPresent() || isEpochProof) {
+            return distrust;
         }
         BlockState head = tools.chain().head();
         Hash own = head.history().root();
@@ -43,31 +44,46 @@ record SnapshotTrust(ChainSynchronizer.Dependencies tools) {
                     && history.size() == head.history().size()
                     && !history.root().equals(own)) {
                 tools.importer().onFork(new Failure.Diverged(head.height(), "history", history.root(), own));
-                return false;
+                return Optional.of("the stored blocks are on another branch");
             }
         }
-        return true;
+        return Optional.empty();
     }
 
-    /** Whether the operator's trust settings allow an offer verified from the head. A checkpoint vouches for earlier recoveries. */
-    private boolean isTrusted(Verified offer) {
-        Optional<Checkpoint> checkpoint = checkpointAhead();
-        if (checkpoint.isEmpty()) {
-            return hasConsent(offer);
-        } else if (offer.attested().equals(checkpoint.get().block())) {
-            return true; // includes an epoch's last block, which the checkpoint's validators did not sign
+    /**
+     * Applies the operator's trust settings to one of the proofs that lead from the head to a snapshot. The proof that spans
+     * the checkpoint's epoch must also follow from the checkpoint, which vouches for earlier recoveries.
+     */
+    private Optional<String> distrust(Verified offer, boolean isEpochProof) {
+        Optional<Checkpoint> ahead = checkpointAhead();
+        if (ahead.isEmpty()) {
+            return missingConsent(offer);
+        }
+        Checkpoint checkpoint = ahead.get();
+        long epoch = checkpoint.config().epoch();
+        long lastEpoch = offer.checkpoint().config().epoch();
+        long firstEpoch = lastEpoch - offer.proof().steps().size();
+        // The checkpoint's block may be the last of the epoch before, which its validators did not sign.
+        if ((isEpochProof && lastEpoch < epoch) || offer.attested().equals(checkpoint.block())) {
+            return Optional.empty();
+        } else if (offer.proof().attested().height() < checkpoint.height()) {
+            return Optional.of("a peer offers only a block below the checkpoint");
+        } else if (firstEpoch > epoch && tools.config().get().epoch() <= epoch) {
+            return missingConsent(offer); // an earlier proof has passed the checkpoint
         }
         List<Hash> recoveries =
                 offer.recoveries().stream().map(RecoveryNotice::id).toList();
         VerificationResult result =
-                client(checkpoint.get()).acceptingRecoveries(recoveries).verify(offer.proof());
-        return offer.proof().attested().height() >= checkpoint.get().height()
-                && result instanceof Verified verified
-                && hasConsent(verified);
+                client(checkpoint).acceptingRecoveries(recoveries).verify(offer.proof());
+        return result instanceof VerificationResult.Rejected rejected
+                ? Optional.of("a peer's history does not follow from the checkpoint: " + rejected.message())
+                : missingConsent((Verified) result);
     }
 
-    private boolean hasConsent(Verified verified) {
-        return verified.recoveries().stream().allMatch(tools.consent()::allows);
+    private Optional<String> missingConsent(Verified verified) {
+        return verified.recoveries().stream().allMatch(tools.consent()::allows)
+                ? Optional.empty()
+                : Optional.of("a peer's history has a recovery that the operator has not accepted");
     }
 
     private LightClient client(Checkpoint trusted) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import org.tallystick.api.ProofRequest;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.chain.StoredBlock;
 import org.tallystick.internal.sync.wire.Blocks;
@@ -40,7 +41,7 @@ final class SyncCodec {
 
     record RequestMessage(long id, long from, int maxBlocks, boolean receipts) implements Request {}
 
-    record SnapshotMessage(long id, long sinceEpoch, long ownBlocks) implements Request {}
+    record SnapshotMessage(long id, long sinceEpoch, long ownBlocks, int maxEpochs) implements Request {}
 
     record StateMessage(long id, Hash root, TriePrefix place) implements Request {}
 
@@ -48,6 +49,11 @@ final class SyncCodec {
 
     /** An empty proof means that no snapshot is available yet. */
     record OfferMessage(long id, Bytes proof, Bytes history, List<Bytes> headers) implements Response {
+        /** Whether this is only an epoch proof, which leads towards a snapshot. */
+        boolean isEpochProof() {
+            return history.size() == 0;
+        }
+
         static OfferMessage none(long id) {
             return new OfferMessage(id, Bytes.EMPTY, Bytes.EMPTY, List.of());
         }
@@ -119,12 +125,13 @@ final class SyncCodec {
                 .toByteArray();
     }
 
-    static byte[] snapshotRequest(long id, long sinceEpoch, long ownBlocks) {
+    static byte[] snapshotRequest(long id, long sinceEpoch, long ownBlocks, int maxEpochs) {
         return SyncRequest.newBuilder()
                 .setSnapshot(SnapshotRequest.newBuilder()
                         .setId(id)
                         .setSinceEpoch(sinceEpoch)
-                        .setOwnBlocks(ownBlocks))
+                        .setOwnBlocks(ownBlocks)
+                        .setMaxEpochs(maxEpochs))
                 .build()
                 .toByteArray();
     }
@@ -147,13 +154,17 @@ final class SyncCodec {
             return switch (request.getWhatCase()) {
                 case BLOCKS -> readBlocksRequest(request.getBlocks());
                 case SNAPSHOT -> {
-                    if (request.getSnapshot().getSinceEpoch() < 0) {
+                    if (request.getSnapshot().getSinceEpoch() < 0
+                            || request.getSnapshot().getMaxEpochs() < 1) {
                         throw new MalformedException("a request for a snapshot with an epoch out of bounds");
                     }
                     yield new SnapshotMessage(
                             request.getSnapshot().getId(),
                             request.getSnapshot().getSinceEpoch(),
-                            request.getSnapshot().getOwnBlocks());
+                            request.getSnapshot().getOwnBlocks(),
+                            Math.min(
+                                    ProofRequest.Subject.Epochs.MAX_STEPS,
+                                    request.getSnapshot().getMaxEpochs()));
                 }
                 case STATE -> readStateRequest(request.getState());
                 case WHAT_NOT_SET -> throw new MalformedException("an empty request");

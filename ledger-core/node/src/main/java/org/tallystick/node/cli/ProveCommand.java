@@ -43,7 +43,7 @@ final class ProveCommand implements Remote {
             index = "1..*",
             arity = "1..*",
             paramLabel = "SUBJECT",
-            description = "A transaction's id, or a query as CONTRACT NAME FIELD=VALUE...")
+            description = "A transaction's id, the word epochs, or a query as CONTRACT NAME FIELD=VALUE...")
     private List<String> args = new ArrayList<>();
 
     @Override
@@ -103,6 +103,8 @@ final class ProveCommand implements Remote {
         boolean isTransactionId = args.size() == 1 && args.get(0).matches("[0-9a-f]{64}");
         if (isTransactionId) {
             return ProofRequest.transaction(Hash.fromHex(args.get(0)));
+        } else if (args.equals(List.of("epochs"))) {
+            return ProofRequest.epochs();
         }
         ContractCommands.ParsedOperation query =
                 ContractCommands.ParsedOperation.of(node, args, ContractSchema::queries);

@@ -138,4 +138,13 @@ class ProveCommandTest {
 
         assertThat(letter).hasContent("dear");
     }
+
+    @Test
+    void anEpochProofAdvancesACheckpoint() {
+        prove("epochs.proof epochs --since 0", Exit.OK);
+
+        check("epochs.proof --save-checkpoint advanced");
+
+        assertThat(directory.resolve("advanced")).isNotEmptyFile();
+    }
 }

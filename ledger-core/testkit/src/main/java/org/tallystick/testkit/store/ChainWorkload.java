@@ -79,11 +79,17 @@ public final class ChainWorkload {
 
     /** Builds an empty child block that ends its epoch. */
     public static BlockState lastOfEpoch(BlockState parent, LedgerConfig next) {
+        return lastOfEpoch(parent, next, Map.of());
+    }
+
+    /** Builds a child block without transactions that ends its epoch and changes the state. */
+    public static BlockState lastOfEpoch(
+            BlockState parent, LedgerConfig next, Map<HashedKey, Optional<Bytes>> changes) {
         BlockHeader before = parent.header();
         BlockState.Executed executed = new BlockState.Executed(
                 EncodedReceipts.NONE,
-                Map.of(),
-                parent.tree(),
+                changes,
+                parent.tree().with(Execution.treeChanges(changes)),
                 new EpochInfo(next, parent.epochInfo().boundary()));
         BlockHeader header = new BlockHeader(
                 before.chainId(),

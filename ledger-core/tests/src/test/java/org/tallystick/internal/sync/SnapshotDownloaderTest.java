@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,7 +81,7 @@ class SnapshotDownloaderTest {
         Checkpoint start = new Checkpoint(chainId, 0, chainId, genesis.config());
         downloader = new SnapshotDownloader(
                 LightClient.at(start, new SequencerEngine()::finalityVerifier),
-                offer -> true,
+                (offer, isEpochProof) -> Optional.empty(),
                 new SnapshotStagingArea(new InMemoryStorage().open(chainId, 1)),
                 new RecordingPort());
         downloader.run();

@@ -43,7 +43,7 @@ class SnapshotServerTest {
     private Hash nextSnapshot(String party) {
         chain.extend(ChainWorkload.next(chain.head()), Bytes.utf8("proof"));
         scheduler.run(Duration.ofSeconds(2).toNanos());
-        server.offer(party, 1, 0, 1);
+        server.offer(party, new SyncCodec.SnapshotMessage(1, 0, 1, 8));
         return chain.head().header().stateRoot();
     }
 
@@ -80,7 +80,7 @@ class SnapshotServerTest {
     /** Three large certificates simulate thousands of epochs with many validators. */
     @Test
     @Tag("slow")
-    void aProofThatFitsNoMessageIsNotOffered() {
+    void aProofThatFitsNoMessageIsSentInParts() {
         Bytes certificate = Bytes.wrap(new byte[MessageKind.SYNC_RESPONSE.maxBytes() / 3]);
         for (long epoch = 1; epoch <= 3; epoch++) {
             LedgerConfig next = new LedgerConfig(new Generators(epoch).validators(epoch, 4), Parameters.DEFAULT);
@@ -90,9 +90,10 @@ class SnapshotServerTest {
         BlockServer blocks = new BlockServer(
                 runtime, chain, (peer, response) -> sizes.add(response.length), (peer, reason) -> {}, height -> {});
 
-        blocks.request(new NodeId(MockSigner.numbered(3).publicKey()), HOSTILE, SyncCodec.snapshotRequest(1, 0, 0));
+        blocks.request(new NodeId(MockSigner.numbered(3).publicKey()), HOSTILE, SyncCodec.snapshotRequest(1, 0, 0, 8));
         scheduler.run(Duration.ofSeconds(1).toNanos());
 
-        assertThat(sizes).containsExactly(SyncCodec.response(SyncCodec.OfferMessage.none(1)).length);
+        assertThat(sizes).hasSize(1);
+        assertThat(sizes.get(0)).isBetween(certificate.size(), MessageKind.SYNC_RESPONSE.maxBytes());
     }
 }

@@ -140,7 +140,8 @@ class SnapshotStepsTest {
                 real.certificate(),
                 history,
                 below.stream().limit(Snapshot.HEADERS_BELOW).toList(),
-                List.of(step));
+                List.of(step),
+                Hash.ZERO);
     }
 
     /** Installs a snapshot, and starts the node with the true checkpoint of the recovery block. */
@@ -187,8 +188,8 @@ class SnapshotStepsTest {
         Snapshot sound = snapshot(firstPeak + LAST_LINKED, step);
         EpochTransition forged = new EpochTransition(
                 moved(step.last(), firstPeak, Hash.ZERO, Hash.ZERO), step.certificate(), step.next());
-        Snapshot taken =
-                new Snapshot(sound.header(), sound.certificate(), sound.history(), sound.below(), List.of(forged));
+        Snapshot taken = new Snapshot(
+                sound.header(), sound.certificate(), sound.history(), sound.below(), List.of(forged), Hash.ZERO);
         try (Ledger node = startFrom(taken)) {
             Proof proof = node.prove(ProofRequest.history(firstPeak)).join().resultOrThrow();
             Claim.Continues claim = (Claim.Continues) proof.claims().get(0);

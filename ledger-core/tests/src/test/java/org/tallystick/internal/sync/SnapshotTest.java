@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Retention;
@@ -244,7 +245,7 @@ class SnapshotTest extends SnapshotTestBase {
                 genesis.config());
         joiner = new SnapshotDownloader(
                 LightClient.at(trusted, new SequencerEngine()::finalityVerifier).with(new MockVerifier()),
-                offer -> true,
+                (offer, isEpochProof) -> Optional.empty(),
                 new SnapshotStagingArea(store),
                 current);
         joiner.run();

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -171,7 +172,7 @@ abstract class SnapshotTestBase {
 
         private SyncCodec.Response honest(Peer peer, SyncCodec.Request request) {
             return request instanceof SyncCodec.SnapshotMessage snapshot
-                    ? peer.server.offer("joiner", snapshot.id(), snapshot.sinceEpoch(), snapshot.ownBlocks())
+                    ? peer.server.offer("joiner", snapshot)
                     : part(peer, (SyncCodec.StateMessage) request);
         }
 
@@ -223,7 +224,7 @@ abstract class SnapshotTestBase {
                 genesis.config());
         joiner = new SnapshotDownloader(
                 LightClient.at(trusted, this::countingFinality).with(new MockVerifier()),
-                offer -> true,
+                (offer, isEpochProof) -> Optional.empty(),
                 new SnapshotStagingArea(store),
                 current);
         joiner.run();

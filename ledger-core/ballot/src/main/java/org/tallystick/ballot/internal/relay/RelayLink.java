@@ -94,8 +94,9 @@ public final class RelayLink {
     }
 
     private Verified prove(String path, LightClient ledger) throws IOException {
-        VerificationResult result =
-                ledger.verify(get(path + "?since=" + ledger.trusted().config().epoch()));
+        VerificationResult result = ledger.verify(
+                get(path + "?since=" + ledger.trusted().config().epoch()),
+                epoch -> get("/v1/proofs/epochs?since=" + epoch));
         if (result instanceof VerificationResult.Rejected rejected) {
             throw failure("returned an invalid proof: " + rejected.message());
         }

@@ -56,6 +56,11 @@ public final class ProofRoutes {
                                 "A proof file with the root over the blocks below a height, as the ledger has them now")
                         .access(RouteAccess.CLIENT)
                         .respondBytes(request -> proveHistory(request.parameters())),
+                proof("/v1/proofs/epochs")
+                        .id("proveEpochs")
+                        .summary("A proof file that advances a verifier by a bounded number of epochs")
+                        .access(RouteAccess.CLIENT)
+                        .respondBytes(request -> prove(ProofRequest.epochs(), request.parameters())),
                 Route.get("/v1/proofs/anchors/{height}")
                         .query("above")
                         .on(RouteWorker.BLOCKS)

@@ -291,6 +291,41 @@ export function renewingTrust(options) {
 }
 
 /**
+ * Returns the epochs in which a proof's steps claim to start and end; 0 if there is no step.
+ * @param {Uint8Array} file
+ */
+async function epochsOf(file) {
+  const input = await openProof(file);
+  const steps = input.uint(U16);
+  if (steps === 0) {
+    return { first: 0, last: 0 };
+  }
+  input.bytes(U16); // header
+  input.bytes(U32); // certificate
+  const first = readConfig(input).epoch - 1;
+  return { first, last: first + steps };
+}
+
+/**
+ * If a proof starts after the trusted epoch, renews the client's checkpoint with epoch proofs up to the proof's end.
+ * @param {Client} client
+ * @param {Uint8Array} file
+ */
+async function closeGap(client, file) {
+  const trustedEpoch = () => trustAnchor(client.genesis, client.trust.checkpoint).config.epoch;
+  const { first, last } = await epochsOf(file).catch(() => ({ first: 0, last: 0 })); // `verifyProof` reports why
+  const target = first > trustedEpoch() ? last : 0;
+  for (let epoch = trustedEpoch(); epoch < target; epoch = trustedEpoch()) {
+    const basis = basisOf(client.trust);
+    const { checkpoint } = await fetchProof(client, 'epochs', {});
+    if (basis === basisOf(client.trust)) {
+      client.trust.renew?.(checkpoint);
+    }
+    checkProven(epoch !== trustedEpoch(), `the gateway proves no epoch after ${epoch}`);
+  }
+}
+
+/**
  * Fetches and verifies a proof. Uses the trust settings at arrival time, because a gateway could delay a proof until
  * its signers are no longer trusted.
  * @param {Client} client
@@ -306,6 +341,9 @@ export async function fetchProof(client, path, parameters) {
   };
   const query = currentQuery();
   const file = await client.bytes(`/v1/proofs/${path}${query === '?' ? '' : query}`);
+  if (path !== 'epochs') {
+    await closeGap(client, file);
+  }
   if (query !== currentQuery()) {
     return fetchProof(client, path, parameters);
   }

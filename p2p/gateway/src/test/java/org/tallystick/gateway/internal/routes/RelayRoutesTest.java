@@ -120,6 +120,7 @@ class RelayRoutesTest {
                 "/polls?after=%00%ED%A0%80",
                 "/v1/proofs/state/poll/00?since=2147483647",
                 "/v1/proofs/state/poll/00",
+                "/v1/proofs/epochs",
                 "/v1/proofs/schemas/poll");
         for (RelayingNode node : List.of(withContract, without)) {
             assertThat(targets).noneMatch(target -> node.send("GET", target).startsWith("500"));

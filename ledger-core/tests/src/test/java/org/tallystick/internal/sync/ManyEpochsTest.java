@@ -1,0 +1,276 @@
+package org.tallystick.internal.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.Health;
+import org.tallystick.api.ProofRequest;
+import org.tallystick.api.Retention;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceState;
+import org.tallystick.contract.governance.ScheduledChange;
+import org.tallystick.internal.chain.ChainView;
+import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.chain.ProofGenerator;
+import org.tallystick.internal.chain.RecoveryConsent;
+import org.tallystick.internal.chain.Snapshot;
+import org.tallystick.internal.chain.SnapshotStagingArea;
+import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.state.HashedKey;
+import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.trie.TriePrefix;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.PublicKey;
+import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.LightClient;
+import org.tallystick.proof.Proof;
+import org.tallystick.proof.VerificationResult;
+import org.tallystick.spi.consensus.ProposedBlock;
+import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.MockVerifier;
+import org.tallystick.testkit.node.SequencerEngine;
+import org.tallystick.testkit.node.SoloLedger;
+import org.tallystick.testkit.sim.SimClock;
+import org.tallystick.testkit.sim.SimRuntime;
+import org.tallystick.testkit.sim.SimScheduler;
+import org.tallystick.testkit.sim.SimTrace;
+import org.tallystick.testkit.store.ChainWorkload;
+import org.tallystick.testkit.store.InMemoryStorage;
+
+/** Sync and proofs over more epochs than one proof can span. Every block is synthetic, and ends an epoch. */
+@Tag("slow")
+class ManyEpochsTest {
+    private static final int EPOCHS = Proof.MAX_STEPS + 104;
+    private static final Bytes CERTIFICATE = Bytes.utf8("because I say so");
+    private static final Genesis GENESIS = genesis();
+    private static final Hash CHAIN_ID = GenesisCodec.chainId(GENESIS);
+    private static final NodeId JOINER = SynchronizerTestBase.peer(0);
+    private static FinalChain aged;
+
+    private final SimScheduler scheduler = new SimScheduler();
+    private final SimRuntime runtime = new SimRuntime(0, scheduler, new SimClock(), 1, new SimTrace(), (node, e) -> {
+        throw new AssertionError(e);
+    });
+
+    private static Genesis genesis() {
+        PublicKey key = MockSigner.numbered(1).publicKey();
+        Governor chair = new Governor(
+                "chair", AccountCodec.idOf(key), MockSigner.numbered(2).publicKey());
+        return new SoloLedger()
+                .contract(new GovernanceContract())
+                .governance(new Governance(List.of(chair), 1, 1))
+                .genesis();
+    }
+
+    @BeforeAll
+    static void age() {
+        aged = grow(newChain(), EPOCHS, GENESIS.parameters());
+    }
+
+    private static FinalChain newChain() {
+        return FinalChain.open(
+                new InMemoryStorage().open(CHAIN_ID, 1), GENESIS, Retention.ofBlocks(Retention.MIN_BLOCKS));
+    }
+
+    private static FinalChain grow(FinalChain chain, int epochs, Parameters parameters) {
+        for (int i = 0; i < epochs; i++) {
+            BlockState head = chain.head();
+            LedgerConfig config = head.epochInfo().config();
+            LedgerConfig next = config.next(config.validators().validators()).with(parameters);
+            Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
+            GovernanceState.of(config, new ScheduledChange(head.height() + 1, next))
+                    .forEach((key, value) ->
+                            changes.put(HashedKey.of(StateKey.of(GovernanceContract.ID, key)), Optional.of(value)));
+            chain.extend(ChainWorkload.lastOfEpoch(head, next, changes), CERTIFICATE);
+        }
+        return chain;
+    }
+
+    private static Optional<Checkpoint> checkpoint(long height) {
+        return Optional.of(new Checkpoint(
+                CHAIN_ID,
+                height,
+                aged.reader().hash(height).orElseThrow(),
+                aged.reader().config(height).orElseThrow()));
+    }
+
+    private static Bytes prove(FinalChain chain, ProofRequest request) {
+        try (ChainView view = chain.view()) {
+            return ProofGenerator.generate(view, ContractSet.NONE, request)
+                    .resultOrThrow()
+                    .toBytes();
+        }
+    }
+
+    private static LightClient fromGenesis() {
+        return LightClient.of(GENESIS, new SequencerEngine()::finalityVerifier);
+    }
+
+    private static VerificationResult verifyHead(FinalChain chain) throws IOException {
+        return fromGenesis()
+                .verify(
+                        prove(chain, ProofRequest.block(chain.head().height())),
+                        epoch -> prove(chain, ProofRequest.epochs().since(epoch)));
+    }
+
+    /** A synchronizer whose peers are block servers. */
+    private final class Joiner implements ChainSynchronizer.Sender, BlockImporter {
+        private final LedgerStore store = new InMemoryStorage().open(CHAIN_ID, 1);
+        private final FinalChain chain = FinalChain.open(store, GENESIS);
+        private final Map<NodeId, BlockServer> servers = new HashMap<>();
+        private final LongSummaryStatistics responseBytes = new LongSummaryStatistics();
+        private final ChainSynchronizer synchronizer;
+
+        Joiner(Optional<Checkpoint> checkpoint) {
+            synchronizer = new ChainSynchronizer(new ChainSynchronizer.Dependencies(
+                    runtime,
+                    chain,
+                    () -> chain.head().epochInfo().config(),
+                    new SequencerEngine()::finalityVerifier,
+                    new MockVerifier(),
+                    this,
+                    this,
+                    new SnapshotStagingArea(store),
+                    new LongAccumulator(Math::max, 0),
+                    newest -> {},
+                    SyncLimits.DEFAULT.with(checkpoint),
+                    new RecoveryConsent()));
+        }
+
+        /** The first peer is the validator. */
+        void connect(FinalChain source) {
+            NodeId peer =
+                    servers.isEmpty() ? GENESIS.validators().get(0).node() : SynchronizerTestBase.peer(servers.size());
+            servers.put(
+                    peer,
+                    new BlockServer(
+                            runtime,
+                            source,
+                            (to, response) -> {
+                                responseBytes.accept(response.length);
+                                synchronizer.response(peer, response);
+                            },
+                            this::penalize,
+                            height -> {}));
+            synchronizer.connected(peer);
+            synchronizer.status(
+                    peer,
+                    SyncCodec.status(source.head().height(), source.head().hash(), new BitSet()),
+                    (from, height, block) -> {});
+        }
+
+        void join(FinalChain source) {
+            connect(source);
+            scheduler.run(Duration.ofSeconds(30).toNanos());
+            assertThat(synchronizer.snapshotProblem()).isEmpty();
+            assertThat(chain.head().hash()).isEqualTo(source.head().hash());
+        }
+
+        @Override
+        public void request(NodeId to, byte[] payload) {
+            servers.get(to).request(JOINER, JOINER, payload);
+        }
+
+        @Override
+        public void penalize(NodeId peer, String reason) {
+            throw new AssertionError(reason);
+        }
+
+        @Override
+        public void importFinal(List<ProposedBlock> blocks, Bytes certificate, Consumer<BlockImporter.Result> done) {
+            throw new AssertionError("these blocks are pruned");
+        }
+
+        @Override
+        public void onFork(Health.Failure failure) {
+            throw new AssertionError(failure);
+        }
+
+        @Override
+        public void install(Snapshot snapshot, List<TriePrefix> prefixes, Consumer<BlockImporter.Result> done) {
+            chain.install(snapshot, prefixes);
+            done.accept(new BlockImporter.Result.Done());
+        }
+    }
+
+    /** The first snapshot's block ends an epoch, so that transition is in no proof. */
+    @Test
+    void aNodeThatJoinedFromAFreshCheckpointServesJoinsAndProofs() throws IOException {
+        Joiner first = new Joiner(checkpoint(EPOCHS));
+        first.join(aged);
+        grow(first.chain, 2, GENESIS.parameters());
+
+        Joiner second = new Joiner(Optional.empty());
+        second.join(first.chain);
+
+        assertThat(verifyHead(second.chain)).isInstanceOf(VerificationResult.Verified.class);
+    }
+
+    @Test
+    void aNodeThatWasAbsentDownloadsTheEpochsOnceInBoundedResponses() {
+        Joiner absent = new Joiner(Optional.empty());
+        grow(absent.chain, 3, GENESIS.parameters());
+        absent.connect(aged);
+        absent.connect(aged);
+
+        absent.join(aged);
+
+        assertThat(absent.responseBytes.getMax()).isLessThan(1 << 20);
+        assertThat(absent.responseBytes.getSum())
+                .isLessThan(2L * prove(aged, ProofRequest.block(EPOCHS)).size());
+    }
+
+    @Test
+    void aForgedHistoryIsReportedAndDoesNotKeepANodeFromTheRealOne() {
+        Joiner joiner = new Joiner(checkpoint(40));
+        joiner.connect(grow(
+                newChain(),
+                100,
+                GENESIS.parameters().toBuilder().maxBlockTransactions(7).build()));
+        scheduler.run(Duration.ofSeconds(30).toNanos());
+        assertThat(joiner.synchronizer.snapshotProblem().orElseThrow()).contains("does not follow from the checkpoint");
+
+        joiner.connect(grow(newChain(), 200, GENESIS.parameters()));
+        scheduler.run(Duration.ofSeconds(8).toNanos());
+
+        assertThat(aged.reader().hash(200)).contains(joiner.chain.head().hash());
+        assertThat(joiner.chain.reader().config(5)).isEqualTo(aged.reader().config(5));
+    }
+
+    @Test
+    void aProofHasTheLatestTransitionsAndAnOlderVerifierAdvancesFirst() throws IOException {
+        Bytes file = prove(aged, ProofRequest.block(EPOCHS));
+
+        assertThat(fromGenesis().verify(file).toString())
+                .contains("starts in epoch 103", "recent checkpoint", "epoch proofs");
+        assertThat(fromGenesis().movedTo(checkpoint(EPOCHS - 9).orElseThrow()).verify(file))
+                .isInstanceOf(VerificationResult.Verified.class);
+        assertThat(verifyHead(aged)).isInstanceOf(VerificationResult.Verified.class);
+        assertThat(fromGenesis().verify(file, epoch -> prove(aged, ProofRequest.block(2))))
+                .as("a source that stops advancing")
+                .isInstanceOf(VerificationResult.Rejected.class);
+    }
+}
