@@ -14,6 +14,7 @@ import picocli.CommandLine;
             DiskUse.class,
             ImportSoak.class,
             JoinSoak.class,
+            AgeSoak.class,
             ErasureSoak.class,
             AttachmentSpeed.class,
             HostileSoak.class

@@ -188,7 +188,7 @@ record ClientUpdater(RelayTarget target) {
                     .or(client::latest)
                     .orElseThrow();
             if (contradicts(source, epoch, trusted)) {
-                ProofRequest own = ProofRequest.block(Math.min(trusted.height(), source.height()));
+                ProofRequest own = ProofRequest.block(source.withinReach(Math.min(trusted.height(), source.height()), epoch));
                 Proof evidence = evidenceIn(source.prove(own, epoch).resultOrThrow());
                 if (client.admitsAsEvidence(evidence)) {
                     report(client, epoch, trusted.height(), List.of(evidence));

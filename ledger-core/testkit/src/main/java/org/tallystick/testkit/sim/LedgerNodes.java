@@ -68,7 +68,7 @@ public final class LedgerNodes implements SimNodes {
                         contracts,
                         parts.crypto().verifier(),
                         MempoolLimits.DEFAULT,
-                        new SyncLimits(Long.MAX_VALUE), // every block is compared
+                        syncLimits(parts),
                         (name, uncaught) -> {
                             parts.runtime().setUncaught(uncaught);
                             return parts.runtime();
@@ -77,8 +77,14 @@ public final class LedgerNodes implements SimNodes {
                                 parts.consents(),
                                 SimClient.accountId(SimOperators.lateGovernor(parts.crypto(), parts.genesis()))),
                         new WatermarkConfig(parts.watermarks(), Set.of())),
-                Retention.ARCHIVE,
+                parts.retention(),
                 custodian);
+    }
+
+    /** An archive node without a checkpoint executes all blocks, so that every block is compared. */
+    private static SyncLimits syncLimits(Parts parts) {
+        return new SyncLimits(parts.retention().keepsAllBlocks() ? Long.MAX_VALUE : Retention.MIN_BLOCKS)
+                .with(parts.checkpoint());
     }
 
     /** Cached, as creating it costs more than the rest of opening a node. */

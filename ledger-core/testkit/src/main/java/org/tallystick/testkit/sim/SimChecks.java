@@ -3,6 +3,7 @@ package org.tallystick.testkit.sim;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ public final class SimChecks implements SimDisk.Observer {
     private final Map<PublicKey, Integer> voters = new HashMap<>(); // looked up, never iterated
     private final List<String> violations = new ArrayList<>();
     private final long[] inBackup;
+    private final BitSet joining = new BitSet(); // machines that may skip blocks
     private final boolean[] hasLostDisk;
     private final Map<Integer, Map<Long, Hash>> chains = new TreeMap<>(); // by machine, if forks are expected
     private SimProbe probe;
@@ -245,10 +247,10 @@ public final class SimChecks implements SimDisk.Observer {
             violation("SAFETY: n" + machine + " commits " + hash.shortHex() + " at height " + height
                     + ", where another honest node has " + known.shortHex());
         }
-        if (isRepair && height <= persisted[machine]) {
+        if (isRepair && (height <= persisted[machine] || joining.get(machine))) {
             return;
         }
-        if (height != persisted[machine] + 1) {
+        if (height != persisted[machine] + 1 && !joining.get(machine)) {
             violation("n" + machine + " commits height " + height + " after height " + persisted[machine]);
         }
         if (height > 0 && !header.parent().equals(blocks.get(height - 1))) {
@@ -267,6 +269,11 @@ public final class SimChecks implements SimDisk.Observer {
         if (height != Math.max(0, persisted[machine])) {
             violation("n" + machine + " opens at height " + height + ", but has " + persisted[machine] + " on disk");
         }
+    }
+
+    /** Allows a machine to install a snapshot. The headers that it stores are still compared. */
+    void joinsFromSnapshot(int machine) {
+        joining.set(machine);
     }
 
     /** Records that a machine's disk was backed up. */

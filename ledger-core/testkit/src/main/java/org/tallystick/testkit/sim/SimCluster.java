@@ -6,7 +6,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.crypto.Signer;
@@ -53,6 +55,7 @@ public final class SimCluster {
     }
 
     private static final int FIRST_SPARE_KEY = 100_000;
+    private static final long RESPONSE_TIMEOUT = 120_000_000_000L;
     private static final long HEALTH_CHECK_INTERVAL = 512; // steps per machine
 
     private final Shape shape;
@@ -201,7 +204,9 @@ public final class SimCluster {
                 number, scheduler, machine.clock(), random.nextLong(), trace, (node, fault) -> taskFailed(node, fault));
         machine.start(life);
         life.enter(SimTrace.Kind.START, machine.startCount(), () -> machine.opened(life, open(machine, life)));
-        if (machine.isUp() && checks.isHonest(number)) {
+        if (machine.isUp()
+                && checks.isHonest(number)
+                && machine.externalStorage().isEmpty()) {
             checks.opened(number, machine.ledger().head().height());
         } else if (!life.isAlive()) {
             crash(number);
@@ -217,8 +222,10 @@ public final class SimCluster {
                 genesis,
                 SimCrypto.nodeKey(keys),
                 voteKeys(keys),
-                machine.disk(),
+                machine.externalStorage().orElse(machine.disk()),
                 machine.disk().watermarks(),
+                machine.retention(),
+                machine.checkpoint(),
                 new SimTransport(network, machine.number(), life),
                 life,
                 crypto,
@@ -400,6 +407,17 @@ public final class SimCluster {
     public boolean runUntil(BooleanSupplier condition, long nanos) {
         boolean held = scheduler.runUntil(() -> isOver() || condition.getAsBoolean(), nanos);
         return held && checks.violations().isEmpty();
+    }
+
+    /** Calls a running node as its application, and advances time until it responds. */
+    <T> T await(SimMachine machine, Function<Ledger, CompletableFuture<T>> request) {
+        List<CompletableFuture<T>> response = new ArrayList<>();
+        machine.asApplication(ledger -> response.add(request.apply(ledger)));
+        if (!scheduler.runUntil(() -> !response.isEmpty() && response.get(0).isDone(), RESPONSE_TIMEOUT)) {
+            throw new IllegalStateException(
+                    "n" + machine.number() + " does not respond; violations: " + checks.violations());
+        }
+        return response.get(0).join();
     }
 
     private boolean isOver() {

@@ -1,7 +1,11 @@
 package org.tallystick.testkit.sim;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.Retention;
+import org.tallystick.proof.Checkpoint;
+import org.tallystick.spi.storage.Storage;
 
 /** A simulated machine: a persistent disk and clock, and the node that currently runs on it, if any. */
 public final class SimMachine {
@@ -13,6 +17,9 @@ public final class SimMachine {
     private SimRuntime runtime;
     private Ledger ledger;
     private int startCount;
+    private Optional<Storage> externalStorage = Optional.empty();
+    private Retention retention = Retention.ARCHIVE;
+    private Optional<Checkpoint> checkpoint = Optional.empty();
 
     SimMachine(int number, int identity, SimDisk disk, SimClock clock) {
         this.number = number;
@@ -34,6 +41,28 @@ public final class SimMachine {
     /** Its disk. */
     public SimDisk disk() {
         return disk;
+    }
+
+    /** Makes later nodes use a store other than the simulated disk. Its writes are not checked, and take no simulated time. */
+    void setExternalStorage(Storage storage, Retention pruning) {
+        externalStorage = Optional.of(storage);
+        retention = pruning;
+    }
+
+    Optional<Storage> externalStorage() {
+        return externalStorage;
+    }
+
+    Retention retention() {
+        return retention;
+    }
+
+    void setCheckpoint(Optional<Checkpoint> trusted) {
+        checkpoint = trusted;
+    }
+
+    Optional<Checkpoint> checkpoint() {
+        return checkpoint;
     }
 
     /** Its wall clock. */

@@ -3,9 +3,11 @@ package org.tallystick.testkit.sim;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.Retention;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.Genesis;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.WatermarkStore;
 import org.tallystick.spi.transport.Transport;
@@ -43,6 +45,8 @@ public interface SimNodes {
      * @param voteKeys its voting keys; it uses the one that the ledger lists
      * @param storage its disk
      * @param watermarks holds its signing watermark
+     * @param retention its pruning policy
+     * @param checkpoint its operator's checkpoint, if any
      * @param transport its transport
      * @param runtime its source of time, threads and randomness
      * @param crypto creates and verifies all signatures
@@ -58,6 +62,8 @@ public interface SimNodes {
             List<Signer> voteKeys,
             Storage storage,
             WatermarkStore watermarks,
+            Retention retention,
+            Optional<Checkpoint> checkpoint,
             Transport transport,
             SimRuntime runtime,
             SimCrypto crypto,

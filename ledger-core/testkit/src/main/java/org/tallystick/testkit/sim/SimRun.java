@@ -202,6 +202,11 @@ public final class SimRun {
         if (grow() && recover() && settle() && audit() && nodes.isQuiescentWhenIdle()) {
             idle();
         }
+        boolean hasAged = scenario.faults().stream()
+                .anyMatch(planned -> planned.fault().name().equals("age"));
+        if (hasAged && cluster.checks().violations().isEmpty()) {
+            new SimRejoin(cluster, Scenario.randomSource(scenario.seed(), 20)).run();
+        }
     }
 
     private long growthTimeout() {

@@ -50,7 +50,8 @@ public final class FaultCatalogue {
             rules("change-members", SimOperators::changeMembers),
             rules("change-keys", SimOperators::changeKeys),
             plain("rolled-back-stores", Scope.CLUSTER, new RolledBackStores()),
-            rules("exhausting-calls", SimOperators::exhaustResources));
+            rules("exhausting-calls", SimOperators::exhaustResources),
+            plain("age", Scope.VALIDATORS, new Age()));
 
     private FaultCatalogue() {}
 

@@ -129,7 +129,7 @@ public final class RelayRoutes {
                         .respondBytes(request -> proofs.prove(
                                 ProofRequest.ledgerValue(StateKeys.schema(codec.id())), request.parameters())),
                 get("/v1/proofs/epochs", "proveRelayEpochs", "As /v1/proofs/epochs")
-                        .query("since")
+                        .query("since", "link")
                         .respondBytes(request -> proofs.prove(ProofRequest.epochs(), request.parameters())),
                 get("/v1/proofs/state/poll/{key}", "provePollState", "A proof file of a row of the contract poll")
                         .query("since", "link")
