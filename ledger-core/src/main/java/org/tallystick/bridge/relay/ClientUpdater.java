@@ -77,7 +77,8 @@ record ClientUpdater(RelayTarget target) {
      * @param isContended whether to link the next heights too, so that a competing update of a few blocks does not invalidate it
      */
     private Optional<Bytes> nextUpdate(RelaySource source, Client client, long height, boolean isContended) {
-        ProofResult whole = source.prove(ProofRequest.block(source.withinReach(height, client.epoch())), client.epoch());
+        ProofResult whole =
+                source.prove(ProofRequest.block(source.withinReach(height, client.epoch())), client.epoch());
         if (whole instanceof ProofResult.NotFinalYet) {
             return Optional.empty();
         }
@@ -188,7 +189,8 @@ record ClientUpdater(RelayTarget target) {
                     .or(client::latest)
                     .orElseThrow();
             if (contradicts(source, epoch, trusted)) {
-                ProofRequest own = ProofRequest.block(source.withinReach(Math.min(trusted.height(), source.height()), epoch));
+                ProofRequest own =
+                        ProofRequest.block(source.withinReach(Math.min(trusted.height(), source.height()), epoch));
                 Proof evidence = evidenceIn(source.prove(own, epoch).resultOrThrow());
                 if (client.admitsAsEvidence(evidence)) {
                     report(client, epoch, trusted.height(), List.of(evidence));
