@@ -1,13 +1,14 @@
 package org.tallystick.api;
 
 import java.nio.file.Path;
-import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.node.NodeFactory;
 import org.tallystick.internal.repair.BackupService;
 import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
+import org.tallystick.proof.Checkpoint;
+import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.Storage;
 
 /** Offline restore and verification of stores. */
@@ -18,11 +19,21 @@ public final class LedgerStores {
      * Restores a backup into empty storage. The vote journal is not restored, so a validator does not vote until it has
      * caught up with its {@linkplain LedgerBuilder#watermarks(Path) signing watermark}. Blocks on disk I/O.
      *
-     * @throws LedgerException if the file is unreadable, corrupt or from another ledger, or the storage is not empty
+     * <p>The file is not trusted: its headers must be certified from the genesis on, and its blocks, indexes and states must match
+     * them. After a failure the storage has no data, and opens only after a successful restore.
+     *
+     * @param engine the ledger's engine, which verifies the certificates
+     * @throws LedgerException if the file is unreadable, corrupt, modified or from another ledger, or the storage is not empty
      */
-    public static void restore(Path file, Storage storage, Genesis genesis) {
-        HostEnvironment.open(() -> DedicatedThread.call(
-                "restore", () -> BackupService.restore(file, storage, GenesisCodec.chainId(genesis))));
+    public static void restore(Path file, Storage storage, Genesis genesis, ConsensusEngine engine) {
+        restore(file, storage, genesis, engine, HostEnvironment.open(() -> Checkpoint.of(genesis)));
+    }
+
+    /** Restores a backup, and also rejects one that reaches a trusted checkpoint's height on another branch. */
+    public static void restore(
+            Path file, Storage storage, Genesis genesis, ConsensusEngine engine, Checkpoint trusted) {
+        HostEnvironment.open(() ->
+                DedicatedThread.call("restore", () -> BackupService.restore(file, storage, genesis, engine, trusted)));
     }
 
     /**

@@ -251,7 +251,7 @@ final class ErasureSoak implements Callable<Integer> {
             Files.move(copy.get(), node.home);
             TemporaryDirectory.delete(node.home.resolve("store"));
         }
-        LedgerStores.restore(backup, cluster.storage(node.number), cluster.genesis());
+        LedgerStores.restore(backup, cluster.storage(node.number), cluster.genesis(), new BftEngine());
         node.declareLoss(controller().request("loss " + node.number));
         node.start();
         controller().request("epoch");

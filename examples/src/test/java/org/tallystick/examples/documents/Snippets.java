@@ -166,7 +166,7 @@ abstract class Snippets {
 
     BlockRef backup(Ledger ledger, Path file, Genesis genesis, Path emptyDirectory) {
         BlockRef saved = ledger.operations().backup(file).join();
-        LedgerStores.restore(file, RocksDbStorage.at(emptyDirectory), genesis);
+        LedgerStores.restore(file, RocksDbStorage.at(emptyDirectory), genesis, new BftEngine());
         return saved;
     }
 

@@ -119,7 +119,7 @@ class DeletedStoreIT {
         }
 
         move("store", "incomplete");
-        LedgerStores.restore(backup, RocksDbStorage.at(directory.resolve("store")), genesis());
+        LedgerStores.restore(backup, RocksDbStorage.at(directory.resolve("store")), genesis(), engine);
         assertThat(commit(node())).isGreaterThan(5);
     }
 

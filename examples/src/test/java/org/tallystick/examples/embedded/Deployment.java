@@ -95,7 +95,7 @@ public final class Deployment implements Consumer<Path> {
         }
         RocksDbStorage restored = RocksDbStorage.at(scratch.resolve("restored"));
         interrupted(() -> {
-            LedgerStores.restore(backup, restored, genesis);
+            LedgerStores.restore(backup, restored, genesis, new BftEngine());
             return null;
         });
         assertThat(interrupted(() -> LedgerStores.verify(restored, genesis, true))

@@ -28,6 +28,7 @@ import org.tallystick.consensus.poa.PoaEngine;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.Amount;
 import org.tallystick.node.cluster.LocalCluster;
+import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
@@ -52,7 +53,7 @@ class RestoredValidatorIT {
             }
             cluster.stop(3);
             RocksDbStorage place = RocksDbStorage.at(directory.resolve("restored"));
-            LedgerStores.restore(file, place, cluster.genesis());
+            LedgerStores.restore(file, place, cluster.genesis(), new BftEngine());
             Ledger restored = cluster.start(3, builder -> builder.storage(place));
             assertThat(restored.head().height()).isGreaterThanOrEqualTo(saved.height());
             TokenLedger.issue(account);
@@ -74,7 +75,7 @@ class RestoredValidatorIT {
             BlockRef saved = cluster.node(0).operations().backup(file).get(20, TimeUnit.SECONDS);
             cluster.stop(0);
             RocksDbStorage place = RocksDbStorage.at(directory.resolve("restored"));
-            LedgerStores.restore(file, place, cluster.genesis());
+            LedgerStores.restore(file, place, cluster.genesis(), new BftEngine());
             for (int start = 0; start < 2; start++) { // its new votes are on record the second time
                 Ledger restored = cluster.start(0, builder -> builder.storage(place));
                 assertThat(restored.head().height()).isGreaterThanOrEqualTo(saved.height());
@@ -120,8 +121,9 @@ class RestoredValidatorIT {
     @ParameterizedTest
     @ValueSource(strings = {BftEngine.NAME, PoaEngine.NAME})
     void allValidatorsRestoredFromOneBackupContinueOnlyAfterTheLossIsDeclared(String engine) throws Exception {
+        ConsensusEngine consensus = engine.equals(BftEngine.NAME) ? new BftEngine() : new PoaEngine();
         try (LocalCluster cluster = TokenLedger.in(directory)
-                .engine(engine.equals(BftEngine.NAME) ? new BftEngine() : new PoaEngine())
+                .engine(consensus)
                 .validators(2)
                 .governors()
                 .found()
@@ -133,7 +135,7 @@ class RestoredValidatorIT {
             cluster.stopAll();
             for (int node = 0; node < cluster.size(); node++) {
                 Files.move(cluster.storage(node).directory(), directory.resolve("lost-" + node));
-                LedgerStores.restore(file, cluster.storage(node), cluster.genesis());
+                LedgerStores.restore(file, cluster.storage(node), cluster.genesis(), consensus);
                 cluster.start(node);
             }
 

@@ -257,7 +257,11 @@ public final class NodeHost implements AutoCloseable {
         if (Files.exists(tenants.files().of(name))) {
             throw new LedgerException(name + " has a directory here already, and the backup was not read; use restore");
         }
-        return admission.add(name, genesis, own, draft -> TenantFiles.prepareRestore(draft, backup, genesis));
+        return admission.add(name, genesis, own, draft -> {
+            try (NodeSettings tenant = tenants.settingsOf(name).with(own)) {
+                TenantFiles.prepareRestore(draft, genesis, target -> tenant.restore(backup, target, genesis));
+            }
+        });
     }
 
     /** Returns a tenant's ledger while it is open. Do not close or cache it: reopening creates a new instance. */
@@ -350,7 +354,9 @@ public final class NodeHost implements AutoCloseable {
         tenants.change(name, slot -> {
             recordHere(name);
             try (NodeSettings tenant = settings.ofTenant(name)) {
-                TenantFiles.prepareRestore(tenants.files().of(name), backup, tenant.genesis());
+                Genesis genesis = tenant.genesis();
+                TenantFiles.prepareRestore(
+                        tenants.files().of(name), genesis, target -> tenant.restore(backup, target, genesis));
             } finally {
                 if (tenants.files().hasPreparedRestore(name)) { // even after a failure, or later blocks would be lost
                     slot.close();

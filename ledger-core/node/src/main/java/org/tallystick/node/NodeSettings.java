@@ -16,6 +16,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.LedgerStores;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.MalformedException;
@@ -50,7 +51,9 @@ import org.tallystick.proof.Checkpoint;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.ValueJson;
 import org.tallystick.signers.DeviceSigner;
+import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.KeyVault;
+import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.transport.Transport;
 import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
@@ -473,6 +476,13 @@ public final class NodeSettings implements AutoCloseable {
     /** An existing store also counts: if only the genesis file is missing, a new genesis would not match the store. */
     private boolean hasLedger() {
         return Files.exists(path(Setting.GENESIS)) || Files.exists(storage().directory());
+    }
+
+    /** Restores a backup into empty storage, verified with the ledger's built-in engine and the setting {@code checkpoint}. Blocks. */
+    public void restore(Path backup, Storage target, Genesis genesis) {
+        ConsensusEngine engine = BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new);
+        Checkpoint trusted = text(Setting.CHECKPOINT).isEmpty() ? Checkpoint.of(genesis) : checkpoint();
+        LedgerStores.restore(backup, target, genesis, engine, trusted);
     }
 
     private Checkpoint checkpoint() {

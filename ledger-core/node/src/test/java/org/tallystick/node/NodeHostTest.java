@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerStores;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Genesis;
@@ -225,7 +227,10 @@ class NodeHostTest {
         Ledger before = us.running("epe");
         Path backup = directory.resolve("epe.backup");
         before.operations().backup(backup).join();
-        TenantFiles.prepareRestore(us.directoryOf("epe"), backup, before.genesis());
+        TenantFiles.prepareRestore(
+                us.directoryOf("epe"),
+                before.genesis(),
+                target -> LedgerStores.restore(backup, target, before.genesis(), new BftEngine()));
 
         assertThatThrownBy(() -> us.host.restore("epe", backup)).isInstanceOf(LedgerException.class);
 

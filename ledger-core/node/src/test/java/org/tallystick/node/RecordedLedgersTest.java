@@ -113,7 +113,11 @@ class RecordedLedgersTest {
         assertThat(LightClient.of(genesis, new BftEngine()::finalityVerifier)
                         .verify(Bytes.wrap(Files.readAllBytes(directory.resolve("proof")))))
                 .isInstanceOf(VerificationResult.Verified.class);
-        LedgerStores.restore(directory.resolve("backup"), RocksDbStorage.at(directory.resolve("restored")), genesis);
+        LedgerStores.restore(
+                directory.resolve("backup"),
+                RocksDbStorage.at(directory.resolve("restored")),
+                genesis,
+                new BftEngine());
         for (String store : List.of("store", "restored")) {
             assertThat(LedgerStores.verify(RocksDbStorage.at(directory.resolve(store)), genesis, true)
                             .findings())

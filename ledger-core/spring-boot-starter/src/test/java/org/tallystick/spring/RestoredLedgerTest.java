@@ -16,6 +16,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerStores;
+import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
@@ -72,7 +73,7 @@ class RestoredLedgerTest {
             awaitNotes(database, -4L, -3L, -2L, -1L, 1L, 2L, 3L, 4L);
         });
         RocksDbStorage restored = RocksDbStorage.at(directory.resolve("restored"));
-        LedgerStores.restore(backup, restored, genesis.get());
+        LedgerStores.restore(backup, restored, genesis.get(), new BftEngine());
         AtomicReference<String> health = new AtomicReference<>();
         host().withBean(LedgerCustomizer.class, () -> builder -> builder.storage(restored))
                 .run(context -> {

@@ -14,7 +14,10 @@ import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import org.tallystick.codec.GenesisCodec;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -42,7 +45,7 @@ public final class Backup {
     private static final int RECORD = 1;
     private static final int END = 0;
     private static final int BUFFER = 1 << 16;
-    private static final long BYTES_PER_BATCH = 8 << 20;
+    static final long BYTES_PER_BATCH = 8 << 20;
 
     private Backup() {}
 
@@ -68,9 +71,7 @@ public final class Backup {
     static void requireFinished(LedgerStore store) {
         if (store.get(ColumnFamily.META, Columns.RESTORING) != null) {
             throw new StorageException(
-                    Kind.CORRUPT,
-                    "an earlier restore did not complete; empty this storage and restore again",
-                    new Unfinished());
+                    Kind.CORRUPT, "an earlier restore did not complete; restore again", new Unfinished());
         }
     }
 
@@ -122,21 +123,31 @@ public final class Backup {
     }
 
     /**
-     * Restores a backup into empty storage, which cannot be opened as a ledger until the restore is complete and the checksum
-     * verified.
+     * Restores a backup into empty storage, which cannot be opened as a ledger until the restore is complete and
+     * verified. After a failure it has only the marker of an unfinished restore, and can be restored into again.
      *
      * @throws StorageException of kind CORRUPT if the file is corrupt or not a backup, WRONG_CHAIN if it belongs to another
      *     ledger, WRONG_SCHEMA if its layout is unknown, LOCKED if the storage already contains a ledger, or as thrown by the
      *     storage
      */
-    public static void restore(InputStream source, Storage storage, Hash chainId, int schema) throws IOException {
+    public static void restore(InputStream source, Storage storage, BackupVerifier verifier, int schema)
+            throws IOException {
+        Hash chainId = GenesisCodec.chainId(verifier.genesis());
         MessageDigest digest = Sha256.digest();
         DataInputStream in =
                 new DataInputStream(new DigestInputStream(new BufferedInputStream(source, BUFFER), digest));
         try {
             checkHeader(in, chainId, schema);
             try (LedgerStore store = storage.open(chainId, schema)) {
-                read(in, digest, store);
+                begin(store);
+                try {
+                    read(in, digest, store);
+                    verifier.verify(store);
+                } catch (IOException | RuntimeException e) {
+                    clearAfter(e, store);
+                    throw e;
+                }
+                store.commit(new WriteBatch().delete(ColumnFamily.META, Columns.RESTORING));
             }
         } catch (EOFException | UTFDataFormatException e) {
             throw new StorageException(Kind.CORRUPT, "the backup is truncated or corrupt", e);
@@ -162,11 +173,61 @@ public final class Backup {
         }
     }
 
-    private static void read(DataInputStream in, MessageDigest digest, LedgerStore store) throws IOException {
-        store.scan(ColumnFamily.META, new byte[0], null, (key, value) -> {
-            throw new StorageException(Kind.LOCKED, "the storage contains a ledger already; restore into an empty one");
+    private static void begin(LedgerStore store) {
+        if (store.get(ColumnFamily.META, Columns.RESTORING) == null) {
+            store.scan(ColumnFamily.META, new byte[0], null, (key, value) -> {
+                throw new StorageException(
+                        Kind.LOCKED, "the storage contains a ledger already; restore into an empty one");
+            });
+            store.commit(new WriteBatch().put(ColumnFamily.META, Columns.RESTORING, new byte[] {1}));
+        }
+        clear(store);
+    }
+
+    private static void clearAfter(Exception failure, LedgerStore store) {
+        try {
+            clear(store);
+        } catch (StorageException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
+    private static void clear(LedgerStore store) {
+        for (ColumnFamily column : ColumnFamily.values()) {
+            removeIf(
+                    store,
+                    column,
+                    (key, value) -> column != ColumnFamily.META || !Arrays.equals(key, Columns.RESTORING));
+        }
+    }
+
+    /** Deletes the records of a column that match, in batches of bounded size. */
+    static void removeIf(LedgerStore store, ColumnFamily column, BiPredicate<byte[], byte[]> matches) {
+        WriteBatch[] batch = {new WriteBatch()};
+        store.scan(column, new byte[0], null, (key, value) -> {
+            if (matches.test(key, value) && batch[0].delete(column, key).sizeInBytes() > BYTES_PER_BATCH) {
+                store.commit(batch[0]);
+                batch[0] = new WriteBatch();
+            }
+            return true;
         });
-        store.commit(new WriteBatch().put(ColumnFamily.META, Columns.RESTORING, new byte[] {1}));
+        if (!batch[0].changes().isEmpty()) {
+            store.commit(batch[0]);
+        }
+    }
+
+    /** Excludes a node's work in progress and its caches, to which no header commits. */
+    private static boolean isRestored(ColumnFamily column, byte[] key) {
+        return switch (column) {
+            case SNAPSHOT, CHANGES -> false;
+            case META ->
+                !List.of(USED_BY_CUSTODIAN, FORK_REPORT, Bytes.wrap(Columns.INSTALLING))
+                        .contains(Bytes.wrap(key));
+            default -> true;
+        };
+    }
+
+    private static void read(DataInputStream in, MessageDigest digest, LedgerStore store) throws IOException {
         WriteBatch batch = new WriteBatch();
         int tag = in.readUnsignedByte();
         while (tag == RECORD) {
@@ -182,9 +243,6 @@ public final class Backup {
         if (tag != END || !Arrays.equals(in.readNBytes(Hash.SIZE), computed) || in.read() >= 0) {
             throw new StorageException(Kind.CORRUPT, "the backup is corrupt: checksum mismatch");
         }
-        store.commit(new WriteBatch()
-                .delete(ColumnFamily.META, USED_BY_CUSTODIAN.toArray())
-                .delete(ColumnFamily.META, Columns.RESTORING));
     }
 
     private static void readRecord(DataInputStream in, WriteBatch batch) throws IOException {
@@ -200,7 +258,10 @@ public final class Backup {
             throw new EOFException();
         }
         try {
-            batch.put(ColumnFamily.valueOf(name), key, value);
+            ColumnFamily column = ColumnFamily.valueOf(name);
+            if (isRestored(column, key)) {
+                batch.put(column, key, value);
+            }
         } catch (IllegalArgumentException e) {
             throw new StorageException(Kind.CORRUPT, "the backup is corrupt: " + e.getMessage(), e);
         }

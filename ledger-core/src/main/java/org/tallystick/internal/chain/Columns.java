@@ -20,6 +20,9 @@ final class Columns {
     /** META: a restore is in progress or was interrupted. */
     static final byte[] RESTORING = Bytes.utf8("restoring").toArray();
 
+    /** META: the hashes of the values that the latest recovery has overwritten. */
+    static final byte[] BEFORE_RECOVERY = Bytes.utf8("before-recovery").toArray();
+
     /** META: the lowest unpruned height. */
     static final byte[] RETAINED = Bytes.utf8("kept").toArray();
 

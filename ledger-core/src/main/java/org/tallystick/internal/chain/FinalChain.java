@@ -234,6 +234,9 @@ public final class FinalChain {
             HistoryTree.append(batch, block.parent().history(), BlockState.historyLeaf(block.hash()));
             putConfig(batch, block);
         }
+        if (RecoveryBlock.isRecovery(target.header())) {
+            RecoveryBlock.putOverwritten(batch, target.parent(), certificate);
+        }
         putTransactions(batch, path);
         StateChanges changes = StateChanges.of(path);
         changes.put(batch, rows);

@@ -1,13 +1,17 @@
 package org.tallystick.internal.chain;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.crypto.MerkleFrontier;
 import org.tallystick.internal.crypto.MerkleProofs;
 import org.tallystick.internal.crypto.MerkleTree;
+import org.tallystick.internal.execution.BlockState;
+import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.ColumnFamily;
@@ -99,6 +103,46 @@ record HistoryTree(StoreReader store) {
             }
         }
         return Optional.of(out.toBytes());
+    }
+
+    /** Returns the frontier that includes a block; empty unless the stored subtrees below it have its history root. */
+    Optional<MerkleFrontier> frontierAfter(BlockHeader header) {
+        return frontier(header.height())
+                .map(MerkleFrontier::decode)
+                .filter(below -> below.root().equals(header.historyRoot()))
+                .map(below -> below.append(BlockState.historyLeaf(HeaderCodec.hash(header))));
+    }
+
+    /**
+     * Returns whether a record follows from its block's header or its two children. Otherwise it came with a snapshot, and must
+     * be part of a stored header's history root. If this holds for all records, the tree is as authentic as the headers.
+     */
+    boolean followsFromHeaders(byte[] key, Hash node) {
+        int level = key[0];
+        long index = ByteBuffer.wrap(key).getLong(1);
+        if (!Arrays.equals(key, key(level, index)) || level < 0 || Long.numberOfLeadingZeros(index) <= level + 2) {
+            return false;
+        }
+        ChainReader reader = new ChainReader(store);
+        long from = index << level;
+        long size = 1L << level;
+        Optional<Hash> derived = level == 0
+                ? reader.header(index).map(HeaderCodec::hash).map(BlockState::historyLeaf)
+                : known(() -> MerkleTree.nodeHash(root(from, from + size / 2), root(from + size / 2, from + size)));
+        if (derived.isPresent()) {
+            return derived.get().equals(node);
+        }
+        Optional<Long> height = reader.first(ColumnFamily.HEADERS, from + size);
+        while (index % 2 == 0 && height.isPresent() && height.get() < from + 2 * size) {
+            if (reader.header(height.get())
+                    .filter(header -> !RecoveryBlock.isRecovery(header))
+                    .flatMap(this::frontierAfter)
+                    .isPresent()) {
+                return true;
+            }
+            height = reader.first(ColumnFamily.HEADERS, height.get() + 1);
+        }
+        return false;
     }
 
     /** Returns the root of the first {@code size} blocks, at least one; empty if records are missing. */

@@ -1,10 +1,12 @@
 package org.tallystick.internal.chain;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.RecoveryCertificate;
@@ -24,14 +26,20 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
+import org.tallystick.internal.trie.BucketTrie;
+import org.tallystick.internal.trie.StateTree;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SafeText;
 import org.tallystick.model.SignatureScheme;
 import org.tallystick.spi.consensus.EpochInfo;
+import org.tallystick.spi.storage.ColumnFamily;
+import org.tallystick.spi.storage.StoreReader;
+import org.tallystick.spi.storage.WriteBatch;
 
 /**
  * The block of a governance recovery (see {@link RecoveryStatement}): empty, without a proposer, marked in the engine fields,
@@ -115,16 +123,8 @@ public final class RecoveryBlock {
 
     /** Builds the block for a verified recovery statement. */
     public static BlockState buildOn(BlockState parent, RecoveryStatement statement) {
-        ScheduledChange change = new ScheduledChange(parent.height() + 1, statement.config());
-        Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
-        GenesisState.put(
-                changes,
-                GovernanceContract.ID,
-                GovernanceState.of(parent.epochInfo().config(), change));
-        HashedKey powers = HashedKey.of(StateKey.of(GovernanceContract.ID, GovernanceState.POWERS));
-        if (parent.get(powers) != null) { // possibly left by a change that this recovery supersedes
-            changes.putIfAbsent(powers, Optional.empty());
-        }
+        Map<HashedKey, Optional<Bytes>> changes = writes(parent.epochInfo().config(), statement);
+        changes.entrySet().removeIf(write -> write.getValue().isEmpty() && parent.get(write.getKey()) == null);
         BlockState.Executed executed = new BlockState.Executed(
                 EncodedReceipts.NONE,
                 Map.copyOf(changes),
@@ -146,6 +146,60 @@ public final class RecoveryBlock {
                 RecoveryCertificate.mark());
         return new BlockState(
                 parent, header, HeaderCodec.hash(header), BlockCodec.encodeBody(List.of()), List.of(), executed);
+    }
+
+    private static Map<HashedKey, Optional<Bytes>> writes(LedgerConfig before, RecoveryStatement statement) {
+        ScheduledChange change = new ScheduledChange(statement.height() + 1, statement.config());
+        Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
+        GenesisState.put(changes, GovernanceContract.ID, GovernanceState.of(before, change));
+        // possibly left by a change that this recovery supersedes
+        changes.putIfAbsent(HashedKey.of(StateKey.of(GovernanceContract.ID, GovernanceState.POWERS)), Optional.empty());
+        return changes;
+    }
+
+    /** Stores the hashes of the values that a recovery overwrites, in key order and zero for none, for {@link #followsFromParent}. */
+    static void putOverwritten(WriteBatch batch, BlockState parent, Bytes certificate) {
+        Map<HashedKey, Optional<Bytes>> before = writes(
+                parent.epochInfo().config(), read(certificate).orElseThrow().statement());
+        before.replaceAll((key, value) -> Optional.ofNullable(parent.get(key)));
+        CanonicalWriter out = new CanonicalWriter(256);
+        Execution.treeChanges(before).forEach(old -> out.hash(old.valueHash() == null ? Hash.ZERO : old.valueHash()));
+        batch.put(ColumnFamily.META, Columns.BEFORE_RECOVERY, out.toArray());
+    }
+
+    /** Whether a header has no proposer, transactions or receipts. The governors do not sign these fields. */
+    static boolean isEmpty(BlockHeader header) {
+        return header.proposer().encoded().equals(Hash.ZERO.toBytes())
+                && header.transactionCount() == 0
+                && header.transactionRoot().equals(BlockCodec.transactionRoot(List.of()))
+                && header.receiptRoot().equals(EncodedReceipts.NONE.root());
+    }
+
+    /**
+     * Verifies the roots of a store's last block, which no validator has attested yet. The state must have the recovery's writes,
+     * and without them the parent's root.
+     */
+    static boolean followsFromParent(StoreReader store, BlockHeader head, LedgerConfig before) {
+        ChainReader reader = new ChainReader(store);
+        Optional<BlockHeader> parent = reader.header(head.height() - 1);
+        List<StateTree.Change> writes = Execution.treeChanges(writes(
+                before, read(reader.certificate(head.height())).orElseThrow().statement()));
+        byte[] overwritten = store.get(ColumnFamily.META, Columns.BEFORE_RECOVERY);
+        if (parent.isEmpty() || overwritten == null || overwritten.length != writes.size() * Hash.SIZE) {
+            return false;
+        }
+        List<StateTree.Change> undo = new ArrayList<>();
+        for (StateTree.Change write : writes) {
+            Hash old = Hash.of(overwritten, undo.size() * Hash.SIZE);
+            undo.add(new StateTree.Change(write.key(), old.equals(Hash.ZERO) ? null : old));
+        }
+        StateTree undone = BucketTrie.open(store, 0).with(undo);
+        return undone.root().equals(parent.get().stateRoot())
+                && undone.with(writes).root().equals(head.stateRoot())
+                && new HistoryTree(store)
+                        .frontierAfter(parent.get())
+                        .filter(history -> history.root().equals(head.historyRoot()))
+                        .isPresent();
     }
 
     /** Decodes a certificate; empty if it is malformed. */

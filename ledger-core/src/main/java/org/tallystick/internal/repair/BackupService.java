@@ -14,13 +14,17 @@ import org.tallystick.api.BlockRef;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.internal.chain.Backup;
+import org.tallystick.internal.chain.BackupVerifier;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.files.DurableFile;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
-import org.tallystick.model.Hash;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
+import org.tallystick.proof.Checkpoint;
+import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.StorageException;
@@ -99,9 +103,11 @@ public final class BackupService {
     }
 
     /** Restores a backup into the given storage; see {@code LedgerStores.restore}. */
-    public static Path restore(Path file, Storage storage, Hash chainId) {
+    public static Path restore(
+            Path file, Storage storage, Genesis genesis, ConsensusEngine engine, Checkpoint trusted) {
+        BackupVerifier verifier = new BackupVerifier(genesis, engine, new Ed25519Verifier(), trusted);
         try (InputStream in = DurableFile.openFileOrPipe(file)) {
-            Backup.restore(in, storage, chainId, FinalChain.SCHEMA_VERSION);
+            Backup.restore(in, storage, verifier, FinalChain.SCHEMA_VERSION);
             return file;
         } catch (NoSuchFileException e) {
             throw new LedgerException("there is no backup " + file, e);

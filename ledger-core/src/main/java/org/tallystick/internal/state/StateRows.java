@@ -83,7 +83,7 @@ public final class StateRows {
         if (!beside) {
             markLarge(key);
             batch.put(ColumnFamily.LARGE_VALUES, row, record);
-            batch.put(ColumnFamily.STATE, row, referenceRow(record));
+            batch.put(ColumnFamily.STATE, row, referenceRow(valueHash(record)));
             return;
         }
         if (large[prefixOf(key)] && store.get(ColumnFamily.LARGE_VALUES, row) != null) {
@@ -96,11 +96,11 @@ public final class StateRows {
         }
     }
 
-    private static byte[] referenceRow(byte[] record) {
+    /** Returns the row that has only a value's hash. */
+    public static byte[] referenceRow(Hash valueHash) {
         byte[] row = new byte[2 + Hash.SIZE];
         Arrays.fill(row, 0, 2, LARGE_VALUE_MARKER);
-        int value = StateRecords.valueAt(record);
-        Sha256.hash(Bytes.copyOf(record, value, record.length - value)).copyTo(row, 2);
+        valueHash.copyTo(row, 2);
         return row;
     }
 

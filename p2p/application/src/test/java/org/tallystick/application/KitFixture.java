@@ -28,6 +28,7 @@ import org.tallystick.api.LedgerStores;
 import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.internal.OperationSender;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract.GrantToGuest;
 import org.tallystick.contract.access.AccessContract.Holder;
@@ -180,7 +181,7 @@ public final class KitFixture implements AutoCloseable {
     public void restore(int node, Path backup) throws IOException {
         Path directory = stop(node);
         Files.move(directory.resolve("store"), directory.resolve("lost store"));
-        LedgerStores.restore(backup, cluster.storage(node), cluster.genesis());
+        LedgerStores.restore(backup, cluster.storage(node), cluster.genesis(), new BftEngine());
     }
 
     /** Starts a node, or stops it and starts it again. */

@@ -30,6 +30,7 @@ import org.tallystick.api.Projection;
 import org.tallystick.api.Projection.Comparison;
 import org.tallystick.api.Projection.Filter;
 import org.tallystick.api.Projection.Selection;
+import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Deposit.DataClass;
@@ -312,7 +313,7 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
     /** Replaces the node's store by a backup; its attachments stay. */
     Path restore(Path backup, Genesis genesis) {
         Path restored = directory.resolve("restored");
-        LedgerStores.restore(backup, RocksDbStorage.at(restored.resolve("store")), genesis);
+        LedgerStores.restore(backup, RocksDbStorage.at(restored.resolve("store")), genesis, new BftEngine());
         return restored;
     }
 

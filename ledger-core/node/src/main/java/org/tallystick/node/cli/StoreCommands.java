@@ -102,7 +102,7 @@ final class StoreCommands {
                 }
                 // An existing directory may be a mount point; staging must be on the same volume for the move.
                 Path staging = Files.exists(store) ? store.resolve("restoring") : settings.file("restoring");
-                restoreAtomically(staging, store, genesis);
+                restoreAtomically(settings, staging, store, genesis);
             }
             return Reply.ok(
                             "Restored. Next: tallystick run\nA validator votes again once it has caught up; see: tallystick status")
@@ -110,11 +110,12 @@ final class StoreCommands {
         }
 
         /** Restores into a staging directory, so that a bad backup or a signal leaves no partial store. */
-        private void restoreAtomically(Path staging, Path store, Genesis genesis) throws IOException {
+        private void restoreAtomically(NodeSettings settings, Path staging, Path store, Genesis genesis)
+                throws IOException {
             deleteTree(staging); // left over from a killed restore
             OwnerOnlyFile.directory(staging);
             try {
-                LedgerStores.restore(file, RocksDbStorage.at(staging.resolve("store")), genesis);
+                settings.restore(file, RocksDbStorage.at(staging.resolve("store")), genesis);
                 moveInto(staging.resolve("store"), store);
             } finally {
                 deleteTree(staging);

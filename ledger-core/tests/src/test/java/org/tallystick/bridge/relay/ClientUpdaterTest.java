@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -164,6 +166,33 @@ class ClientUpdaterTest {
             assertThatThrownBy(() -> updaterOf(target).update(new RelaySource(reporting)))
                     .hasMessageContaining("has forked");
             assertThat(target.client().frozen()).isTrue();
+        }
+    }
+
+    @Test
+    void anAccountThatAlwaysUpdatesFirstCannotHoldTheClientBack() {
+        try (RelayedLedger source = new RelayedLedger(new Outbox());
+                RelayedLedger target = new RelayedLedger(new Letterbox())) {
+            source.send(target, 0);
+            target.register(source, Duration.ZERO, Duration.ofDays(30));
+            for (int i = 1; i < 30; i++) {
+                source.send(target, i);
+            }
+            InvocationHandler frontRunning = (proxy, method, arguments) -> {
+                if (method.getName().equals("prove")) {
+                    updaterOf(target)
+                            .advance(
+                                    new RelaySource(source.ledger),
+                                    target.client().height() + 1);
+                }
+                return method.invoke(source.ledger, arguments);
+            };
+            Ledger contended = (Ledger)
+                    Proxy.newProxyInstance(Ledger.class.getClassLoader(), new Class<?>[] {Ledger.class}, frontRunning);
+            ClientUpdater updater = updaterOf(target);
+
+            assertThat(updater.advance(new RelaySource(contended), 30).height()).isEqualTo(30);
+            assertThat(updater.target().transactionsSent()).isEqualTo(2);
         }
     }
 }

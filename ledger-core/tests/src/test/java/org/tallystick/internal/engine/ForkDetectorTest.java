@@ -27,7 +27,6 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
@@ -36,9 +35,6 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.proof.ForkEvidence;
 import org.tallystick.proof.Proof;
-import org.tallystick.spi.storage.ColumnFamily;
-import org.tallystick.spi.storage.LedgerStore;
-import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.NetworkContext;
@@ -62,9 +58,8 @@ class ForkDetectorTest {
                 new NodeId(MockSigner.numbered(200 + nodes.size()).publicKey());
         private final Map<NodeId, Node> connected = new ConcurrentHashMap<>();
         private final List<String> penalties = new CopyOnWriteArrayList<>();
-        private final InMemoryStorage storage = new InMemoryStorage();
+        private InMemoryStorage storage = new InMemoryStorage();
         private final SoloLedger solo = new SoloLedger()
-                .storage(storage)
                 .transport(this)
                 .contract(new AccessContract())
                 .contract(new GovernanceContract())
@@ -100,25 +95,14 @@ class ForkDetectorTest {
 
         Node start() {
             nodes.add(this);
-            ledger = solo.open();
+            ledger = solo.storage(storage).open();
             return this;
         }
 
         Node copy() {
             Node copy = new Node();
-            Hash chainId = ledger.chainId();
             ledger.close();
-            try (LedgerStore from = storage.open(chainId, FinalChain.SCHEMA_VERSION);
-                    LedgerStore to = copy.storage.open(chainId, FinalChain.SCHEMA_VERSION)) {
-                WriteBatch batch = new WriteBatch();
-                for (ColumnFamily column : ColumnFamily.values()) {
-                    from.scan(column, new byte[0], null, (key, value) -> {
-                        batch.put(column, key, value);
-                        return true;
-                    });
-                }
-                to.commit(batch);
-            }
+            copy.storage = storage.copy();
             ledger = solo.open();
             return copy.start();
         }
@@ -236,5 +220,17 @@ class ForkDetectorTest {
 
         assertThat(node.ledger.health().isLive()).isTrue();
         assertThat(node.ledger.operations().forkEvidence()).isEmpty();
+    }
+
+    @Test
+    void aHeadThatWasAheadIsComparedOnceItsHeightIsReached() {
+        Node node = new Node().start();
+        Node idle = new Node().start().grow(2, 0, 1);
+        node.connect(idle);
+        node.receive(new ForkDetectorMessage.Probe(0, 0, 0, idle.prove(1)));
+
+        node.grow(1, 0, 2);
+
+        assertThat(node.awaitFork().height()).isOne();
     }
 }

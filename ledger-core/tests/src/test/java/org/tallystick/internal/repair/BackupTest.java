@@ -3,7 +3,6 @@ package org.tallystick.internal.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +23,7 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
@@ -35,6 +35,7 @@ import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.TokenCalls;
+import org.tallystick.testkit.node.SequencerEngine;
 import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.store.InMemoryStorage;
 
@@ -70,7 +71,7 @@ class BackupTest {
     }
 
     private void restore(Path file, InMemoryStorage into) {
-        LedgerStores.restore(file, into, solo.genesis());
+        LedgerStores.restore(file, into, solo.genesis(), new SequencerEngine());
     }
 
     @Test
@@ -177,11 +178,10 @@ class BackupTest {
             assertThatThrownBy(() -> backup(ledger, "once")).hasCauseInstanceOf(LedgerException.class);
         }
         assertThatThrownBy(() -> restore(file, used)).isInstanceOf(StorageException.class);
-        try (InputStream in = Files.newInputStream(file)) {
-            assertThatThrownBy(() -> Backup.restore(in, new InMemoryStorage(), Hash.ZERO, FinalChain.SCHEMA_VERSION))
-                    .isInstanceOfSatisfying(
-                            StorageException.class,
-                            rejected -> assertThat(rejected.kind()).isEqualTo(StorageException.Kind.WRONG_CHAIN));
-        }
+        Genesis other = new SoloLedger().absentValidator().genesis();
+        assertThatThrownBy(() -> LedgerStores.restore(file, new InMemoryStorage(), other, new SequencerEngine()))
+                .isInstanceOfSatisfying(
+                        StorageException.class,
+                        rejected -> assertThat(rejected.kind()).isEqualTo(StorageException.Kind.WRONG_CHAIN));
     }
 }

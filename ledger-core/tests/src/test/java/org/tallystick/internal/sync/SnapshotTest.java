@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.internal.chain.BackupVerifierTest;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.chain.SnapshotStagingArea;
@@ -35,6 +36,7 @@ class SnapshotTest extends SnapshotTestBase {
         }
         join(Duration.ofSeconds(20));
         assertJoined();
+        BackupVerifierTest.assertRestorable(chain, genesis);
         assertThat(responses).isGreaterThan(20);
         assertThat(joiner.progress().share()).isEqualTo(1.0);
         assertThat(joiner.progress().height()).isEqualTo(source.head().height());
@@ -45,6 +47,7 @@ class SnapshotTest extends SnapshotTestBase {
         peer(0, honest());
         join(Duration.ofSeconds(20));
         assertJoined();
+        BackupVerifierTest.assertRestorable(chain, genesis);
         long height = chain.head().height();
         peers.clear();
         peer(1, older, honest());

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.model.NodeId;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
@@ -64,7 +65,7 @@ record Takeover(Path directory) {
         copyFiles(deposit(), draft);
         Path backup = draft.resolve("ledger.backup");
         member.operations().backup(backup).join();
-        LedgerStores.restore(backup, RocksDbStorage.at(draft.resolve("store")), member.genesis());
+        LedgerStores.restore(backup, RocksDbStorage.at(draft.resolve("store")), member.genesis(), new BftEngine());
         Files.delete(backup);
         AttachmentRecords.Duties duties = member.query(new AttachmentRecords.DutiesOf(AccountCodec.idOf(town.key())))
                 .join();

@@ -7,12 +7,13 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.api.LedgerStores;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.storage.AttachmentStore;
+import org.tallystick.spi.storage.Storage;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
@@ -123,12 +124,12 @@ public record TenantFiles(Path home) {
      * {@link #complete}. The vote journal is retained, as when a corrupt database is replaced. A ledger created with one validator
      * starts a new journal, because no peer may have the blocks of its later votes; its signing watermark still applies.
      */
-    public static void prepareRestore(Path directory, Path backup, Genesis genesis) throws IOException {
+    public static void prepareRestore(Path directory, Genesis genesis, Consumer<Storage> restore) throws IOException {
         Path store = FileTrees.createDirectory(directory.resolve(STORE)); // renames must stay within the volume
         Path work = store.resolve(RESTORING);
         FileTrees.delete(work);
         try {
-            LedgerStores.restore(backup, RocksDbStorage.at(work), genesis);
+            restore.accept(RocksDbStorage.at(work));
             boolean keepsVotes = genesis.validators().size() > 1;
             for (String part : FileTrees.namesIn(work)) {
                 if (!part.equals("db") && (keepsVotes || !part.equals("votes"))) {

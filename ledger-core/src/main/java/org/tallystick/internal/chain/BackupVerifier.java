@@ -1,0 +1,285 @@
+package org.tallystick.internal.chain;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import org.tallystick.api.StoreReport;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.HeaderCodec;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.internal.codec.ConfigCodec;
+import org.tallystick.internal.codec.EvidenceCodec;
+import org.tallystick.internal.crypto.MerkleFrontier;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Evidence;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.LedgerException;
+import org.tallystick.proof.Checkpoint;
+import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.spi.consensus.EvidenceVerifier;
+import org.tallystick.spi.consensus.FinalityVerifier;
+import org.tallystick.spi.storage.ColumnFamily;
+import org.tallystick.spi.storage.LedgerStore;
+import org.tallystick.spi.storage.StorageException;
+
+/**
+ * Verifies the records of a restored backup, which anybody may have edited. {@link StoreVerifier} shows that the blocks and the
+ * state match the headers. This class adds that the headers are certified from the genesis on, and that no other record is
+ * served. Blocks on disk I/O.
+ *
+ * @param checkpoint a block and configuration that the backup must have if it reaches that height
+ */
+public record BackupVerifier(
+        Genesis genesis, ConsensusEngine engine, SignatureVerifier signatures, Checkpoint checkpoint) {
+    public BackupVerifier {
+        if (!engine.name().equals(genesis.engine())) {
+            throw new LedgerException("the ledger has the engine " + genesis.engine() + ", not " + engine.name());
+        }
+        if (!checkpoint.chainId().equals(GenesisCodec.chainId(genesis))) {
+            throw new LedgerException("the checkpoint belongs to another ledger, " + checkpoint.chainId());
+        }
+    }
+
+    /** Throws CORRUPT at the first record that fails. Removes harmless records that cannot be verified. */
+    void verify(LedgerStore store) {
+        try {
+            StoreReport report = StoreVerifier.exceptHistoryTree(store, genesis);
+            if (!report.clean()) {
+                throw invalid(report.findings().get(0).toString(), null);
+            }
+            new Verification(this, store, report.height()).run();
+        } catch (StorageException e) {
+            throw e;
+        } catch (MalformedException
+                | RuntimeException e) { // the readers of keys and small values expect a node's own records
+            throw invalid("a record cannot be read: " + e, e);
+        }
+    }
+
+    static void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw invalid(otherwise, null);
+        }
+    }
+
+    private static StorageException invalid(String reason, Throwable cause) {
+        return new StorageException(
+                StorageException.Kind.CORRUPT,
+                "the backup is corrupt or was modified: " + reason + "; restore another backup",
+                cause);
+    }
+
+    private static final class Verification {
+        private final BackupVerifier verifier;
+        private final LedgerStore store;
+        private final ChainReader reader;
+        private final long head;
+        private final long retainedFrom;
+        private LedgerConfig config;
+        private long headers;
+        private long bodies;
+        private long certificates;
+        private long transactions;
+
+        Verification(BackupVerifier verifier, LedgerStore store, long head) {
+            this.verifier = verifier;
+            this.store = store;
+            this.reader = new ChainReader(store);
+            this.head = head;
+            this.retainedFrom = Columns.Retained.read(store).from();
+            this.config = verifier.genesis().config();
+        }
+
+        void run() throws MalformedException {
+            require(reader.header(0).isPresent() && retainedFrom <= head + 1, "its range of blocks is wrong");
+            store.scan(ColumnFamily.HEADERS, Columns.height(0), Columns.height(head + 1), (key, value) -> {
+                require(key.length == Long.BYTES, "a header has no height");
+                checkBlock(reader.header(Columns.toHeight(key)).orElseThrow());
+                return true;
+            });
+            checkCheckpoint();
+            checkNoSurplusRecords();
+            checkHistoryTree();
+            StateHistoryReplay.verify(store, head);
+            removeInvalidEvidence();
+        }
+
+        /** A header is authentic if it is certified, or if its child is stored, whose parent hash {@link StoreVerifier} has checked. */
+        private void checkBlock(BlockHeader header) {
+            long height = header.height();
+            Hash hash = HeaderCodec.hash(header);
+            boolean endsEpoch = !header.configHash().equals(header.nextConfigHash());
+            headers++;
+            require(header.configHash().equals(ConfigCodec.hash(config)), "block " + height + " has other validators");
+            FinalityVerifier finality = new RecoveryFinalityVerifier(
+                    verifier.engine().finalityVerifier(config.parameters()), config.governance());
+            if (height > 0
+                    && (endsEpoch
+                            || has(ColumnFamily.CERTIFICATES, height)
+                            || !has(ColumnFamily.HEADERS, height + 1))) {
+                certificates++;
+                require(
+                        finality.isFinal(
+                                verifier.checkpoint().chainId(),
+                                config.validators(),
+                                header,
+                                hash,
+                                reader.certificate(height),
+                                verifier.signatures()),
+                        "block " + height + " has no valid certificate");
+            }
+            if (RecoveryBlock.isRecovery(header)) {
+                // A recovery header from a snapshot's proof is only kept for proofs, whatever its unsigned fields are.
+                boolean isServed = height == head || has(ColumnFamily.BODIES, height);
+                require(!isServed || RecoveryBlock.isEmpty(header), "the recovery block " + height + " is not empty");
+                require(
+                        height < head || RecoveryBlock.followsFromParent(store, header, config),
+                        "block " + height + " does not follow from its recovery");
+            } else if (height > 0
+                    && !finality
+                            .supportsLightClients()) { // such a certificate relies on the rules of the chain below it
+                BlockHeader parent = reader.header(height - 1).orElseThrow();
+                require(
+                        verifier.engine()
+                                .headerRule(config.parameters())
+                                .violation(config.validators(), parent, header, hash)
+                                .isEmpty(),
+                        "block " + height + " violates the rules of the engine");
+            }
+            if (has(ColumnFamily.BODIES, height)) {
+                checkBody(header, hash);
+            }
+            if (endsEpoch) {
+                enterNextEpoch(header);
+            }
+        }
+
+        /** An archive node keeps its old blocks below the gap that a snapshot leaves, where {@link StoreVerifier} skips them. */
+        private void checkBody(BlockHeader header, Hash hash) {
+            bodies++;
+            transactions += header.transactionCount();
+            if (header.height() < retainedFrom) {
+                BlockRecordChecker checker = new BlockRecordChecker(
+                        store,
+                        verifier.genesis(),
+                        () -> EpochTransitionStore.after(store, header).orElse(config),
+                        (of, its, certificate) -> Optional.empty());
+                List<String> corrupt = checker.examine(header.height(), Optional.of(hash), true, Optional.empty())
+                        .corrupt();
+                require(corrupt.isEmpty(), "in block " + header.height() + ", " + corrupt);
+            }
+        }
+
+        private void enterNextEpoch(BlockHeader last) {
+            long epoch = config.epoch() + 1;
+            Optional<LedgerConfig> next = EpochTransitionStore.read(store, epoch)
+                    .filter(change -> change.height() == last.height())
+                    .map(EpochTransitionStore.Change::next)
+                    .filter(found -> ConfigCodec.hash(found).equals(last.nextConfigHash()));
+            require(
+                    next.isPresent() && next.equals(reader.config(epoch)),
+                    "the configuration of epoch " + epoch + " is wrong");
+            config = next.orElseThrow();
+        }
+
+        private Optional<LedgerConfig> configOf(long epoch) {
+            return epoch == 0 ? Optional.of(verifier.genesis().config()) : reader.config(epoch);
+        }
+
+        /** Without the checkpoint's own block, the validators of its epoch must have certified a later one. */
+        private void checkCheckpoint() {
+            Checkpoint trusted = verifier.checkpoint();
+            if (trusted.height() > 0 && trusted.height() <= head) {
+                long epoch = trusted.config().epoch();
+                boolean hasEpoch = configOf(epoch).equals(Optional.of(trusted.config()))
+                        && EpochTransitionStore.firstHeight(store, epoch).orElseThrow() <= head;
+                require(
+                        reader.hash(trusted.height())
+                                .map(trusted.block()::equals)
+                                .orElse(hasEpoch),
+                        "it is on another branch than the checkpoint");
+            }
+        }
+
+        /** Every expected record has been checked, so equal counts exclude all others. */
+        private void checkNoSurplusRecords() {
+            requireCount(ColumnFamily.HEADERS, headers);
+            // Replacing a snapshot's recovery header with the real one leaves its hash behind.
+            Backup.removeIf(
+                    store,
+                    ColumnFamily.BLOCK_HASHES,
+                    (hash, height) -> reader.header(Columns.toHeight(height))
+                            .filter(header -> RecoveryBlock.isRecovery(header)
+                                    && !HeaderCodec.hash(header).equals(Hash.of(hash)))
+                            .isPresent());
+            requireCount(ColumnFamily.BLOCK_HASHES, headers);
+            requireCount(ColumnFamily.CERTIFICATES, certificates);
+            requireCount(ColumnFamily.BODIES, bodies);
+            requireCount(ColumnFamily.RECEIPTS, bodies);
+            // Pruning a corrupt block leaves the locations of its transactions behind.
+            Backup.removeIf(store, ColumnFamily.TRANSACTIONS, (id, location) -> {
+                long height = Columns.toHeight(location);
+                return height < retainedFrom && !has(ColumnFamily.BODIES, height);
+            });
+            requireCount(ColumnFamily.TRANSACTIONS, transactions);
+            for (LongFunction<byte[]> key : List.<LongFunction<byte[]>>of(Columns::config, EpochTransitionStore::key)) {
+                require(
+                        count(ColumnFamily.META, key.apply(config.epoch() + 1), key.apply(Long.MAX_VALUE)) == 0,
+                        "it has an epoch that no block starts");
+            }
+        }
+
+        private void checkHistoryTree() throws MalformedException {
+            HistoryTree tree = new HistoryTree(store);
+            BlockHeader last = reader.header(head).orElseThrow();
+            MerkleFrontier stored = Columns.Head.decode(store.get(ColumnFamily.META, Columns.HEAD))
+                    .history();
+            require(tree.frontierAfter(last).equals(Optional.of(stored)), "the history of its last block is wrong");
+            store.scan(ColumnFamily.HISTORY, new byte[0], null, (key, node) -> {
+                require(tree.followsFromHeaders(key, Hash.of(node)), "its history tree does not match its headers");
+                return true;
+            });
+        }
+
+        /** A node also keeps its engine's reports of equivocation if the engine has no verifier for them. */
+        private void removeInvalidEvidence() {
+            EvidenceVerifier evidenceVerifier = verifier.engine().evidenceVerifier();
+            Backup.removeIf(store, ColumnFamily.EVIDENCE, (id, encoded) -> {
+                try {
+                    Evidence evidence = EvidenceCodec.decode(Bytes.wrap(encoded));
+                    return !Arrays.equals(id, EvidenceCodec.id(evidence).toArray())
+                            || !evidence.chainId().equals(verifier.checkpoint().chainId())
+                            || !evidence.engine().equals(verifier.engine().name())
+                            || configOf(evidence.epoch())
+                                    .filter(own ->
+                                            evidenceVerifier.proves(evidence, own.validators(), verifier.signatures()))
+                                    .isEmpty();
+                } catch (MalformedException e) {
+                    return true;
+                }
+            });
+        }
+
+        private boolean has(ColumnFamily column, long height) {
+            return store.get(column, Columns.height(height)) != null;
+        }
+
+        private void requireCount(ColumnFamily column, long expected) {
+            require(count(column, new byte[0], null) == expected, column + " has records that belong to no block");
+        }
+
+        private long count(ColumnFamily column, byte[] from, byte[] to) {
+            long[] count = new long[1];
+            store.scan(column, from, to, (key, value) -> {
+                count[0]++;
+                return true;
+            });
+            return count[0];
+        }
+    }
+}
