@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.tallystick.contract.registry.Release;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SafeText;
@@ -58,6 +60,7 @@ public sealed interface Health {
                     MissingVersion,
                     ReleasePending,
                     Projection.Lag,
+                    QuarantinedCall,
                     Notice {
         /** Describes the cause and the suggested fix, for operators. */
         String suggestion();
@@ -104,6 +107,51 @@ public sealed interface Health {
      * gateway.
      */
     record Notice(String suggestion) implements Warning {}
+
+    /**
+     * A transaction that this node has dropped and rejects, because it would prevent blocks from becoming final. A node reports
+     * the latest eight, each for ten minutes.
+     *
+     * @param transaction the transaction id
+     * @param sender its sender
+     * @param contracts the contracts that may be at fault, also inside a batch, order or proposal; usually one
+     * @param cause what went wrong
+     */
+    record QuarantinedCall(Hash transaction, AccountId sender, List<ContractId> contracts, Cause cause)
+            implements Warning {
+        /** The reason for a quarantine. */
+        public enum Cause {
+            /** Validators computed different results, or only some of them computed one. */
+            NONDETERMINISTIC,
+            /** The call exceeded its deadline. */
+            TIMEOUT,
+            /** The call threw an Error. */
+            ERROR
+        }
+
+        /** Copies the list. */
+        public QuarantinedCall {
+            contracts = List.copyOf(contracts);
+        }
+
+        /** Returns a clause that names the contracts and the cause. */
+        public String reason() {
+            String problem = switch (cause) {
+                case NONDETERMINISTIC -> " gave different results on different validators";
+                case TIMEOUT -> " exceeded the execution deadline";
+                case ERROR -> " failed with an Error";
+            };
+            return "contract "
+                    + String.join(
+                            " or ", contracts.stream().map(ContractId::name).toList()) + problem;
+        }
+
+        @Override
+        public String suggestion() {
+            return "Transaction " + transaction + " of " + sender + " is quarantined: " + reason()
+                    + ". If this recurs, pause the contract until it is fixed, or remove the sender.";
+        }
+    }
 
     /**
      * An approved release is waiting for validators to announce that they can run it.
@@ -435,15 +483,19 @@ public sealed interface Health {
          * Validators have diverged: they compute different results for a proposed block, so it cannot reach a quorum.
          *
          * @param height the block height
-         * @param proposer the name of the proposing validator
+         * @param validator the name of a validator whose result differs
          * @param what the value that differs, such as the state root
+         * @param dispute a sentence that names the transaction and the contract, if they are known
          */
-        record DivergedResults(long height, String proposer, String what) implements StallReport {
+        record DivergedResults(long height, String validator, String what, Optional<String> dispute)
+                implements StallReport {
             @Override
             public String suggestion() {
-                return "Validators have diverged: for block " + height + " the " + what + " of " + proposer + " differs"
+                return "Validators have diverged: for block " + height + " the " + what + " of " + validator
+                        + " differs"
                         + " from the one computed here. Run the same version of the application and its contracts on all"
-                        + " validators, and look for contracts that use clocks, random numbers or files.";
+                        + " validators, and look for contracts that use clocks, random numbers or files."
+                        + dispute.map(text -> " " + text).orElse("");
             }
         }
 

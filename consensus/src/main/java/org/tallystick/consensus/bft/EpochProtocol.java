@@ -134,6 +134,8 @@ final class EpochProtocol {
             signatureChecks.onResult(verified.request(), verified.allGood());
         } else if (event instanceof EngineEvent.Checked checked) {
             core.blocks().checked(checked.block(), checked.result());
+        } else if (event instanceof EngineEvent.BlockRejected rejected) {
+            pacemaker.blockRejected(rejected.block());
         } else if (event instanceof EngineEvent.Built built) {
             proposer.built(built);
         } else if (event instanceof EngineEvent.TimerFired fired) {

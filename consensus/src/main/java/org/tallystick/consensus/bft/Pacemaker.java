@@ -13,6 +13,12 @@ final class Pacemaker {
     /** Divides the timeout for a leader that has been silent since it last led. */
     private static final int SILENT_FRACTION = 10;
 
+    /** Views since the last finalization that a rejection ends early. Each is retained until the next finalization. */
+    private static final int MAX_SHORTENED_VIEWS = 32;
+
+    /** Views since the last finalization in which a rejection does not double the timeout. */
+    private static final int MAX_UNDOUBLED_VIEWS = 256;
+
     private final Core core;
     private final Voter voter;
     private final Proposer proposer;
@@ -54,6 +60,23 @@ final class Pacemaker {
         boolean ofThisView = viewTimer == core.views().current();
         viewTimer = OFF;
         if (ofThisView && isViewWaiting()) {
+            voter.nullify();
+        }
+    }
+
+    /** Rule: Nullify. More time does not help a proposal that too many validators have rejected. */
+    void blockRejected(Hash block) {
+        ViewSlot slot = core.views().peek(core.views().current());
+        if (slot == null
+                || slot.proposal() == null
+                || !slot.proposal().block().hash().equals(block)) {
+            return;
+        }
+        long undecided = slot.view() - core.views().decided();
+        if (undecided <= MAX_UNDOUBLED_VIEWS) {
+            slot.setRejected();
+        }
+        if (undecided <= MAX_SHORTENED_VIEWS && isViewWaiting()) {
             voter.nullify();
         }
     }

@@ -12,6 +12,7 @@ final class ViewSlot {
     private BftProposal proposal;
     private boolean proposalVerified;
     private boolean leaderForged;
+    private boolean rejected;
     private boolean checkingDirect;
     private boolean checkingRelayed;
 
@@ -24,6 +25,15 @@ final class ViewSlot {
 
     long view() {
         return view;
+    }
+
+    /** Whether the view failed because of its block's content, not because of a delay. */
+    boolean isRejected() {
+        return rejected;
+    }
+
+    void setRejected() {
+        rejected = true;
     }
 
     BftVoteTally tally(VoteKind kind) {

@@ -173,11 +173,11 @@ final class ViewTable {
         return 0;
     }
 
-    /** The number of nullified views above the last decided view; the view timeout grows with it. */
+    /** The number of nullified views above the last decided view, except rejected ones; the view timeout grows with it. */
     int nullifiedSinceDecided() {
         int count = 0;
         for (ViewSlot slot : slots.tailMap(decided, false).values()) {
-            if (slot.view() < current && slot.nullified()) {
+            if (slot.view() < current && slot.nullified() && !slot.isRejected()) {
                 count++;
             }
         }

@@ -22,7 +22,8 @@ import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.storage.SigningPosition;
 
 /**
- * Seals blocks, immediately when in-turn and after a delay otherwise. Never seals twice at one height, or while peers may still
+ * Seals blocks, immediately when in-turn and after a delay otherwise. Never has two live blocks at one height, and does not seal
+ * while peers may still
  * report unknown blocks.
  */
 final class Sealer implements Producer {
@@ -239,8 +240,11 @@ final class Sealer implements Producer {
             disarm();
         } else if (!armedFor.equals(tree.headHash())) {
             armedFor = tree.headHash();
-            armedRank = rank;
-            core.out().timer(SEAL, settings.periodMs() + (long) rank * settings.backupMs());
+            // A second seal is the last resort: it looks like equivocation to a node that missed the rejection of the
+            // first.
+            boolean isSecondSeal = core.own().hasWithdrawn(tree.headHeight() + 1);
+            armedRank = isSecondSeal ? (long) rank + core.validators().size() : rank;
+            core.out().timer(SEAL, settings.periodMs() + armedRank * settings.backupMs());
         }
     }
 

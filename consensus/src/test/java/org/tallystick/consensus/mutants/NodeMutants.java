@@ -58,6 +58,12 @@ final class NodeMutants {
                             "if (body.validUntil() < time) {",
                             "if (false) {")),
             Mutant.of(
+                    "failed executions not compared",
+                    new Edit(CORE + "internal/block/DisputeResolver.java", "header.transactionCount() == 0", "true")),
+            Mutant.of(
+                    "no execution deadline",
+                    new Edit(CORE + "internal/execution/CallWatchdog.java", "timer::elapse", "nanos -> false")),
+            Mutant.of(
                     "more given than there is",
                     new Edit(
                             CORE + "contract/token/TokenContract.java",

@@ -1,24 +1,36 @@
 package org.tallystick.internal.block;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import org.tallystick.api.Health.QuarantinedCall;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.internal.block.BlockSpaceScheduler.Resources;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.CallWatchdog;
 import org.tallystick.internal.execution.ContractResolver;
+import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.execution.ExecutionTrace;
+import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.internal.mempool.Mempool;
+import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
@@ -29,7 +41,7 @@ import org.tallystick.model.ValidatorSet;
 /**
  * Builds new blocks from the mempool. Not thread-safe.
  *
- * @param onExcluded receives transactions that this node cannot execute or that are unpaid, with the reason
+ * @param disputes restricts a block after failed proposals, and receives transactions that this node cannot include
  * @param keys this node's voting keys
  * @param nanoTime the node's clock
  * @param intervalMillis the engine's fixed block interval, or 0
@@ -38,7 +50,8 @@ public record BlockBuilder(
         Hash chainId,
         ContractResolver contracts,
         Mempool mempool,
-        BiConsumer<Hash, Violation> onExcluded,
+        DisputeResolver disputes,
+        CallWatchdog watchdog,
         NodeId self,
         Set<PublicKey> keys,
         LongSupplier nanoTime,
@@ -68,6 +81,23 @@ public record BlockBuilder(
 
     private static final double UNLIMITED_LEAD = Double.POSITIVE_INFINITY;
 
+    /**
+     * One attempt to fill a block. It runs under the watchdog, and changes nothing outside this record.
+     *
+     * @param admitted the application contracts that each transaction may reach
+     * @param exclusions the actions that drop the transactions which could not be included
+     */
+    private record Draft(
+            Execution execution,
+            ExecutionTrace trace,
+            BiPredicate<EncodedTransaction, ContractId> admitted,
+            List<EncodedTransaction> picked,
+            List<Runnable> exclusions) {
+        Optional<Violation> add(EncodedTransaction transaction) {
+            return trace.add(execution, transaction, contract -> admitted.test(transaction, contract));
+        }
+    }
+
     public BlockBuilder {
         keys = Set.copyOf(keys);
     }
@@ -86,21 +116,25 @@ public record BlockBuilder(
             return Optional.empty();
         }
         long timestamp = Math.max(now, parent.header().timestamp() + 1);
-        Execution execution = new Execution(contracts.executing(parent), parent, timestamp);
         List<List<EncodedTransaction>> byPayer =
                 mempool.candidates(LOOK_AHEAD * config.parameters().maxBlockTransactions());
         double lead =
                 leadAfter(timestamp - parent.header().timestamp(), intervalMillis.applyAsInt(config.parameters()));
-        List<EncodedTransaction> picked = selectTransactions(
-                execution,
-                config.parameters(),
-                config.parameters().viewTimeoutMs() / 2, // must fit the view timeout, including re-execution
+        Draft draft = fill(
+                parent,
+                timestamp,
                 byPayer,
-                byPayer.size() > 1 || mempool.isContended() ? lead : UNLIMITED_LEAD);
+                (attempt, candidates) -> selectTransactions(
+                        attempt,
+                        config.parameters(),
+                        config.parameters().viewTimeoutMs() / 2, // must fit the view timeout, including re-execution
+                        candidates,
+                        byPayer.size() > 1 || mempool.isContended() ? lead : UNLIMITED_LEAD));
+        List<EncodedTransaction> picked = draft.picked();
         if (picked.isEmpty() && !evenIfEmpty) {
             return Optional.empty();
         }
-        BlockState.Executed executed = execution.finish();
+        BlockState.Executed executed = draft.execution().finish();
         BlockHeader header = new BlockHeader(
                 chainId,
                 parent.height() + 1,
@@ -115,8 +149,69 @@ public record BlockBuilder(
                 parent.header().nextConfigHash(),
                 parent.configHashOf(executed.epochInfo()),
                 engineFields);
-        return Optional.of(new BlockState(
-                parent, header, HeaderCodec.hash(header), BlockCodec.encodeBody(picked), picked, executed));
+        Hash hash = HeaderCodec.hash(header);
+        disputes.executed(parent, header, hash, draft.trace(), /* isRejected= */ false);
+        return Optional.of(new BlockState(parent, header, hash, BlockCodec.encodeBody(picked), picked, executed));
+    }
+
+    /**
+     * Applies the first filter that yields a transaction. After a timeout it starts again, and postpones the remaining calls of
+     * that contract; after a second one, all application contracts.
+     */
+    private Draft fill(
+            BlockState parent,
+            long timestamp,
+            List<List<EncodedTransaction>> byPayer,
+            BiConsumer<Draft, List<List<EncodedTransaction>>> select) {
+        Set<AccountId> demoted = disputes.quarantine().demotedSenders();
+        Deque<BlockFilter> filters = new ArrayDeque<>(disputes.filtersFor(parent));
+        BiPredicate<EncodedTransaction, ContractId> timely = (transaction, contract) -> true;
+        boolean hasTimedOut = false;
+        while (true) {
+            BlockFilter filter = filters.element();
+            Draft draft = attempt(
+                    parent,
+                    timestamp,
+                    timely.and((transaction, contract) -> filter.contracts().test(contract)),
+                    empty -> select.accept(empty, filter.apply(byPayer, demoted, timestamp)));
+            if (draft.trace().timer().isExpired()) {
+                List<ContractId> slow = draft.trace().timer().contracts();
+                Set<Hash> completed =
+                        draft.picked().stream().map(EncodedTransaction::id).collect(Collectors.toSet());
+                timely = hasTimedOut
+                        ? (transaction, contract) -> false
+                        : (transaction, contract) -> !slow.contains(contract) || completed.contains(transaction.id());
+                hasTimedOut = true;
+            } else if (draft.picked().isEmpty() && filters.size() > 1) {
+                filters.remove();
+            } else {
+                return draft;
+            }
+        }
+    }
+
+    /** Fills a draft under the deadline, then drops the transactions that failed. A draft whose timer expired is unusable. */
+    private Draft attempt(
+            BlockState parent,
+            long timestamp,
+            BiPredicate<EncodedTransaction, ContractId> admitted,
+            Consumer<Draft> select) {
+        ContractSet active = contracts.executing(parent);
+        ExecutionTrace trace = new ExecutionTrace(
+                watchdog.leaderTimer(parent.epochInfo().config().parameters()));
+        Draft draft = new Draft(
+                new Execution(active, parent, timestamp), trace, admitted, new ArrayList<>(), new ArrayList<>());
+        Optional<Draft> filled = watchdog.run(active, trace.timer(), () -> {
+            select.accept(draft);
+            return draft;
+        });
+        if (filled.isEmpty() && trace.timer().isStoppedBy(CallTimer.Stop.CALL_TIMEOUT)) {
+            trace.recordTimeout();
+            QuarantinedCall call = trace.describe(trace.size() - 1, QuarantinedCall.Cause.TIMEOUT);
+            disputes.quarantine().add(call, call.reason());
+        }
+        draft.exclusions().forEach(Runnable::run);
+        return draft;
     }
 
     /** Returns the fraction of a block by which one payer may exceed the others, given the time since the parent. */
@@ -133,25 +228,23 @@ public record BlockBuilder(
                 : Optional.of(validators.get(index.getAsInt()).key()).filter(keys::contains);
     }
 
-    /** Dry-runs transactions for a short time, to exclude those that fail with an Error on this node. */
+    /** Dry-runs transactions for a short time, to exclude those that fail with an Error or time out on this node. */
     public void dryRun(BlockState parent, long now, List<List<EncodedTransaction>> lanes) {
         if (contracts.missingAfter(parent).isPresent()) {
             return;
         }
-        Execution execution = new Execution(
-                contracts.executing(parent),
+        attempt(
                 parent,
-                Math.max(now, parent.header().timestamp() + 1));
-        selectTransactions(execution, parent.epochInfo().config().parameters(), MAX_DRY_RUN_MS, lanes, UNLIMITED_LEAD);
+                Math.max(now, parent.header().timestamp() + 1),
+                (transaction, contract) -> true,
+                draft -> selectTransactions(
+                        draft, parent.epochInfo().config().parameters(), MAX_DRY_RUN_MS, lanes, UNLIMITED_LEAD));
     }
 
-    /** Executes the transactions that fit and excludes those that this node cannot execute. The first has no time limit. */
-    private List<EncodedTransaction> selectTransactions(
-            Execution execution,
-            Parameters parameters,
-            long millis,
-            List<List<EncodedTransaction>> byPayer,
-            double maxLead) {
+    /** Executes the transactions that fit and excludes those that this node cannot execute. Tries at least one. */
+    private void selectTransactions(
+            Draft draft, Parameters parameters, long millis, List<List<EncodedTransaction>> byPayer, double maxLead) {
+        Execution execution = draft.execution();
         Resources limit = new Resources(
                 parameters.maxBlockTransactions(),
                 parameters.maxBlockBytes(),
@@ -159,7 +252,7 @@ public record BlockBuilder(
                 execution.stepLimit(),
                 millis * 1_000_000);
         BlockSpaceScheduler shares = new BlockSpaceScheduler(byPayer, limit, maxLead);
-        List<EncodedTransaction> picked = new ArrayList<>();
+        List<EncodedTransaction> picked = draft.picked();
         long startedAt = nanoTime.getAsLong();
         long now = startedAt;
         boolean started = false;
@@ -175,7 +268,7 @@ public record BlockBuilder(
             long unitsBefore = execution.unitsUsed();
             long stepsBefore = execution.stepsUsed();
             long before = now;
-            Violation violation = execution.add(transaction).orElse(null);
+            Violation violation = draft.add(transaction).orElse(null);
             now = nanoTime.getAsLong();
             if (violation == null) {
                 picked.add(transaction);
@@ -187,18 +280,31 @@ public record BlockBuilder(
                         execution.unitsUsed() - unitsBefore,
                         execution.stepsUsed() - stepsBefore,
                         now - before));
-            } else if (violation instanceof Violation.BlockFull) {
-                break;
-            } else if (!(violation instanceof Violation.SequenceUsed)) { // SequenceUsed: already in a non-final block
-                if (violation instanceof Violation.ContractError
-                        || violation instanceof Violation.OverQuota
-                        || violation instanceof Violation.Unpaid) {
-                    onExcluded.accept(transaction.id(), violation);
-                    started = true;
+            } else {
+                started |= leaveOut(draft, transaction, violation);
+                if (violation instanceof Violation.BlockFull) {
+                    break;
+                } else if (!(violation instanceof Violation.SequenceUsed)) { // already in a non-final block
+                    shares.charge(new Resources(0, 0, 0, 0, now - before));
                 }
-                shares.charge(new Resources(0, 0, 0, 0, now - before));
             }
         }
-        return picked;
+    }
+
+    /** Removes the last transaction from a draft. Returns whether it is also dropped from the mempool. */
+    private boolean leaveOut(Draft draft, EncodedTransaction transaction, Violation violation) {
+        ExecutionTrace trace = draft.trace();
+        boolean hasFailed =
+                violation instanceof Violation.ContractError && !trace.timer().isStoppedBy(CallTimer.Stop.SKIPPED);
+        boolean isDropped =
+                hasFailed || violation instanceof Violation.OverQuota || violation instanceof Violation.Unpaid;
+        if (hasFailed && draft.execution().hasThrownError() && !trace.timer().isStoppedBy(CallTimer.Stop.SUSPENDED)) {
+            QuarantinedCall call = trace.describe(trace.size() - 1, QuarantinedCall.Cause.ERROR);
+            draft.exclusions().add(() -> disputes.quarantine().add(call, violation.message()));
+        } else if (isDropped) {
+            draft.exclusions().add(() -> disputes.quarantine().exclude(transaction.id(), violation));
+        }
+        trace.removeLast();
+        return isDropped;
     }
 }

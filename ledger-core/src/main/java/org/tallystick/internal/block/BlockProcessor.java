@@ -1,5 +1,6 @@
 package org.tallystick.internal.block;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -14,12 +15,14 @@ import org.tallystick.internal.block.BlockValidator.Verdict;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.ExecutionTrace;
 import org.tallystick.internal.lifecycle.DurationMeter;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.LedgerThread;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.TransactionValidator;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Parameters;
@@ -87,7 +90,30 @@ public final class BlockProcessor {
 
     /** Returns the last proposed block whose local execution result differed, if any. It may be from an earlier height. */
     public Optional<DivergedResults> diverged() {
-        return diverged;
+        Optional<DivergedResults> disputed = disputes().dispute();
+        return disputed.filter(last ->
+                        last.height() >= diverged.map(DivergedResults::height).orElse(0L))
+                .or(() -> diverged);
+    }
+
+    public DisputeResolver disputes() {
+        return builder.disputes();
+    }
+
+    /** Returns the health warnings about quarantined and disputed transactions, and suspended contracts. */
+    public List<Health.Warning> warnings() {
+        List<Health.Warning> warnings = new ArrayList<>(disputes().quarantine().warnings());
+        disputes()
+                .dispute()
+                .flatMap(DivergedResults::dispute)
+                .map(Health.Notice::new)
+                .ifPresent(warnings::add);
+        for (ContractId contract : builder.watchdog().suspended()) {
+            warnings.add(
+                    new Health.Notice("Contract " + contract + " is suspended on this node until its abandoned calls"
+                            + " return. Pause the contract, then restart the node's process."));
+        }
+        return warnings;
     }
 
     /** Returns the last missing version that prevented building or validating a block. It may be from an earlier height. */
@@ -269,7 +295,14 @@ public final class BlockProcessor {
             done.accept(new CheckResult.UnknownParent());
             return;
         }
-        Verdict verdict = executions.time(() -> blockValidator.execute(block, parent.get(), transactions, certified));
+        if (!certified && disputes().hasRejected(block.hash())) {
+            done.accept(new CheckResult.Invalid("its execution has already failed on this node"));
+            return;
+        }
+        ExecutionTrace trace = blockValidator.newTrace(parent.get());
+        Verdict verdict =
+                executions.time(() -> blockValidator.execute(block, parent.get(), transactions, certified, trace));
+        disputes().executed(parent.get(), block.header(), block.hash(), trace, !(verdict instanceof Verdict.Valid));
         if (verdict instanceof Verdict.Valid good) {
             tree.add(good.state());
             done.accept(checkTimestamp(good.state(), certified));
@@ -282,7 +315,7 @@ public final class BlockProcessor {
             validators
                     .indexOf(block.header().proposer())
                     .ifPresent(proposer -> diverged = Optional.of(new DivergedResults(
-                            block.header().height(), validators.get(proposer).name(), other.what())));
+                            block.header().height(), validators.get(proposer).name(), other.what(), Optional.empty())));
             done.accept(new CheckResult.Invalid(
                     other.what() + " is stated as " + other.stated() + ", computed as " + other.computed()));
         } else if (verdict instanceof Verdict.ContractError error) {

@@ -10,10 +10,13 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.chain.RecoveryBlock;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.execution.AccountValidator;
+import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.CallWatchdog;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.Execution;
+import org.tallystick.internal.execution.ExecutionTrace;
+import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.internal.mempool.TransactionValidator;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
@@ -24,9 +27,15 @@ import org.tallystick.spi.consensus.ProposedBlock;
  * Validates a block in two steps, so that transaction signatures can be verified off the execution thread. Stateless and
  * thread-safe.
  */
-public record BlockValidator(Hash chainId, ContractResolver contracts, TransactionValidator transactionValidator) {
+public record BlockValidator(
+        Hash chainId, ContractResolver contracts, TransactionValidator transactionValidator, CallWatchdog watchdog) {
     /** Maximum framing overhead per transaction, in bytes. */
     private static final int FRAME_PER_TRANSACTION = 4;
+
+    /** Creates a validator without deadlines. */
+    public BlockValidator(Hash chainId, ContractResolver contracts, TransactionValidator transactionValidator) {
+        this(chainId, contracts, transactionValidator, CallWatchdog.disabled());
+    }
 
     /** The validation result. */
     public sealed interface Verdict {
@@ -36,7 +45,7 @@ public record BlockValidator(Hash chainId, ContractResolver contracts, Transacti
         /** The block violates a rule. */
         record Invalid(String reason) implements Verdict {}
 
-        /** A contract threw an Error, which may not occur on other nodes. */
+        /** A contract threw an Error or timed out, which may not occur on other nodes. */
         record ContractError(String reason) implements Verdict {}
 
         /** The block is well-formed, but its execution result does not match its header. */
@@ -150,23 +159,31 @@ public record BlockValidator(Hash chainId, ContractResolver contracts, Transacti
     /**
      * Executes a block whose structure and signatures are valid, and compares the result with the header.
      *
-     * @param certified whether a quorum has executed the block
+     * @param certified whether a quorum has executed the block; if so, it has no deadline
      */
     public Verdict execute(
             ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions, boolean certified) {
+        return execute(block, parent, transactions, certified, newTrace(parent));
+    }
+
+    /** Overload that records the execution in an empty trace from {@link #newTrace}. */
+    Verdict execute(
+            ProposedBlock block,
+            BlockState parent,
+            List<EncodedTransaction> transactions,
+            boolean certified,
+            ExecutionTrace trace) {
         BlockHeader header = block.header();
         if (!parent.history().root().equals(header.historyRoot())) {
             return new Verdict.Invalid("the history root does not match the parent's chain");
         }
         Execution execution = new Execution(contracts.executing(parent), parent, header.timestamp());
-        for (EncodedTransaction transaction : transactions) {
-            Optional<AccountValidator.Violation> violation = execution.add(transaction);
-            if (violation.isPresent() && violation.get() instanceof AccountValidator.Violation.ContractError error) {
-                return new Verdict.ContractError("transaction " + transaction.id() + ": " + error.message());
-            } else if (violation.isPresent()) {
-                return new Verdict.Invalid("transaction " + transaction.id() + " is not allowed in this block: "
-                        + violation.get().message());
-            }
+        Optional<Verdict> failure = certified
+                ? addAll(execution, transactions, trace)
+                : watchdog.run(contracts.executing(parent), trace.timer(), () -> addAll(execution, transactions, trace))
+                        .orElseGet(() -> Optional.of(timedOut(trace)));
+        if (failure.isPresent()) {
+            return failure.get();
         }
         BlockState.Executed executed = execution.finish();
         Hash receiptRoot = executed.receipts().root();
@@ -182,5 +199,43 @@ public record BlockValidator(Hash chainId, ContractResolver contracts, Transacti
             return new Verdict.ResultMismatch("next configuration", header.nextConfigHash(), nextConfig);
         }
         return new Verdict.Valid(new BlockState(parent, header, block.hash(), block.body(), transactions, executed));
+    }
+
+    ExecutionTrace newTrace(BlockState parent) {
+        return new ExecutionTrace(
+                watchdog.voterTimer(parent.epochInfo().config().parameters()));
+    }
+
+    /** Returns the first failure. Continues after an Error, so that the trace shows all transactions that throw one. */
+    private static Optional<Verdict> addAll(
+            Execution execution, List<EncodedTransaction> transactions, ExecutionTrace trace) {
+        Optional<Verdict> first = Optional.empty();
+        for (EncodedTransaction transaction : transactions) {
+            Violation violation =
+                    trace.add(execution, transaction, contract -> true).orElse(null);
+            if (violation instanceof Violation.ContractError error) {
+                first = first.or(() -> Optional.of(
+                        new Verdict.ContractError("transaction " + transaction.id() + ": " + error.message())));
+                if (trace.timer().isStoppedBy(CallTimer.Stop.SUSPENDED)) {
+                    trace.removeLast(); // not this transaction's fault
+                    break;
+                } else if (!execution.hasThrownError()) {
+                    break;
+                }
+            } else if (violation != null) {
+                trace.removeLast();
+                return first.or(() -> Optional.of(new Verdict.Invalid(
+                        "transaction " + transaction.id() + " is not allowed in this block: " + violation.message())));
+            }
+        }
+        return first;
+    }
+
+    private static Verdict timedOut(ExecutionTrace trace) {
+        if (trace.timer().isStoppedBy(CallTimer.Stop.CALL_TIMEOUT)) {
+            trace.recordTimeout();
+        }
+        return new Verdict.ContractError("the execution deadline passed in contract "
+                + trace.timer().contracts().get(0));
     }
 }

@@ -136,6 +136,14 @@ public final class BuiltInContracts {
         return ALL.stream().anyMatch(shared -> shared.type == contract.getClass());
     }
 
+    /** Returns whether a contract is part of the library, although it may call application contracts. */
+    public static boolean isLibraryCode(Contract<?> contract) {
+        return runsOnlyOwnCode(contract)
+                || contract instanceof BatchContract
+                || contract instanceof ApprovalsContract
+                || contract instanceof GovernanceContract;
+    }
+
     /** Returns whether a contract runs only library code, and therefore needs no execution limiter. */
     public static boolean runsOnlyOwnCode(Contract<?> contract) {
         return WITH_ONLY_OWN_CODE.contains(contract.getClass());

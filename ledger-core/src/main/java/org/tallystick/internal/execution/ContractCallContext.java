@@ -37,6 +37,7 @@ import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.internal.contract.Decision;
 import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.internal.state.StateKey;
@@ -483,7 +484,9 @@ final class ContractCallContext implements SystemContext {
     public boolean verify(PublicKey key, Bytes message, Bytes signature) {
         Objects.requireNonNull(key, "key"); // the contract's own errors are deterministic
         Objects.requireNonNull(signature, "signature");
+        long before = meter.used();
         meter.verification(message.size());
+        CallTimer.extendFor(meter.used() - before);
         try {
             return contracts.verifier().verify(key, message.toArray(), signature);
         } catch (RuntimeException | Error e) {
@@ -494,7 +497,10 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public Group group() {
-        return Group.metered(meter::group);
+        return Group.metered(units -> {
+            meter.group(units);
+            CallTimer.extendFor(units);
+        });
     }
 
     @Override

@@ -21,6 +21,8 @@ import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.internal.limiter.CallTimer;
+import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -176,8 +178,19 @@ public record ContractSet(
                 "contract " + contract + " failed on the query: " + describe(thrown), SafeText.thrown(thrown));
     }
 
+    /** Runs code of a contract, under the thread's {@link CallTimer} unless it is part of the library. */
+    public static <T> T timed(Contract<?> contract, ExecutionLimiter.Work<T, ContractRevert> work)
+            throws ContractRevert {
+        return BuiltInContracts.isLibraryCode(contract) ? work.run() : CallTimer.time(contract.id(), work);
+    }
+
     /** Decodes a call to the contract's call type, and executes it. */
     static <C> Bytes run(Contract<C> contract, Bytes call, ContractCallContext context) throws ContractRevert {
+        return timed(contract, () -> decodeAndExecute(contract, call, context));
+    }
+
+    private static <C> Bytes decodeAndExecute(Contract<C> contract, Bytes call, ContractCallContext context)
+            throws ContractRevert {
         C decoded;
         try {
             decoded = contract.decode(call);

@@ -89,7 +89,9 @@ public record ContractStateReader(
             throw new IllegalStateException("more than " + MAX_DEPTH + " nested cross-contract queries");
         }
         meter.call(0);
-        return other.answer(query, new ContractStateReader(contracts, other.id(), state, meter, depth + 1));
+        return ContractSet.timed(
+                other,
+                () -> other.answer(query, new ContractStateReader(contracts, other.id(), state, meter, depth + 1)));
     }
 
     @Override
@@ -129,7 +131,9 @@ public record ContractStateReader(
             return List.of();
         }
         meter.call(0);
-        Bytes result = target.orElseThrow().query(query.get().request(time), this);
+        Bytes result = ContractSet.timed(
+                target.orElseThrow(),
+                () -> target.orElseThrow().query(query.get().request(time), this));
         meter.read(result.size());
         try {
             return query.get().calls(result);

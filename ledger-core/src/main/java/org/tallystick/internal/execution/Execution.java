@@ -363,6 +363,19 @@ public final class Execution {
         return Optional.ofNullable(lastThrown);
     }
 
+    /** Returns whether the last executed call ended with an Error or a similar throwable. */
+    public boolean hasThrownError() {
+        return lastThrown != null && !(lastThrown instanceof Exception);
+    }
+
+    StateOverlay overlay() {
+        return block;
+    }
+
+    Receipt lastReceipt() {
+        return receipts.get(receipts.size() - 1);
+    }
+
     public int size() {
         return receipts.size();
     }

@@ -1,6 +1,7 @@
 package org.tallystick.internal.execution;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.internal.state.HashedKey;
@@ -17,6 +18,12 @@ final class StateOverlay implements StateReads {
     private final StateReads below;
     private final Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
 
+    private AccessLog log; // null unless accesses are recorded
+
+    /** The changes of this overlay that were read, and those that were made. */
+    record AccessLog(
+            List<Map.Entry<HashedKey, Optional<Bytes>>> reads, List<Map.Entry<HashedKey, Optional<Bytes>>> writes) {}
+
     StateOverlay(StateReads below) {
         this.below = below;
     }
@@ -24,20 +31,35 @@ final class StateOverlay implements StateReads {
     @Override
     public Bytes get(HashedKey key) {
         Optional<Bytes> change = changes.get(key);
+        if (change != null && log != null) {
+            log.reads().add(Map.entry(key, change));
+        }
         return change == null ? below.get(key) : change.orElse(null);
     }
 
     void put(HashedKey key, Bytes value) {
-        changes.put(key, Optional.of(value));
+        change(key, Optional.of(value));
     }
 
     void delete(HashedKey key) {
-        changes.put(key, Optional.empty());
+        change(key, Optional.empty());
+    }
+
+    private void change(HashedKey key, Optional<Bytes> value) {
+        changes.put(key, value);
+        if (log != null) {
+            log.writes().add(Map.entry(key, value));
+        }
+    }
+
+    /** Records further accesses in the given log; null ends the recording. */
+    void recordIn(AccessLog accesses) {
+        log = accesses;
     }
 
     /** Adds another overlay's changes to this one. */
     void merge(StateOverlay above) {
-        changes.putAll(above.changes);
+        above.changes.forEach(this::change);
     }
 
     /** Returns the approximate stored size of all changes in bytes. */

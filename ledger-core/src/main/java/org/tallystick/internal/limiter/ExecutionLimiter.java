@@ -30,6 +30,7 @@ public final class ExecutionLimiter {
     private final ExecutionLimits limits;
     private final boolean isConstruction;
     private long maxSteps;
+    private final CallTimer timer = CallTimer.current(); // null without a deadline
     private long stepsLeft;
     private long bytesLeft;
     private int depth;
@@ -172,6 +173,9 @@ public final class ExecutionLimiter {
 
     /** Called before a backward jump. */
     public void step(int steps) {
+        if (timer != null) {
+            timer.requireNotExpired();
+        }
         stepsLeft -= steps;
         if (stepsLeft < 0) {
             throw tooManySteps();

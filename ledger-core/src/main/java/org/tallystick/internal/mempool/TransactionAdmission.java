@@ -78,7 +78,7 @@ public final class TransactionAdmission {
 
     private final AtomicBoolean notificationPending = new AtomicBoolean();
     private final AtomicInteger rounds = new AtomicInteger();
-    private long lastWarning;
+    private volatile long lastWarning;
 
     public TransactionAdmission(
             NodeId self,
@@ -440,7 +440,7 @@ public final class TransactionAdmission {
 
     /**
      * Drops a transaction that this node cannot execute or whose payer cannot pay, and notifies its sender. Other nodes may
-     * decide differently, so it may still become final. Runs on the ledger thread.
+     * decide differently, so it may still become final. Thread-safe.
      */
     public void exclude(Hash id, Violation violation) {
         String reason = violation.message();

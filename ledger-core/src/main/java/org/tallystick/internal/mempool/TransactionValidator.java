@@ -14,7 +14,9 @@ import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BuiltInContracts;
+import org.tallystick.internal.execution.CallWatchdog;
 import org.tallystick.internal.execution.ContractSet;
+import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.model.Bytes;
@@ -37,6 +39,7 @@ public final class TransactionValidator {
     private final Supplier<ContractSet> contracts;
     private final SignatureVerifier verifier;
     private final SignatureCache verified;
+    private final CallWatchdog watchdog;
 
     /**
      * @param settings the active parameters for the next block
@@ -48,6 +51,18 @@ public final class TransactionValidator {
             Supplier<ContractSet> contracts,
             SignatureVerifier verifier,
             int salt) {
+        this(chainId, settings, contracts, verifier, salt, CallWatchdog.disabled());
+    }
+
+    /** Creates a validator that decodes calls under a deadline. */
+    public TransactionValidator(
+            Hash chainId,
+            Supplier<Parameters> settings,
+            Supplier<ContractSet> contracts,
+            SignatureVerifier verifier,
+            int salt,
+            CallWatchdog watchdog) {
+        this.watchdog = watchdog;
         this.chainId = chainId;
         this.settings = settings;
         this.contracts = contracts;
@@ -68,6 +83,17 @@ public final class TransactionValidator {
                     Reason.TOO_LARGE,
                     "the transaction has " + transaction.bytes().size() + " bytes, at most " + maxBytes);
         }
+        Contract<?> called = contracts.get().byId().get(body.contract());
+        if (called == null || BuiltInContracts.runsOnlyOwnCode(called)) {
+            return checkCalls(body);
+        }
+        CallTimer timer = watchdog.leaderTimer(settings.get());
+        return watchdog.run(contracts.get(), timer, () -> checkCalls(body))
+                .orElseGet(() -> reject(
+                        Reason.BAD_CALL, "contract " + timer.contracts().get(0) + " took too long to read the call"));
+    }
+
+    private Optional<Rejection> checkCalls(Transaction body) {
         Optional<Rejection> rejection = checkCall(body.contract(), body.call(), Optional.empty());
         return rejection.isEmpty() && body.contract().equals(BatchContract.ID) ? checkParts(body) : rejection;
     }
@@ -97,8 +123,9 @@ public final class TransactionValidator {
         try {
             if (BuiltInContracts.runsOnlyOwnCode(contract)) {
                 contract.decode(call);
-            } else {
-                common.orElseGet(() -> limiterFor(call)).run(() -> contract.decode(call));
+            } else if (!watchdog.isOnProbation(id)) { // otherwise unsigned calls could occupy the workers
+                common.orElseGet(() -> limiterFor(call))
+                        .run(() -> ContractSet.timed(contract, () -> contract.decode(call)));
             }
         } catch (ContractRevert e) {
             return reject(

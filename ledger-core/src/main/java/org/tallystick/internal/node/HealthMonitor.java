@@ -283,6 +283,7 @@ record HealthMonitor(
         warnings.addAll(releases.missingVersions());
         warnings.addAll(releases.pendingReleases());
         warnings.addAll(stakeWarnings.get());
+        warnings.addAll(processor.warnings());
         recoveries
                 .pending(chain.head())
                 .ifPresent(recovery -> warnings.add(new Health.Notice("A quorum is active, but a peer has followed the "

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -17,7 +18,9 @@ import org.tallystick.internal.block.BlockBuilder;
 import org.tallystick.internal.block.BlockCommitter;
 import org.tallystick.internal.block.BlockProcessor;
 import org.tallystick.internal.block.BlockValidator;
+import org.tallystick.internal.block.CallQuarantine;
 import org.tallystick.internal.block.CertifiedBlockImporter;
+import org.tallystick.internal.block.DisputeResolver;
 import org.tallystick.internal.block.GovernanceRecovery;
 import org.tallystick.internal.block.ParallelSignatureVerifier;
 import org.tallystick.internal.chain.BlockTree;
@@ -33,6 +36,7 @@ import org.tallystick.internal.engine.ForkDetector;
 import org.tallystick.internal.engine.RetryingSigner;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.CallWatchdog;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.internal.lifecycle.LedgerClock;
@@ -100,6 +104,7 @@ public final class NodeFactory {
     private Mempool mempool;
     private PendingSubmissions submissions;
     private PeerNetwork peers;
+    private CallWatchdog watchdog;
     private TransactionValidator validator;
     private TransactionBroadcaster broadcaster;
     private TransactionAdmission admission;
@@ -204,12 +209,14 @@ public final class NodeFactory {
         mempool = new Mempool(config.limits(), new AccountValidator(settings, payers.hasMembers()), payers);
         submissions = new PendingSubmissions();
         peers = new PeerNetwork();
+        watchdog = new CallWatchdog(runtime::supervise, runtime::nanoTime);
         validator = new TransactionValidator(
                 chainId,
                 settings,
                 () -> contracts.reading(chain.head()),
                 supervisor.meters().timed(config.verifier()),
-                runtime.random().nextInt());
+                runtime.random().nextInt(),
+                watchdog);
         broadcaster = new TransactionBroadcaster(
                 self, runtime, chain, peers, id -> mempool.find(id).isPresent());
         admission = new TransactionAdmission(
@@ -238,14 +245,15 @@ public final class NodeFactory {
                 lifecycle,
                 tree,
                 mempool,
-                new BlockValidator(chainId, contracts, validator),
+                new BlockValidator(chainId, contracts, validator, watchdog),
                 validator,
                 new ParallelSignatureVerifier(runtime.parallel(), runtime.parallelism()),
                 new BlockBuilder(
                         chainId,
                         contracts,
                         mempool,
-                        admission::exclude,
+                        newDisputeResolver(),
+                        watchdog,
                         self,
                         config.validatorKeys().stream().map(Signer::publicKey).collect(Collectors.toSet()),
                         runtime::nanoTime,
@@ -255,6 +263,25 @@ public final class NodeFactory {
                 supervisor.meters().execution);
         committer = new BlockCommitter(
                 chain, tree, mempool, submissions, admission, driver::post, supervisor.meters().sync);
+    }
+
+    private DisputeResolver newDisputeResolver() {
+        BiConsumer<NodeId, byte[]> sender = (peer, message) -> peers.send(peer, MessageKind.CONSENSUS, message);
+        Consumer<byte[]> broadcast = message -> {
+            if (chain.head().epochInfo().config().validators().indexOf(self).isPresent()) {
+                peers.peers().forEach(peer -> sender.accept(peer.id(), message));
+            }
+        };
+        CallQuarantine quarantine =
+                new CallQuarantine(admission::exclude, broadcast, runtime::nanoTime, supervisor.meters().quarantined);
+        return new DisputeResolver(
+                self,
+                chain::head,
+                quarantine,
+                sender,
+                driver::post,
+                config.engine()::requiredOnline,
+                runtime::nanoTime);
     }
 
     private void enforceCheckpoint() {
@@ -370,6 +397,7 @@ public final class NodeFactory {
                 peers,
                 evidence,
                 health,
+                processor.disputes(),
                 compactor,
                 supervisor.attachmentRequests()::received,
                 peer -> supervisor.attachments().ifPresent(service -> service.disconnected(peer)),

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerAttachments;
@@ -39,6 +40,7 @@ final class NodeMeters {
     final RejectionMeter rejections;
     private final DurationMeter verification;
     final AtomicLong transactions = new AtomicLong();
+    final AtomicLong quarantined = new AtomicLong();
     private final Map<PublicKey, Long> proposed = new ConcurrentHashMap<>();
     private final Map<PublicKey, Long> signed = new ConcurrentHashMap<>();
 
@@ -116,9 +118,20 @@ final class NodeMeters {
                 size(node.store()),
                 quotas,
                 rejections.counts(),
-                withPendingActions(services, head, quotas, ledger),
+                withPendingActions(withQuarantine(services), head, quotas, ledger),
                 ledger.service(Projection.class).map(Projection::lag),
                 ledger.service(LedgerAttachments.class).map(LedgerAttachments::usage));
+    }
+
+    private List<Metrics.Series> withQuarantine(List<Metrics.Series> services) {
+        Metrics.Series counter = new Metrics.Series(
+                "tallystick_quarantined_transactions_total",
+                Metrics.MetricType.COUNTER,
+                "Transactions quarantined as nondeterministic, too slow or failing with an Error",
+                "",
+                Map.of(),
+                quarantined.doubleValue());
+        return Stream.concat(services.stream(), Stream.of(counter)).toList();
     }
 
     private static List<Metrics.Series> withPendingActions(

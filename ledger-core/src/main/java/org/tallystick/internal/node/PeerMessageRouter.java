@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.block.DisputeResolver;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.engine.CompactReceiver;
@@ -48,6 +50,7 @@ final class PeerMessageRouter implements NetworkListener {
     private final EvidencePool evidence;
     private final HealthMonitor health;
     private final ForkDetector forkDetector;
+    private final DisputeResolver disputes;
     private final BiConsumer<NodeId, byte[]> attachments;
     private final Consumer<NodeId> onLost;
     private final ConsensusMessageReceiver messages;
@@ -68,6 +71,7 @@ final class PeerMessageRouter implements NetworkListener {
             PeerNetwork peerNetwork,
             EvidencePool evidence,
             HealthMonitor health,
+            DisputeResolver disputes,
             CompactSender compactor,
             BiConsumer<NodeId, byte[]> attachments,
             Consumer<NodeId> onLost,
@@ -86,6 +90,7 @@ final class PeerMessageRouter implements NetworkListener {
         this.evidence = evidence;
         this.health = health;
         this.forkDetector = health.forkDetector();
+        this.disputes = disputes;
         CompactReceiver receiver = new CompactReceiver(
                 mempool, (node, payload) -> peerNetwork.send(node, MessageKind.CONSENSUS, payload), nanoTime);
         this.messages = new ConsensusMessageReceiver(chain, compactor, receiver, peerNetwork, this::toEngine);
@@ -121,6 +126,7 @@ final class PeerMessageRouter implements NetworkListener {
         driver.post(new EngineEvent.PeerConnected(peer));
         evidence.onConnected(peer);
         forkDetector.connected(peer);
+        disputes.onConnected(peer);
         if (mempool.size() > 0) {
             admission.pushPending(List.of(peer));
         }
@@ -152,6 +158,8 @@ final class PeerMessageRouter implements NetworkListener {
                     evidence.forks().received(from, payload);
                 } else if (ForkDetector.handles(payload)) {
                     forkDetector.received(from, payload);
+                } else if (DisputeResolver.handles(payload)) {
+                    onDispute(from, payload);
                 } else {
                     messages.received(from, payload);
                 }
@@ -160,6 +168,14 @@ final class PeerMessageRouter implements NetworkListener {
             case STATUS -> synchronizer.status(from, payload, forkDetector::compare);
             case SYNC_REQUEST -> server.request(from, admission.sourceOf(from), payload);
             case SYNC_RESPONSE -> fetcher.response(from, payload, () -> synchronizer.response(from, payload));
+        }
+    }
+
+    private void onDispute(NodeId from, byte[] payload) {
+        try {
+            disputes.received(from, payload);
+        } catch (MalformedException e) {
+            peerNetwork.penalize(from, "malformed dispute message: " + e.getMessage());
         }
     }
 
@@ -190,7 +206,10 @@ final class PeerMessageRouter implements NetworkListener {
     public void onGossip(NodeId from, Topic topic, Hash claimedId, byte[] payload) {
         if (lifecycle.isAlive()) {
             switch (topic) {
-                case TRANSACTIONS -> admission.onPeerTransaction(from, claimedId, payload);
+                case TRANSACTIONS -> {
+                    disputes.onGossip(from, claimedId);
+                    admission.onPeerTransaction(from, claimedId, payload);
+                }
                 case BLOCKS -> synchronizer.gossip(from, payload);
                 case EVIDENCE -> evidence.onReceived(from, claimedId, payload);
             }

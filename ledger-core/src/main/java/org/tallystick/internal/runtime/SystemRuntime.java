@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -63,6 +64,7 @@ public final class SystemRuntime implements NodeRuntime {
     private final Set<TimerEntry> timerEntries = ConcurrentHashMap.newKeySet();
     private final TaskQueue parallel;
     private final TaskQueue timer;
+    private final TaskSupervisor supervisor;
     private volatile boolean closed; // written under lock
 
     /**
@@ -102,6 +104,7 @@ public final class SystemRuntime implements NodeRuntime {
         this.drain = drain;
         this.parallel = newQueue("worker", Kind.PARALLEL);
         this.timer = newQueue("timer", Kind.SERIAL);
+        this.supervisor = new TaskSupervisor(() -> new TaskQueue(owner, "contracts", Kind.SERIAL, taskThreads));
     }
 
     /** The operating system's {@link #nanoTime}. */
@@ -161,6 +164,11 @@ public final class SystemRuntime implements NodeRuntime {
     @Override
     public Executor parallel() {
         return parallel;
+    }
+
+    @Override
+    public void supervise(Runnable task, LongPredicate shouldAbandon) {
+        supervisor.supervise(task, shouldAbandon);
     }
 
     @Override
@@ -268,6 +276,7 @@ public final class SystemRuntime implements NodeRuntime {
         }
         last.forEach(CallbackThreads::close);
         last.forEach(closedOne -> stopping.add(closedOne.queue()));
+        stopping.addAll(supervisor.close());
         tenant.closed(this, stopping);
     }
 

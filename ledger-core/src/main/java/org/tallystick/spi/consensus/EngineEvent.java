@@ -82,6 +82,14 @@ public sealed interface EngineEvent {
     /** The result of {@link Effect.Check}. */
     record Checked(Hash block, CheckResult result) implements EngineEvent {}
 
+    /**
+     * So many validators report that they could not reproduce a block's result that the others cannot finalize it. The engine
+     * may abandon the block without waiting for a timeout. The reports are unsigned, and may come from faulty validators.
+     *
+     * @param block the hash of a block that this node has built or checked
+     */
+    record BlockRejected(Hash block) implements EngineEvent {}
+
     /** The result of {@link Effect.Compute}. */
     record Computed(long request, Bytes result) implements EngineEvent {}
 

@@ -2,6 +2,7 @@ package org.tallystick.spi.runtime;
 
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -86,6 +87,18 @@ public interface NodeRuntime extends AutoCloseable {
      */
     default long throttleDelayNanos() {
         return 0;
+    }
+
+    /**
+     * Runs a task that may never return, and blocks until it ends or is abandoned. An abandoned task may keep running, and
+     * {@link #close()} does not wait for it. The default runs the task on the calling thread and never abandons it. Thread-safe.
+     *
+     * @param task its exceptions propagate to the caller, unless it was abandoned
+     * @param shouldAbandon called every few milliseconds with the nanoseconds that the task has used since the last call. This
+     *     excludes time in which the task waited for a CPU, the disk or the garbage collector
+     */
+    default void supervise(Runnable task, LongPredicate shouldAbandon) {
+        task.run();
     }
 
     /** A handle to a scheduled task. */

@@ -52,6 +52,8 @@ public final class ForkProtocol implements ConsensusProtocol {
             sealVerifier.onResult(verified.request(), verified.allGood());
         } else if (event instanceof EngineEvent.Checked checked) {
             tree.checked(checked.block(), checked.result());
+        } else if (event instanceof EngineEvent.BlockRejected rejected) {
+            abandon(rejected.block());
         } else if (event instanceof EngineEvent.Built built) {
             producer.built(built);
         } else if (event instanceof EngineEvent.Computed computed) {
@@ -105,6 +107,15 @@ public final class ForkProtocol implements ConsensusProtocol {
 
     private boolean isUnfinished() {
         return core.readyTransactions() > 0 || tree.hasUnfinalWork();
+    }
+
+    /** Abandons a branch that too few nodes can execute, which would otherwise split them permanently. */
+    private void abandon(Hash block) {
+        long height =
+                tree.find(block).map(SealedBlock::height).orElse(core.own().highest());
+        tree.abandon(block);
+        core.own().withdraw(tree::isAbandoned, height);
+        producer.workChanged();
     }
 
     /** Never throws on network input; undecodable messages are ignored. */

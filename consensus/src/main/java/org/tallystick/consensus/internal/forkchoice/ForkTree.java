@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,7 @@ public final class ForkTree {
     private final ForkEffects out;
     private final Map<Hash, TreeBlock> blocks = new LinkedHashMap<>();
     private final Map<Hash, Set<NodeId>> rejected = new LinkedHashMap<>();
+    private final Set<Hash> abandoned = new LinkedHashSet<>();
     private BlockHeader rootHeader;
     private Hash rootHash;
     private BigInteger rootTotal = BigInteger.ZERO;
@@ -124,7 +126,25 @@ public final class ForkTree {
 
     /** Whether this sender's copy of a block was rejected before. */
     boolean wasRejected(Hash hash, NodeId from) {
-        return rejected.getOrDefault(hash, Set.of()).contains(from);
+        return isAbandoned(hash) || rejected.getOrDefault(hash, Set.of()).contains(from);
+    }
+
+    /** Whether a block was recently abandoned, or was in the tree above such a block. */
+    public boolean isAbandoned(Hash hash) {
+        return abandoned.contains(hash);
+    }
+
+    /** Removes a block that cannot become final, with its descendants, and rejects further copies. */
+    void abandon(Hash hash) {
+        abandoned.addAll(blocks.containsKey(hash) ? removeBranch(blocks.get(hash)) : Set.of(hash));
+        while (abandoned.size() > ForkLimits.MAX_BLOCKS) {
+            abandoned.remove(abandoned.iterator().next());
+        }
+        if (best != null && !blocks.containsKey(best.sealed().hash())) {
+            best = null;
+            blocks.values().stream().filter(TreeBlock::isValid).forEach(this::consider);
+        }
+        changed = true;
     }
 
     void setRoot(BlockHeader header, Hash hash) {
@@ -159,7 +179,7 @@ public final class ForkTree {
 
     /** Adds a block with a valid seal. */
     Offer offer(SealedBlock sealed, NodeId from) {
-        if (blocks.containsKey(sealed.hash()) || !isWithinWindow(sealed.height())) {
+        if (blocks.containsKey(sealed.hash()) || isAbandoned(sealed.hash()) || !isWithinWindow(sealed.height())) {
             return Offer.OLD;
         }
         Hash parentHash = sealed.header().parent();
@@ -305,7 +325,12 @@ public final class ForkTree {
                 rejected.remove(rejected.keySet().iterator().next());
             }
         }
-        Set<Hash> gone = new HashSet<>(); // never iterated
+        removeBranch(block);
+    }
+
+    /** Removes a block and its descendants, and returns their hashes. */
+    private Set<Hash> removeBranch(TreeBlock block) {
+        Set<Hash> gone = new LinkedHashSet<>();
         gone.add(block.sealed().hash());
         List<TreeBlock> ascending = new ArrayList<>(blocks.values());
         ascending.sort((a, b) -> Long.compare(a.sealed().height(), b.sealed().height()));
@@ -315,6 +340,7 @@ public final class ForkTree {
                 remove(other);
             }
         }
+        return gone;
     }
 
     /** Retries blocks whose validation was deferred. */

@@ -219,14 +219,18 @@ class HealthTest {
     void aStallByDifferentResultsIsCalledDiverged() {
         make(new LedgerNodes(new BftSimEngine(), machine -> machine < 2 ? new TokenContract() : new OtherToken()), 0);
         cluster.startAll();
-        workload.start();
+        awaitHealth(running(), 10 * SECOND, everyone());
+        cluster.crash(3); // the word of validator 2 alone quarantines nothing
+        new SimWorkload(cluster, 1, 1, SECOND / 10, 8).start(); // one lane, or other calls would become final
         awaitHealth(
                 health -> health instanceof Health.Stalled stalled
                         && stalled.report() instanceof StallReport.DivergedResults report
                         && report.height() == 1
-                        && report.suggestion().contains("diverged"),
+                        && report.suggestion().contains("diverged")
+                        && report.suggestion().contains("contract token"),
                 20 * SECOND,
-                everyone());
+                0,
+                1);
     }
 
     @Test

@@ -18,12 +18,15 @@ import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.node.WatermarkConfig;
 import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.testkit.UncheckedContract;
 import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
 
 /** The production node with a consensus engine. */
 public final class LedgerNodes implements SimNodes {
     private static final TokenContract TOKENS = new TokenContract();
+
+    private static final long STALL_NANOS = 3_600_000_000_000L;
 
     private final SimEngine engine;
     private final GovernanceContract governance;
@@ -54,6 +57,10 @@ public final class LedgerNodes implements SimNodes {
         SimContracts.additional().stream()
                 .filter(contract -> parts.genesis().lists(contract.id()))
                 .forEach(contracts::add);
+        if (parts.genesis().lists(UncheckedContract.ID)) {
+            contracts.add(
+                    new UncheckedContract(parts.machine(), () -> parts.runtime().compute(STALL_NANOS)));
+        }
         if (parts.genesis().staking().isPresent()) {
             contracts.replaceAll(contract -> contract.id().equals(StakingContract.ID) ? staking() : contract);
         }

@@ -117,6 +117,7 @@ public record Scenario(
      */
     public static Scenario random(long seed, SimEngine engine) {
         Scenario changed = withChanges(withFaults(seed, engine), engine, FaultType.Scope.VALIDATORS, 2);
+        changed = withChanges(changed, engine, FaultType.Scope.CALLS, 23);
         return withOutage(withChanges(changed, engine, FaultType.Scope.RULES, 5), engine);
     }
 
@@ -170,7 +171,7 @@ public record Scenario(
                         .toList());
     }
 
-    /** Adds changes of one kind to every third scenario, if the engine supports them. */
+    /** Adds changes or calls of one kind to every third scenario, if the engine supports them. */
     private static Scenario withChanges(Scenario scenario, SimEngine engine, FaultType.Scope reach, int purpose) {
         SplittableRandom random = randomSource(scenario.seed(), purpose);
         List<FaultType> changes = FaultCatalogue.types().stream()
@@ -264,7 +265,7 @@ public record Scenario(
         long stormHeight = 1 + random.nextLong(heights - 4);
         int mayBeLost = maxFaulty - shape.faulty();
         List<FaultType> types = FaultCatalogue.types().stream()
-                .filter(type -> !type.scope().needsGovernance())
+                .filter(type -> type.scope().isInfrastructure())
                 .toList();
         List<SimFault> faults = new ArrayList<>();
         while (faults.size() < count) {

@@ -16,6 +16,7 @@ import org.tallystick.model.Economy;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
+import org.tallystick.testkit.UncheckedContract;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /**
@@ -92,6 +93,19 @@ public final class SimCluster {
                 nodes,
                 seed,
                 SimGenesis.builder(shape, crypto, 0).economy(economy).build());
+    }
+
+    /** Creates a cluster whose ledger also has the {@link UncheckedContract}; it is permissioned if {@code members} is positive. */
+    public static SimCluster withUncheckedContract(
+            Shape shape, SimCrypto crypto, SimNodes nodes, long seed, int members) {
+        return new SimCluster(
+                shape,
+                crypto,
+                nodes,
+                seed,
+                SimGenesis.builder(shape, crypto, members)
+                        .contract(UncheckedContract.ID, 1)
+                        .build());
     }
 
     /** Creates a cluster from a genesis that has the validators and observers of the shape. */
@@ -444,8 +458,15 @@ public final class SimCluster {
                 checks.violation("SAFETY: n" + machine.number() + " reports a fork: "
                         + machine.ledger().health());
             }
-            if (machine.ledger().health() instanceof Health.Failed failed
-                    && !machine.disk().hasFailed()) {
+
+            Health health = machine.ledger().health();
+            if (genesis.lists(UncheckedContract.ID)) {
+                health.warningsOf(Health.QuarantinedCall.class).stream()
+                        .filter(call -> !call.contracts().contains(UncheckedContract.ID))
+                        .forEach(call ->
+                                checks.violation("n" + machine.number() + " quarantined an honest call: " + call));
+            }
+            if (health instanceof Health.Failed failed && !machine.disk().hasFailed()) {
                 if (checks.expectsForks() && failed.failure() instanceof Health.Forked other) {
                     checks.diverged(other.height());
                 } else {

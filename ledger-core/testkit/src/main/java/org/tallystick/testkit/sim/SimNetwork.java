@@ -426,6 +426,11 @@ public final class SimNetwork {
         endpoints[from].push(List.of(to), Topic.TRANSACTIONS, TransactionCodec.id(transaction.body()), payload);
     }
 
+    /** Sends a consensus message in the name of a machine, bypassing its node. */
+    public void sendConsensus(int from, NodeId to, byte[] payload) {
+        endpoints[from].send(to, MessageKind.CONSENSUS, payload);
+    }
+
     /** An in-flight message, delivered only if the connection stays up until it arrives. */
     private abstract class Packet implements Runnable {
         private final SimEndpoint from;

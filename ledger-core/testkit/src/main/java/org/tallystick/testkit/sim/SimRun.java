@@ -67,8 +67,12 @@ public final class SimRun {
         SplittableRandom random = new SplittableRandom(scenario.seed());
         boolean closed = scenario.faults().stream()
                 .anyMatch(planned -> FaultCatalogue.type(planned.fault().name()).scope() == FaultType.Scope.RULES);
-        cluster = new SimCluster(
-                scenario.shape(), crypto, nodes, random.nextLong(), closed ? scenario.accounts() + 1 : 0);
+        int members = closed ? scenario.accounts() + 1 : 0;
+        cluster = scenario.faults().stream()
+                        .anyMatch(planned ->
+                                FaultCatalogue.type(planned.fault().name()).scope() == FaultType.Scope.CALLS)
+                ? SimCluster.withUncheckedContract(scenario.shape(), crypto, nodes, random.nextLong(), members)
+                : new SimCluster(scenario.shape(), crypto, nodes, random.nextLong(), members);
         scenario.faults().stream()
                 .filter(planned ->
                         planned.fault().name().equals("upgrade-contract") && cluster.isHonest(planned.machine()))

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 import org.tallystick.spi.runtime.NodeRuntime;
 
@@ -18,6 +19,7 @@ public final class SimRuntime implements NodeRuntime {
     private static final long PARALLEL = 60_000;
     private static final long TIMER_LATE = 300_000;
     private static final int PARALLELISM = 2;
+    private static final long SAMPLE_NANOS = 10_000_000;
 
     private final int node;
     private final SimScheduler scheduler;
@@ -35,6 +37,8 @@ public final class SimRuntime implements NodeRuntime {
     private long spent;
     private long latestNano = Long.MIN_VALUE;
     private long pausedUntil;
+    private LongPredicate supervisor; // null outside a supervised task
+    private boolean abandoned;
 
     /**
      * Creates the runtime of a new incarnation.
@@ -82,6 +86,33 @@ public final class SimRuntime implements NodeRuntime {
     /** Adds simulated execution time to the current task. */
     public void spend(long nanos) {
         spent += nanos;
+    }
+
+    /** Like {@link #spend}, but throws an Error that unwinds a {@linkplain #supervise supervised} task once it is abandoned. */
+    public void compute(long nanos) {
+        for (long left = nanos; left > 0; left -= SAMPLE_NANOS) {
+            long slice = Math.min(left, SAMPLE_NANOS);
+            spend(slice);
+            if (supervisor != null && supervisor.test(slice)) {
+                abandoned = true;
+                throw new AssertionError("the task was abandoned");
+            }
+        }
+    }
+
+    @Override
+    public void supervise(Runnable task, LongPredicate shouldAbandon) {
+        supervisor = shouldAbandon;
+        abandoned = false;
+        try {
+            task.run();
+        } catch (Error e) {
+            if (!abandoned) {
+                throw e;
+            }
+        } finally {
+            supervisor = null;
+        }
     }
 
     /** Crashes this incarnation: no further task runs, and unsent messages are lost. */

@@ -193,7 +193,7 @@ public record StakeScenario(
     private static List<SimFault> faults(SplittableRandom random, SimCluster.Shape shape, int suspects) {
         boolean hasFragile = suspects > shape.faulty();
         List<FaultType> types = FaultCatalogue.types().stream()
-                .filter(type -> !type.scope().needsGovernance() && (hasFragile || !isForSuspects(type)))
+                .filter(type -> type.scope().isInfrastructure() && (hasFragile || !isForSuspects(type)))
                 .toList();
         List<SimFault> faults = new ArrayList<>();
         for (int left = 2 + random.nextInt(4); left > 0; left--) {

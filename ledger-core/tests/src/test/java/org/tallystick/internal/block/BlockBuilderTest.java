@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
@@ -18,6 +19,7 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
+import org.tallystick.internal.execution.CallWatchdog;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.LoadedVersions;
@@ -108,11 +110,14 @@ class BlockBuilderTest {
         Validator self = genesis.validators().get(0);
         LoadedVersions versions =
                 new LoadedVersions(genesis, (name, version, code, approvers) -> false, LoadedCode::load);
+        CallQuarantine quarantine = new CallQuarantine((id, why) -> {}, message -> {}, () -> 0, new AtomicLong());
+        DisputeResolver disputes = new DisputeResolver(self.node(), null, quarantine, null, null, null, () -> 0);
         BlockBuilder builder = new BlockBuilder(
                 chain,
                 new ContractResolver(genesis, node.contracts(), versions, new MockVerifier()),
                 mempool,
-                (id, why) -> {},
+                disputes,
+                CallWatchdog.disabled(),
                 self.node(),
                 Set.of(self.key()),
                 () -> 0,

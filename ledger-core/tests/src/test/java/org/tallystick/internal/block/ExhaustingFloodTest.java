@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.BuiltInContracts;
+import org.tallystick.internal.execution.CallWatchdog;
 import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.LoadedVersions;
@@ -112,7 +114,16 @@ class ExhaustingFloodTest {
                     chain,
                     contracts,
                     mempool,
-                    (id, why) -> fail(why.message()),
+                    new DisputeResolver(
+                            new NodeId(MockSigner.numbered(999).publicKey()),
+                            null,
+                            new CallQuarantine(
+                                    (id, why) -> fail(why.message()), message -> {}, () -> 0, new AtomicLong()),
+                            null,
+                            null,
+                            null,
+                            () -> 0),
+                    CallWatchdog.disabled(),
                     SELF.node(),
                     Set.of(SELF.key()),
                     () -> 0,

@@ -51,7 +51,9 @@ public final class FaultCatalogue {
             rules("change-keys", SimOperators::changeKeys),
             plain("rolled-back-stores", Scope.CLUSTER, new RolledBackStores()),
             rules("exhausting-calls", SimOperators::exhaustResources),
-            plain("age", Scope.VALIDATORS, new Age()));
+            plain("age", Scope.VALIDATORS, new Age()),
+            call("nondeterministic-call", "abcdefghijklmnopqrstuvwxyz", "0123456789", "aEbcdEfghijklm"),
+            call("slow-call", "S", "aSbcdefghijklm"));
 
     private FaultCatalogue() {}
 
@@ -65,6 +67,10 @@ public final class FaultCatalogue {
 
     private static FaultType rules(String name, Consumer<SimOperators> change) {
         return plain(name, Scope.RULES, new RulesChange(name, change));
+    }
+
+    private static FaultType call(String name, String... variants) {
+        return plain(name, Scope.CALLS, new UncheckedCall(name, List.of(variants)));
     }
 
     private static FaultType change(Kind kind) {

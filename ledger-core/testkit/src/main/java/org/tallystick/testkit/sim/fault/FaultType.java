@@ -33,7 +33,14 @@ public record FaultType(
         /** The validator set: a reconfiguration that runs concurrently with faults. */
         VALIDATORS,
         /** Contracts, protocol, members or keys: also a reconfiguration, not a fault. */
-        RULES;
+        RULES,
+        /** A call that the contract checker should have prevented. */
+        CALLS;
+
+        /** Whether it affects machines or the network, and so needs nothing from the genesis. */
+        public boolean isInfrastructure() {
+            return !needsGovernance() && this != CALLS;
+        }
 
         /** Whether it needs governors. */
         public boolean needsGovernance() {

@@ -1,0 +1,354 @@
+package org.tallystick.consensus.bft.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.consensus.bft.BftSimEngine;
+import org.tallystick.consensus.poa.PoaSimEngine;
+import org.tallystick.consensus.pow.PowSimEngine;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.Transaction;
+import org.tallystick.spi.consensus.EngineEvent;
+import org.tallystick.testkit.UncheckedContract;
+import org.tallystick.testkit.sim.LedgerNodes;
+import org.tallystick.testkit.sim.SimClock;
+import org.tallystick.testkit.sim.SimCluster;
+import org.tallystick.testkit.sim.SimContracts;
+import org.tallystick.testkit.sim.SimCrypto;
+import org.tallystick.testkit.sim.SimEngine;
+import org.tallystick.testkit.sim.SimGovernors;
+import org.tallystick.testkit.sim.SimProbe;
+
+/** Four validators and an observer keep finalizing calls, whatever a contract without a checker does. */
+@Tag("slow")
+class QuarantineTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long TEN_TIMEOUTS = 10 * SECOND;
+    private static final int OBSERVER = 4;
+
+    private SimCluster cluster;
+    private int accounts = 10_000;
+
+    private record Submission(Hash id, CompletableFuture<SubmitResult> result) {}
+
+    private void open(SimEngine engine) {
+        Parameters parameters = Parameters.DEFAULT.toBuilder()
+                .engineSettings(engine.settingsUnderFaults())
+                .build();
+        SimCluster.Shape shape = new SimCluster.Shape(4, 1, 0, List.of(), parameters, engine.name());
+        cluster = SimCluster.withUncheckedContract(shape, SimCrypto.MOCK, new LedgerNodes(engine), 5, 0);
+        cluster.startAll();
+        cluster.run(3 * SECOND);
+        assertFinal(List.of(submit("a")), 3 * TEN_TIMEOUTS);
+    }
+
+    private Signer newAccount() {
+        return cluster.crypto().account(accounts++);
+    }
+
+    private Submission submit(String call) {
+        return submit(OBSERVER, newAccount(), 0, unchecked(call));
+    }
+
+    private static EncodedCall unchecked(String call) {
+        return new EncodedCall(UncheckedContract.ID.name(), Bytes.utf8(call));
+    }
+
+    private Instant later() {
+        return Instant.ofEpochMilli(SimClock.EPOCH_MS + 1_800_000);
+    }
+
+    private Submission submit(int machine, Signer sender, long sequence, EncodedCall call) {
+        Transaction body = Transaction.builder(ledger(machine).chainId(), AccountCodec.idOf(sender.publicKey()))
+                .laneAndSequence(0, sequence)
+                .validUntil(later())
+                .call(new ContractId(call.contract()), call.call())
+                .build();
+        List<CompletableFuture<SubmitResult>> result = new ArrayList<>();
+        cluster.machine(machine)
+                .asApplication(ledger -> result.add(ledger.submit(TransactionCodec.sign(body, List.of(sender)))));
+        return new Submission(TransactionCodec.id(body), result.get(0));
+    }
+
+    private Ledger ledger(int machine) {
+        return cluster.machine(machine).ledger();
+    }
+
+    private void await(BooleanSupplier condition, long nanos) {
+        assertThat(cluster.scheduler().runUntil(condition, nanos))
+                .as(() -> cluster.running().stream()
+                        .map(machine -> machine.ledger().health().describe())
+                        .toList()
+                        .toString())
+                .isTrue();
+        assertThat(cluster.checks().violations()).isEmpty();
+    }
+
+    private void assertFinal(List<Submission> calls, long nanos) {
+        await(
+                CompletableFuture.allOf(calls.stream().map(Submission::result).toArray(CompletableFuture<?>[]::new))
+                        ::isDone,
+                nanos);
+        calls.forEach(call ->
+                assertThat(call.result().join().receiptOrThrow().succeeded()).isTrue());
+    }
+
+    private void assertQuarantined(Submission call) {
+        await(
+                () -> call.result().isDone()
+                        && cluster.running().stream().allMatch(machine -> names(machine.number(), call)),
+                TEN_TIMEOUTS);
+        assertThat(call.result().join())
+                .isInstanceOfSatisfying(
+                        SubmitResult.Indeterminate.class,
+                        result -> assertThat(result.reason()).contains("contract unchecked", "quarantined"));
+    }
+
+    private boolean names(int machine, Submission call) {
+        String health = ledger(machine).health().describe();
+        return health.contains(call.id().toString()) && health.contains("contract unchecked");
+    }
+
+    private double quarantined(int machine) {
+        return ledger(machine).operations().metrics().series().stream()
+                .filter(series -> series.family().equals("tallystick_quarantined_transactions_total"))
+                .findFirst()
+                .orElseThrow()
+                .value();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"abcd", "aabb", "abab", "1234", "aaEE", "EEaa", "aEEE", "S", "aaSS", "SSaa", "DDDaa"})
+    void otherCallsBecomeFinalAndEveryNodeNamesTheOffender(String call) {
+        open(new BftSimEngine());
+        Submission offender = submit(call);
+        assertFinal(List.of(submit("a"), submit("1")), TEN_TIMEOUTS);
+        assertQuarantined(offender);
+        IntStream.rangeClosed(0, OBSERVER)
+                .forEach(machine -> assertThat(quarantined(machine)).isEqualTo(1));
+        assertFinal(List.of(submit("a")), TEN_TIMEOUTS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "poa,abcd",
+        "poa,aabb",
+        "poa,abba",
+        "poa,abab",
+        "poa,EaaE",
+        "poa,aEEa",
+        "poa,S",
+        "pow,abcd",
+        "pow,aabb",
+        "pow,S"
+    })
+    void theOtherEnginesContinueToo(String engine, String call) {
+        open(engine.equals("poa") ? new PoaSimEngine() : new PowSimEngine());
+        for (int round = 0; round < 2; round++) {
+            Submission offender = submit(call);
+            assertFinal(List.of(submit("a")), engine.equals("poa") ? TEN_TIMEOUTS : 3 * TEN_TIMEOUTS);
+            assertQuarantined(offender);
+            IntStream.rangeClosed(0, OBSERVER).forEach(cluster::crash); // journals may still hold the abandoned blocks
+            cluster.startAll();
+            cluster.run(3 * SECOND);
+        }
+    }
+
+    @Test
+    void aCallThatStallsInDecodingIsRejected() {
+        open(new BftSimEngine());
+        Submission call = submit("D");
+        await(call.result()::isDone, TEN_TIMEOUTS);
+        assertThat(call.result().join())
+                .isInstanceOf(SubmitResult.Rejected.class)
+                .asString()
+                .contains("took too long");
+    }
+
+    @Test
+    void aSingleDivergingValidatorIsOutvotedAndTheNextDisagreementStopsNothing() {
+        open(new BftSimEngine());
+        Submission outvoted = submit("aaab");
+        assertFinal(List.of(outvoted), TEN_TIMEOUTS);
+        await(() -> ledger(3).health() instanceof Health.Failed && names(0, outvoted), TEN_TIMEOUTS);
+
+        submit("aab");
+        for (int i = 0; i < 6; i++) {
+            assertFinal(List.of(submit("a")), TEN_TIMEOUTS);
+        }
+        assertThat(quarantined(0)).isZero();
+    }
+
+    @Test
+    void oneOffenderAmongThousandsThatReadItsWritesIsTheOnlyLoss() {
+        open(new BftSimEngine());
+        List<Submission> honest = new ArrayList<>();
+        for (int i = 0; i < 2_000; i++) {
+            honest.add(submit(i % 4, newAccount(), 0, unchecked("1")));
+            if (i == 700) {
+                submit(0, newAccount(), 0, unchecked("1122"));
+            }
+        }
+        assertFinal(honest, TEN_TIMEOUTS);
+        assertThat(quarantined(0)).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"aabb,20", "1234,20", "aEaE,20", "S,2"})
+    void aStreamOfOffendersFromNewAccountsDelaysNoCallForLong(String call, int perSecond) {
+        open(new BftSimEngine());
+        for (int i = 0; i < 60 * perSecond; i++) {
+            cluster.scheduler().after(i * SECOND / perSecond, () -> submit(0, newAccount(), 0, unchecked(call)));
+        }
+        cluster.run(5 * SECOND);
+        for (int i = 0; i < 4; i++) {
+            assertFinal(List.of(submit("a")), TEN_TIMEOUTS);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"aabb", "aaSS", "S"})
+    void governanceWorksBehindManyOffenders(String call) {
+        open(new BftSimEngine());
+        IntStream.range(0, 200).forEach(i -> submit(call));
+        cluster.run(SECOND);
+        Proposal proposal = Proposal.of(0, later(), List.of(unchecked("a")));
+        assertFinal(List.of(asGovernor(0, new GovernanceContract.Propose(proposal))), TEN_TIMEOUTS);
+    }
+
+    private Submission asGovernor(int governor, Call<?> call) {
+        return submit(OBSERVER, SimGovernors.signer(cluster.crypto(), governor), 0, SimContracts.encode(call));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"aabb", "S"})
+    void theContractIsNamedInsideABatchOrAProposal(String call) {
+        open(new BftSimEngine());
+        BatchContract.Part part = new BatchContract.Part(UncheckedContract.ID.name(), Bytes.utf8(call));
+        assertQuarantined(
+                submit(OBSERVER, newAccount(), 0, SimContracts.encode(new BatchContract.Batch(List.of(part, part)))));
+
+        Submission proposed =
+                asGovernor(0, new GovernanceContract.Propose(Proposal.of(0, later(), List.of(unchecked(call)))));
+        assertFinal(List.of(proposed), TEN_TIMEOUTS);
+        GovernanceContract.Approve approval = new GovernanceContract.Approve(
+                AccountCodec.idOf(SimGovernors.signer(cluster.crypto(), 0).publicKey()),
+                Hash.of(proposed.result().join().resultOrThrow().toArray()));
+        assertFinal(List.of(asGovernor(1, approval)), TEN_TIMEOUTS);
+        Submission deciding = asGovernor(2, approval);
+        assertFinal(List.of(submit("a")), TEN_TIMEOUTS);
+        assertQuarantined(deciding);
+    }
+
+    @Test
+    void theLaneContinuesWhenTheSequenceNumberIsUsedAgain() {
+        open(new BftSimEngine());
+        Signer sender = newAccount();
+        Submission offender = submit(0, sender, 0, unchecked("abcd"));
+        Submission next = submit(0, sender, 1, unchecked("a"));
+        assertQuarantined(offender);
+        assertFinal(List.of(submit(0, sender, 0, unchecked("a")), next), TEN_TIMEOUTS);
+    }
+
+    @Test
+    void aCertifiedBlockHasNoDeadline() {
+        open(new BftSimEngine());
+        assertFinal(List.of(submit("aaaS")), TEN_TIMEOUTS);
+        cluster.run(TEN_TIMEOUTS);
+        assertThat(ledger(3).health().isLive()).isTrue();
+        assertFinal(List.of(submit("a")), TEN_TIMEOUTS);
+    }
+
+    @Test
+    void restartedNodesQuarantineTheCallAgain() {
+        open(new BftSimEngine());
+        Signer sender = newAccount();
+        Submission offender = submit(0, sender, 0, unchecked("aabb"));
+        assertQuarantined(offender);
+        cluster.crash(0);
+        cluster.start(0);
+        await(() -> names(0, offender), TEN_TIMEOUTS);
+
+        IntStream.rangeClosed(0, OBSERVER).forEach(cluster::crash);
+        cluster.startAll();
+        cluster.run(3 * SECOND);
+        assertQuarantined(submit(0, sender, 0, unchecked("aabb")));
+        assertFinal(List.of(submit("a")), TEN_TIMEOUTS);
+    }
+
+    @Test
+    void aLyingValidatorQuarantinesNothingEvenOnAFailingNetwork() {
+        open(new BftSimEngine());
+        cluster.setProbe(new SimProbe() {
+            @Override
+            public void event(int machine, long now, EngineEvent event) {
+                if (event instanceof EngineEvent.Checked checked) {
+                    lie(new CanonicalWriter(64)
+                            .u8(24)
+                            .hash(checked.block())
+                            .u8(1)
+                            .u32(1)
+                            .i64(0));
+                }
+            }
+        });
+        cluster.crash(0);
+        cluster.start(0); // with the probe
+        cluster.run(3 * SECOND);
+        for (int round = 0; round < 8; round++) {
+            boolean isPartitioned = round < 4;
+            if (isPartitioned) {
+                cluster.partition(false, new int[] {0, 1, OBSERVER}, new int[] {2, 3});
+            }
+            Submission honest = submit("a");
+            if (isPartitioned) {
+                cluster.run(2 * SECOND);
+                lie(new CanonicalWriter(64)
+                        .u8(25)
+                        .hash(honest.id())
+                        .hash(Hash.ZERO)
+                        .text("TIMEOUT")
+                        .u8(1)
+                        .text("token"));
+                cluster.run(SECOND);
+                cluster.healNetwork();
+            }
+            assertFinal(List.of(honest), isPartitioned ? TEN_TIMEOUTS : 2 * SECOND);
+        }
+        assertThat(ledger(1).health().describe()).contains("Validator v0 disputes");
+        assertThat(cluster.network().penalties()).isEmpty();
+        IntStream.rangeClosed(0, OBSERVER)
+                .forEach(machine -> assertThat(quarantined(machine)).isZero());
+    }
+
+    private void lie(CanonicalWriter message) {
+        for (int copy = 0; copy < 2 * OBSERVER; copy++) {
+            cluster.network().sendConsensus(0, cluster.nodeOf(1 + copy % OBSERVER), message.toArray());
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package org.tallystick.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Retention;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Signer;
+import org.tallystick.internal.crypto.Ed25519Verifier;
+import org.tallystick.internal.execution.BuiltInContracts;
+import org.tallystick.internal.mempool.MempoolLimits;
+import org.tallystick.internal.node.CodePolicy;
+import org.tallystick.internal.node.NodeConfig;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.internal.sync.SyncLimits;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.AccountRecord;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.Outcome;
+import org.tallystick.model.Transaction;
+import org.tallystick.model.Validator;
+import org.tallystick.p2p.NettyTransport;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
+import org.tallystick.testkit.UncheckedContract;
+import org.tallystick.testkit.node.SoloLedger;
+
+/** Four nodes on sockets and RocksDB run a contract that bypasses the checker. */
+@Timeout(300)
+class QuarantineIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+    private final Signer governor = key(100);
+    private final Signer sender = key(101);
+    private final List<Ledger> ledgers = new ArrayList<>();
+    private final CompletableFuture<Void> endOfTest = new CompletableFuture<>();
+    private int lanes;
+
+    @TempDir
+    Path directory;
+
+    private static PrivateKey key(int number) {
+        return PrivateKey.fromSeed(Arrays.copyOf(new byte[] {(byte) number}, PrivateKey.SEED_SIZE));
+    }
+
+    private static AccountId idOf(Signer signer) {
+        return AccountCodec.idOf(signer.publicKey());
+    }
+
+    @BeforeEach
+    void open() {
+        Genesis.Builder builder = Genesis.builder("quarantine", "bft", Instant.EPOCH)
+                .governance(new Governance(List.of(new Governor("v0", idOf(governor), key(102).publicKey())), 1, 1))
+                .closedNetwork()
+                .contract(UncheckedContract.ID, 1);
+        List.of(governor, sender)
+                .forEach(key -> builder.account(idOf(key), new AccountRecord(List.of(key.publicKey()), 1, List.of())));
+        for (int i = 0; i < 4; i++) {
+            builder.validator(new Validator(
+                    "v" + i, key(i).publicKey(), new NodeId(key(10 + i).publicKey())));
+        }
+        Genesis genesis = builder.build();
+        List<InetSocketAddress> addresses = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            List<Contract<?>> contracts = new ArrayList<>(BuiltInContracts.with(new GovernanceContract()));
+            contracts.removeIf(contract -> !genesis.lists(contract.id()));
+            contracts.add(new UncheckedContract(i, endOfTest::join)); // ignores interrupts
+            NodeConfig config = new NodeConfig(
+                    genesis,
+                    key(10 + i),
+                    List.of(key(i)),
+                    RocksDbStorage.at(directory.resolve("v" + i)),
+                    NettyTransport.listen("127.0.0.1", 0).bootstrap(List.copyOf(addresses)),
+                    new BftEngine(),
+                    contracts,
+                    new Ed25519Verifier(),
+                    MempoolLimits.DEFAULT,
+                    new SyncLimits(Long.MAX_VALUE),
+                    SystemRuntime::new,
+                    CodePolicy.DEFAULT);
+            ledgers.add(SoloLedger.open(config, Retention.ARCHIVE));
+            String address = ledgers.get(i).operations().listenAddress();
+            addresses.add(new InetSocketAddress(
+                    "127.0.0.1", Integer.parseInt(address.substring(address.lastIndexOf(':') + 1))));
+        }
+        ledgers.forEach(ledger -> ledger.ready().join());
+    }
+
+    @AfterEach
+    void close() {
+        ledgers.forEach(Ledger::close);
+        endOfTest.complete(null);
+    }
+
+    private CompletableFuture<SubmitResult> submit(String call) {
+        Transaction body = Transaction.builder(ledgers.get(0).chainId(), idOf(sender))
+                .laneAndSequence(lanes++, 0)
+                .validUntil(Instant.now().plusSeconds(600))
+                .call(UncheckedContract.ID, Bytes.utf8(call))
+                .build();
+        return ledgers.get(0).submit(TransactionCodec.sign(body, List.of(sender)));
+    }
+
+    private void decide(Call<?> call) throws Exception {
+        Proposal proposal = ledgers.get(0).governance().proposal(call);
+        ledgers.get(0)
+                .account(governor)
+                .call(new GovernanceContract.Propose(proposal))
+                .get()
+                .resultOrThrow();
+    }
+
+    @Test
+    void theLedgerLosesOnlyTheOffendingCallsAndTheSuggestedRemediesWork() throws Exception {
+        for (String call : List.of("abcd", "aabb", "aEaE", "S")) {
+            CompletableFuture<SubmitResult> offender = submit(call);
+            assertThat(submit("a").get().receiptOrThrow().succeeded()).isTrue();
+
+            SubmitResult.Indeterminate result = (SubmitResult.Indeterminate) offender.get();
+            assertThat(result.reason()).contains("contract unchecked", "quarantined");
+            for (Ledger ledger : ledgers) {
+                await().atMost(PATIENCE)
+                        .untilAsserted(() -> assertThat(ledger.health().describe())
+                                .contains(result.transactionId().toString(), "contract unchecked"));
+            }
+        }
+
+        CompletableFuture<SubmitResult> pending = submit("abcd");
+        Instant tomorrow = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(1));
+        decide(new AccessContract.Stop(
+                new AccessContract.Veto("unchecked", ""), new AccessContract.Halt("", "bug", tomorrow)));
+        assertThat(pending).succeedsWithin(PATIENCE);
+        assertThat(submit("S").get().receiptOrThrow().outcome()).isInstanceOf(Outcome.Reverted.class);
+
+        decide(new MembersContract.RemoveAccount("", idOf(sender)));
+        assertThat(submit("abcd").get()).isInstanceOf(SubmitResult.Rejected.class);
+    }
+}

@@ -1,0 +1,245 @@
+package org.tallystick.internal.block;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import org.tallystick.api.Health.QuarantinedCall;
+import org.tallystick.api.Health.StallReport.DivergedResults;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.block.DisputeMessage.QuarantineNotice;
+import org.tallystick.internal.block.DisputeMessage.ResultReport;
+import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.ExecutionTrace;
+import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Hash;
+import org.tallystick.model.LedgerConfig;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.Validator;
+import org.tallystick.model.ValidatorSet;
+import org.tallystick.spi.consensus.EngineEvent;
+
+/**
+ * Finds the transactions on which validators disagree. A validator that cannot reproduce a block reports its result for each
+ * transaction, and the others respond with theirs. Timeouts and missing votes never count, so a network fault accuses no
+ * transaction. Thread-safe.
+ */
+public final class DisputeResolver {
+    /** The number of retained executions; the oldest is evicted. */
+    private static final int MAX_BLOCKS = 12;
+
+    /** Reports per validator that wait for this node to execute their block; the oldest is evicted. */
+    private static final int MAX_EARLY_REPORTS = 4;
+
+    /** An execution is briefly retained after its height is final, to name the transaction on which a minority diverged. */
+    private static final int FINAL_DEPTH = 2;
+
+    private static final long FINAL_RETENTION_NANOS = 2_000_000_000L;
+    private static final long RETENTION_NANOS = 600_000_000_000L;
+
+    private record Dissent(Hash transaction, DivergedResults report, long since) {}
+
+    private final NodeId self;
+    private final Supplier<BlockState> head;
+    private final CallQuarantine quarantine;
+    private final BiConsumer<NodeId, byte[]> sender;
+    private final Consumer<EngineEvent> engine;
+    private final ToIntFunction<ValidatorSet> requiredOnline;
+    private final LongSupplier nanoTime;
+    private final Map<Hash, ResultComparison> comparisons = new LinkedHashMap<>(); // guarded by this
+    private final Map<NodeId, Deque<ResultReport>> earlyReports = new LinkedHashMap<>(); // guarded by this
+    private volatile Optional<Dissent> lastDissent = Optional.empty();
+
+    /**
+     * Creates a resolver.
+     *
+     * @param head supplies the last final block
+     * @param sender sends a consensus message
+     * @param requiredOnline the number of validators that the engine needs for progress
+     */
+    public DisputeResolver(
+            NodeId self,
+            Supplier<BlockState> head,
+            CallQuarantine quarantine,
+            BiConsumer<NodeId, byte[]> sender,
+            Consumer<EngineEvent> engine,
+            ToIntFunction<ValidatorSet> requiredOnline,
+            LongSupplier nanoTime) {
+        this.self = self;
+        this.head = head;
+        this.quarantine = quarantine;
+        this.sender = sender;
+        this.engine = engine;
+        this.requiredOnline = requiredOnline;
+        this.nanoTime = nanoTime;
+    }
+
+    CallQuarantine quarantine() {
+        return quarantine;
+    }
+
+    /** Returns whether a consensus message is meant for {@link #received}. */
+    public static boolean handles(byte[] payload) {
+        return payload.length > 0 && (payload[0] == DisputeMessage.REPORT || payload[0] == DisputeMessage.NOTICE);
+    }
+
+    /** Records the first execution of a block, and reports it to the other validators if it failed. */
+    synchronized void executed(
+            BlockState parent, BlockHeader header, Hash block, ExecutionTrace trace, boolean isRejected) {
+        ValidatorSet validators = parent.epochInfo().config().validators();
+        if (header.transactionCount() == 0 || validators.indexOf(self).isEmpty() || comparisons.containsKey(block)) {
+            return;
+        }
+        expire();
+        ResultComparison comparison =
+                new ResultComparison(header, block, trace, validators, isRejected, nanoTime.getAsLong());
+        comparisons.put(block, comparison);
+        if (comparisons.size() > MAX_BLOCKS) {
+            comparisons.remove(comparisons.keySet().iterator().next());
+        }
+        if (isRejected) {
+            byte[] report = comparison.ownReport().encode();
+            validators.validators().stream()
+                    .map(Validator::node)
+                    .filter(node -> !node.equals(self))
+                    .forEach(node -> sender.accept(node, report));
+            compare(comparison, self, comparison.ownReport());
+        }
+        earlyReports.forEach((from, reports) -> reports.stream()
+                .filter(report -> report.block().equals(block))
+                .forEach(report -> compare(comparison, from, report)));
+    }
+
+    /** Whether the block has already failed in execution, which another copy need not repeat. */
+    synchronized boolean hasRejected(Hash block) {
+        return comparisons.containsKey(block) && comparisons.get(block).isRejectedHere;
+    }
+
+    /** Handles a message from a directly connected peer. Ignores peers that are not validators. */
+    public void received(NodeId from, byte[] payload) throws MalformedException {
+        LedgerConfig config = head.get().epochInfo().config();
+        if (config.validators().indexOf(from).isEmpty()) {
+            return;
+        }
+        DisputeMessage message = DisputeMessage.decode(payload);
+        if (message instanceof QuarantineNotice notice) {
+            quarantine.onNotice(from, notice.call(), config.validators());
+        } else if (message instanceof ResultReport report
+                && report.fingerprints().size() <= config.parameters().maxBlockTransactions()) {
+            onReport(from, report, config.validators());
+        }
+    }
+
+    private synchronized void onReport(NodeId from, ResultReport report, ValidatorSet validators) {
+        ResultComparison comparison = comparisons.get(report.block());
+        if (comparison != null) {
+            compare(comparison, from, report);
+            return;
+        }
+        earlyReports.keySet().removeIf(node -> validators.indexOf(node).isEmpty());
+        Deque<ResultReport> waiting = earlyReports.computeIfAbsent(from, node -> new ArrayDeque<>());
+        waiting.add(report);
+        if (waiting.size() > MAX_EARLY_REPORTS) {
+            waiting.remove();
+        }
+    }
+
+    private void compare(ResultComparison comparison, NodeId from, ResultReport report) {
+        int validator = comparison.validators.indexOf(from).orElse(-1);
+        if (validator < 0 || comparison.hasReportOf(validator)) {
+            return;
+        }
+        if (!comparison.isRejectedHere) { // otherwise all validators have this node's report
+            sender.accept(from, comparison.ownReport().encode());
+        }
+        boolean couldBecomeFinal = canBecomeFinal(comparison);
+        List<Integer> accused = comparison.add(validator, report);
+        for (int index : accused) {
+            if (comparison.isNondeterministic(index)) {
+                QuarantinedCall call = comparison.trace.describe(index, QuarantinedCall.Cause.NONDETERMINISTIC);
+                quarantine.add(call, call.reason());
+            }
+        }
+        if (!accused.isEmpty()) {
+            QuarantinedCall first = comparison.trace.describe(accused.get(0), QuarantinedCall.Cause.NONDETERMINISTIC);
+            String name = comparison.validators.get(validator).name();
+            String text = "Validator " + name + " disputes transaction " + first.transaction()
+                    + ": according to its report, " + first.reason() + ".";
+            DivergedResults diverged =
+                    new DivergedResults(comparison.header.height(), name, "result", Optional.of(text));
+            lastDissent = Optional.of(new Dissent(first.transaction(), diverged, nanoTime.getAsLong()));
+        }
+        if (couldBecomeFinal && !canBecomeFinal(comparison)) {
+            engine.accept(new EngineEvent.BlockRejected(comparison.block));
+        }
+    }
+
+    /** An engine that can proceed without a majority would fork if it kept a block that half of the validators reject. */
+    private boolean canBecomeFinal(ResultComparison comparison) {
+        ValidatorSet validators = comparison.validators;
+        long needed = validators.hasPowers()
+                ? validators.quorum()
+                : Math.max(requiredOnline.applyAsInt(validators), validators.size() / 2 + 1);
+        return validators.totalPower() - comparison.rejectingPower() >= needed;
+    }
+
+    /** Returns the filters for a new child of a block. An engine requests one only when the earlier children have failed. */
+    synchronized List<BlockFilter> filtersFor(BlockState parent) {
+        List<ResultComparison> located = new ArrayList<>();
+        List<PublicKey> proposers = new ArrayList<>(); // of the blocks that failed without a suspect
+        for (ResultComparison comparison : comparisons.values()) {
+            boolean isChild = comparison.header.parent().equals(parent.hash());
+            if (isChild && comparison.hasSuspects()) {
+                located.add(comparison);
+            } else if (isChild && (comparison.isRejectedHere || !canBecomeFinal(comparison))) {
+                proposers.add(comparison.header.proposer());
+            }
+        }
+        ValidatorSet validators = parent.epochInfo().config().validators();
+        boolean hasHonestProposer =
+                validators.powerOf(i -> proposers.contains(validators.get(i).key())) > validators.maxFaulty();
+        return BlockFilter.after(located, hasHonestProposer ? proposers.size() : 0);
+    }
+
+    /** Repeats the notices and reports that a peer may have missed or lost in a restart. */
+    public synchronized void onConnected(NodeId peer) {
+        quarantine.warnings().forEach(call -> sender.accept(peer, CallQuarantine.noticeOf(call)));
+        for (ResultComparison comparison : comparisons.values()) {
+            if (comparison.rejectingPower() > 0
+                    && comparison.validators.indexOf(peer).isPresent()) {
+                sender.accept(peer, comparison.ownReport().encode());
+            }
+        }
+    }
+
+    /** Responds with a notice if a peer still gossips a quarantined transaction. */
+    public void onGossip(NodeId peer, Hash transaction) {
+        quarantine.noticeFor(transaction).ifPresent(notice -> sender.accept(peer, notice));
+    }
+
+    /** Releases obsolete executions. Called periodically. */
+    public synchronized void expire() {
+        comparisons.values().removeIf(comparison -> {
+            long depth = head.get().height() - comparison.header.height();
+            long age = nanoTime.getAsLong() - comparison.executedAt;
+            return depth > FINAL_DEPTH || age > (depth >= 0 ? FINAL_RETENTION_NANOS : RETENTION_NANOS);
+        });
+    }
+
+    /** Describes the latest disputed transaction, unless it is quarantined. */
+    Optional<DivergedResults> dispute() {
+        return lastDissent
+                .filter(dissent -> nanoTime.getAsLong() - dissent.since() < CallQuarantine.WARNING_NANOS)
+                .filter(dissent -> quarantine.noticeFor(dissent.transaction()).isEmpty())
+                .map(Dissent::report);
+    }
+}

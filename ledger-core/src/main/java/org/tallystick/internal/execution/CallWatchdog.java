@@ -1,0 +1,124 @@
+package org.tallystick.internal.execution;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.tallystick.internal.limiter.CallTimer;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Parameters;
+
+/**
+ * Enforces deadlines on application contracts outside certified blocks. Instrumented code stops at its next step after a
+ * timeout. Other code cannot be stopped, so its thread is abandoned, and their number is limited. Thread-safe.
+ */
+public final class CallWatchdog {
+    /** A contract is suspended while this many of its abandoned calls are still running. */
+    static final int MAX_ABANDONED = 4;
+
+    /** How long a contract has a lower limit after a timeout, so that further slow calls cost less. */
+    static final long PROBATION_NANOS = 60_000_000_000L;
+
+    private static final int PROBATION_DIVISOR = 5;
+
+    /** Leaves room for a call at the step limit on a cold JVM, however short the view timeout is. */
+    private static final long MIN_LIMIT_MS = 1_000;
+
+    private static final int VOTER_CALL_FACTOR = 2;
+    private static final int BLOCK_FACTOR = 3;
+
+    private record AbandonedCall(ContractId contract, AtomicBoolean hasEnded) {}
+
+    private final BiConsumer<Runnable, LongPredicate> supervisor;
+    private final LongSupplier nanoTime;
+    private final List<AbandonedCall> abandoned = new CopyOnWriteArrayList<>();
+    private final Map<ContractId, Long> probationSince = new ConcurrentHashMap<>(); // only contracts of the ledger
+
+    /** Creates a watchdog from a runtime's {@code supervise} and {@code nanoTime}. */
+    public CallWatchdog(BiConsumer<Runnable, LongPredicate> supervisor, LongSupplier nanoTime) {
+        this.supervisor = supervisor;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Returns a watchdog that runs tasks on the calling thread, without deadlines. */
+    public static CallWatchdog disabled() {
+        return new CallWatchdog((task, shouldAbandon) -> task.run(), () -> 0);
+    }
+
+    /** Returns a timer for building a block, a dry run or admission. */
+    public CallTimer leaderTimer(Parameters parameters) {
+        long limit = limitNanos(parameters);
+        return timer(contract -> isOnProbation(contract) ? limit / PROBATION_DIVISOR : limit, limit);
+    }
+
+    /** Returns a timer for checking another node's block, with a margin over the leader's limits. */
+    public CallTimer voterTimer(Parameters parameters) {
+        long limit = limitNanos(parameters);
+        return timer(contract -> VOTER_CALL_FACTOR * limit, limit);
+    }
+
+    private CallTimer timer(ToLongFunction<ContractId> callLimits, long limit) {
+        List<ContractId> suspended = suspended();
+        return new CallTimer(
+                contract -> suspended.contains(contract) ? 0 : callLimits.applyAsLong(contract), BLOCK_FACTOR * limit);
+    }
+
+    private static long limitNanos(Parameters parameters) {
+        return Math.max(MIN_LIMIT_MS, parameters.viewTimeoutMs()) * 1_000_000;
+    }
+
+    /** Runs a task that executes the given contracts, and returns its non-null result; empty if the timer expired. */
+    public <T> Optional<T> run(ContractSet contracts, CallTimer timer, Supplier<T> task) {
+        if (contracts.byId().values().stream().allMatch(BuiltInContracts::isLibraryCode)) {
+            return Optional.of(task.get());
+        }
+        AtomicReference<T> result = new AtomicReference<>();
+        AtomicBoolean hasEnded = new AtomicBoolean();
+        Runnable timed = () -> {
+            try {
+                timer.run(() -> result.set(task.get()));
+            } finally {
+                hasEnded.set(true);
+            }
+        };
+        supervisor.accept(timed, timer::elapse);
+        if (!timer.isExpired()) {
+            return Optional.of(result.get());
+        }
+        ContractId contract = timer.contracts().get(0);
+        abandoned.add(new AbandonedCall(contract, hasEnded));
+        if (timer.isStoppedBy(CallTimer.Stop.CALL_TIMEOUT) && !isOnProbation(contract)) {
+            probationSince.put(contract, nanoTime.getAsLong());
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether a call of the contract has timed out recently. */
+    public boolean isOnProbation(ContractId contract) {
+        Long since = probationSince.get(contract);
+        return since != null && nanoTime.getAsLong() - since < PROBATION_NANOS;
+    }
+
+    /** Returns the contracts that run only in certified blocks, because too many of their calls have not returned. */
+    public List<ContractId> suspended() {
+        if (abandoned.isEmpty()) {
+            return List.of();
+        }
+        abandoned.removeIf(call -> call.hasEnded().get());
+        List<ContractId> running =
+                abandoned.stream().map(AbandonedCall::contract).toList();
+        return running.stream()
+                .distinct()
+                .filter(contract -> Collections.frequency(running, contract) >= MAX_ABANDONED)
+                .toList();
+    }
+}

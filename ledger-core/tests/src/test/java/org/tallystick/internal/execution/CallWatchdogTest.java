@@ -1,0 +1,76 @@
+package org.tallystick.internal.execution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.tallystick.internal.limiter.CallTimer;
+import org.tallystick.internal.limiter.ExecutionLimiter;
+import org.tallystick.internal.runtime.SystemRuntime;
+import org.tallystick.model.Parameters;
+import org.tallystick.testkit.MockVerifier;
+import org.tallystick.testkit.UncheckedContract;
+
+/** The watchdog on real threads, with a clock that runs a hundred times too fast. */
+@Timeout(60)
+class CallWatchdogTest {
+    private static final ContractSet CONTRACTS =
+            ContractSet.of(List.of(new UncheckedContract(0, () -> {})), new MockVerifier());
+
+    private final SystemRuntime runtime = new SystemRuntime("watchdog", (thread, thrown) -> {});
+    private final CallWatchdog watchdog = new CallWatchdog(
+            (task, shouldAbandon) -> runtime.supervise(task, nanos -> shouldAbandon.test(100 * nanos)), () -> 0);
+
+    @AfterEach
+    void close() {
+        runtime.close();
+    }
+
+    private Optional<String> run(Supplier<String> code) {
+        return watchdog.run(
+                CONTRACTS,
+                watchdog.leaderTimer(Parameters.DEFAULT),
+                () -> CallTimer.time(UncheckedContract.ID, code::get));
+    }
+
+    @Test
+    void instrumentedCodeStopsAfterItsDeadline() {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        assertThat(run(() -> {
+                    ExecutionLimiter limiter = ExecutionLimiter.forQuery();
+                    try {
+                        while (true) {
+                            limiter.step(0);
+                        }
+                    } finally {
+                        ended.complete(null);
+                    }
+                }))
+                .isEmpty();
+        assertThat(ended).succeedsWithin(Duration.ofSeconds(30));
+        assertThat(watchdog.isOnProbation(UncheckedContract.ID)).isTrue();
+    }
+
+    @Test
+    void aContractIsSuspendedWhileTooManyOfItsCallsHaveNotReturned() {
+        CompletableFuture<String> release = new CompletableFuture<>();
+        try {
+            for (int i = 0; i < CallWatchdog.MAX_ABANDONED; i++) {
+                assertThat(run(release::join)).isEmpty();
+            }
+            assertThatThrownBy(() -> run(release::join)).hasMessageContaining("have not returned");
+            assertThat(watchdog.suspended()).containsExactly(UncheckedContract.ID);
+        } finally {
+            release.complete("late");
+        }
+        await().until(() -> watchdog.suspended().isEmpty());
+    }
+}
