@@ -109,7 +109,9 @@ final class RandomPlay {
                 new Move(person(), new Auction.Bid(random.nextInt(Auction.LOTS), amount(20), delivery)),
                 new Move(person(), new Idioms.Inspect()),
                 new Move(
-                        person(), new Idioms.Compute(random.nextInt(), round % 6 == 0 ? 2_000 : random.nextInt(4, 60))),
+                        person(),
+                        new Idioms.Compute(
+                                random.nextInt(), round % 6 == 0 ? Integer.MAX_VALUE : random.nextInt(1, 40))),
                 new Move(person(), new Auction.Report(random.nextInt(-1, 6))));
     }
 

@@ -116,8 +116,13 @@ final class SizeCharges {
             chargeOperands(charge, name, operands, arguments);
         }
         arguments.forEach(this::load);
+        if (charge == Charge.CODEC) {
+            passTopTo("coded");
+        }
         call.run();
-        if (charge == Charge.LINK) {
+        if (charge == Charge.CODEC) {
+            passTopTo("coded");
+        } else if (charge == Charge.LINK) {
             loadLimiter();
             out.visitInsn(Opcodes.SWAP);
             sum(operands, "links");
@@ -134,10 +139,15 @@ final class SizeCharges {
         out.visitTypeInsn(Opcodes.CHECKCAST, streamType);
         arguments.forEach(this::load);
         call.run();
+        passTopTo("afterStage");
+    }
+
+    /** Calls a method of the limiter with a copy of the object on top of the stack. */
+    private void passTopTo(String method) {
         out.visitInsn(Opcodes.DUP);
         loadLimiter();
         out.visitInsn(Opcodes.SWAP);
-        call("afterStage", "(Ljava/lang/Object;)V");
+        call(method, "(Ljava/lang/Object;)V");
     }
 
     private void chargeOperands(Charge charge, String name, List<Operand> operands, List<Operand> arguments) {
@@ -146,7 +156,7 @@ final class SizeCharges {
         switch (charge) {
             case SIZE -> sum(operands, "shallowSize");
             case DEEP -> sum(operands, deepSize);
-            case ARGUMENTS, VIEW -> sum(arguments, USES_EQUALS.contains(name) ? "keySize" : "deepSize");
+            case ARGUMENTS, VIEW, CODEC -> sum(arguments, USES_EQUALS.contains(name) ? "keySize" : "deepSize");
             case PRODUCT -> product(operands, deepSize);
             case COUNT -> {
                 out.visitLdcInsn((long) Sizes.ELEMENT);

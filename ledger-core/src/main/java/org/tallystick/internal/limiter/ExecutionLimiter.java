@@ -3,6 +3,7 @@ package org.tallystick.internal.limiter;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.tallystick.model.Bytes;
 
 /**
  * Meters the steps, call depth and allocation of loaded contracts, and aborts them with a {@link ExecutionLimitError} at a
@@ -21,6 +22,7 @@ public final class ExecutionLimiter {
     /** Chain length or value nesting that is allowed between two contract frames without reducing the maximum depth. */
     private static final int LINKS_PER_FRAME = 8;
 
+    private static final int STEPS_PER_CODED_BYTE = 2;
     private static final int BYTES_PER_LINK = 64;
     private static final int BYTES_PER_TRACED_FRAME = 128;
 
@@ -233,6 +235,13 @@ public final class ExecutionLimiter {
     /** Returns the deep size of the key of a lookup. An entry set compares the value of an entry with {@code equals}. */
     public long keySize(Object value) {
         return value instanceof Map.Entry<?, ?> ? comparedSize(value) : deepSize(value);
+    }
+
+    /** Charges for encoding or decoding a value, if the object is its encoded form. */
+    public void coded(Object value) {
+        if (value instanceof Bytes bytes) {
+            scan((long) STEPS_PER_CODED_BYTE * BYTES_PER_STEP * bytes.size());
+        }
     }
 
     /** Charges for the text of a record's fields, which each enclosing record copies again. */

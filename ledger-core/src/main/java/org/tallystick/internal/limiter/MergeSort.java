@@ -9,7 +9,7 @@ import java.util.List;
  * same even if a comparator throws or is inconsistent. The JDK's sort may change, and throws for some such comparators.
  */
 final class MergeSort {
-    private static final int STEPS_PER_MOVE = 2;
+    private static final int STEPS_PER_MOVE = 6;
 
     private MergeSort() {}
 

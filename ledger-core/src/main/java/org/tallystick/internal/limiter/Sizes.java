@@ -15,6 +15,7 @@ import java.util.stream.BaseStream;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /**
  * Estimates the size of values that a contract passes to the JDK or the core. Never runs contract code: contract-defined
@@ -29,6 +30,9 @@ public final class Sizes {
 
     /** The size of a boxed number in a list, in bytes. */
     public static final int BOXED_ELEMENT = HEADER + ELEMENT;
+
+    /** Finding the parts of a value takes several type tests, an iterator and, for a record, reflection. */
+    private static final int STEPS_PER_CONTAINER = 32;
 
     /** Comparing two group elements takes four field multiplications, equivalent to reading this many bytes. */
     private static final int GROUP_ELEMENT = 256;
@@ -63,7 +67,7 @@ public final class Sizes {
             return text.length();
         } else if (value instanceof Bytes bytes) {
             return bytes.size();
-        } else if (value == null || isSmall(value)) {
+        } else if (value == null || isSmall(value) || value instanceof Record || value instanceof Optional<?>) {
             return 0;
         } else if (value.getClass().getName().equals(GROUP_ELEMENT_CLASS)) {
             return GROUP_ELEMENT;
@@ -81,7 +85,7 @@ public final class Sizes {
         return value.getClass().isArray() ? (long) ELEMENT * Array.getLength(value) : 0;
     }
 
-    /** Charges one step per part, so it terminates even for cyclic or heavily shared structures. */
+    /** Charges for each part, so it terminates even for cyclic or heavily shared structures. */
     static long deep(Object value, ExecutionLimiter limiter, int nesting, Use use) {
         long size = shallow(value);
         if (value == null || value instanceof String || value instanceof Bytes || isSmall(value)) {
@@ -98,6 +102,10 @@ public final class Sizes {
         boolean hasGeneratedEquals =
                 use == Use.COMPARED && isCoreRecord(value) && value.getClass().getTypeParameters().length == 0;
         limiter.nest(nesting);
+        if (value instanceof Record && !isCoreRecord(value)) {
+            return size;
+        }
+        limiter.step(STEPS_PER_CONTAINER);
         for (Object part : partsOf(value)) {
             limiter.step(2);
             size += ELEMENT + deep(part, limiter, nesting + 1, hasGeneratedEquals ? Use.COMPARED_IN_ANY_ORDER : use);
@@ -118,7 +126,7 @@ public final class Sizes {
     }
 
     private static void requireValue(Object value, ExecutionLimiter limiter) {
-        if (value instanceof Enum<?> || value instanceof Record) {
+        if (value instanceof Record || value instanceof Optional<?>) {
             return;
         } else if (value instanceof Throwable) { // in hot code, the JVM reuses a preallocated exception
             throw limiter.noValue("an exception");
@@ -134,7 +142,12 @@ public final class Sizes {
     }
 
     private static boolean isSmall(Object value) {
-        return value instanceof AccountId || value instanceof Amount || value instanceof Number;
+        return value instanceof AccountId
+                || value instanceof Amount
+                || value instanceof Number
+                || value instanceof Boolean
+                || value instanceof Enum<?>
+                || value instanceof Hash;
     }
 
     private static Collection<?> partsOf(Object value) {

@@ -10,6 +10,8 @@ public enum Charge {
     DEEP,
     /** Like {@link #DEEP}, but excludes the receiver. */
     ARGUMENTS,
+    /** A table encodes or decodes a value. Each byte may be a field, so it costs more than a byte that is copied. */
+    CODEC,
     /** The product of the deep sizes of the receiver and the arguments, each plus one. */
     PRODUCT,
     /** The value of the single {@code int} argument. */

@@ -95,6 +95,7 @@ class HostileCodeTest {
         "subList, steps",
         "subListChain, steps",
         "sizeOfView, steps",
+        "manyEncodings, steps",
         "writer, bytes",
         "writerBytes, bytes",
         "longKey, bytes",
