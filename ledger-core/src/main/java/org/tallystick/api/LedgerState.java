@@ -155,7 +155,15 @@ public interface LedgerState {
      * @return empty if no fee is needed: on a ledger without an economy, and for the free calls of governors, validators and
      *     the emergency stop
      */
-    CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call);
+    default CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call) {
+        return quoteAs(sender, sender, contract, call);
+    }
+
+    /**
+     * Like {@link #quote}, for a client that need not be the sender. Contracts see it as the {@linkplain StateReader#reader()
+     * reader}, so the estimate does not depend on query results that it may not see.
+     */
+    CompletableFuture<Optional<Fee.Quote>> quoteAs(AccountId reader, AccountId sender, ContractId contract, Bytes call);
 
     /**
      * Returns the payer that would currently be charged for a transaction, for services that allocate capacity per payer. Does

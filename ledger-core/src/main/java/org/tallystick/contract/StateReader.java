@@ -21,11 +21,20 @@ public interface StateReader {
     /**
      * Queries another contract against the same state. The target is the active contract that has a query with this fully
      * qualified class name. The call fails if there is not exactly one, or if its query is incompatible with the caller's copy.
+     * The query sees the same {@link #reader}, so its access control applies.
      *
      * @throws ContractRevert if the query reverts; the receipt names the contract that reverted
      */
     default <R> R query(Query<R> query) throws ContractRevert {
         throw new IllegalStateException("other contracts cannot be queried here");
+    }
+
+    /**
+     * Like {@link #query}, but the query and those that it makes see no {@link #reader}, as if the node's application had sent
+     * it. This bypasses their access control, so the caller must not reveal more of the result than its own reader may see.
+     */
+    default <R> R queryWithoutReader(Query<R> query) throws ContractRevert {
+        return query(query);
     }
 
     /**
@@ -60,9 +69,10 @@ public interface StateReader {
     }
 
     /**
-     * Returns the account that sent this query through a gateway; the id is all zeros for an unauthenticated client. Empty in a
-     * call, and for queries from the node's own application or another contract. It restricts only what a gateway shows: every
-     * member can read all state.
+     * Returns the account that receives the result: the client that sent this query through a gateway, or the sender of this
+     * call. The id is all zeros for an unauthenticated client. Nested queries see the same reader. Empty for queries from the
+     * node's own application, and within {@link #queryWithoutReader}. It restricts only what a gateway shows: every member can
+     * read all state.
      */
     default Optional<AccountId> reader() {
         return Optional.empty();

@@ -70,6 +70,7 @@ final class ContractCallContext implements SystemContext {
     private HashedKey last; // a contract usually writes the key that it just read
     private Optional<Decision> decision = Optional.empty(); // set in the context that makes the decision's calls
     private boolean isAttachmentCall;
+    private Optional<AccountId> dryRunReader = Optional.empty();
     private Optional<ApprovedOrder> stepOf = Optional.empty(); // present in the context that makes a step's calls
     private Throwable localFailure; // a failure that may not occur on other nodes
 
@@ -118,6 +119,7 @@ final class ContractCallContext implements SystemContext {
         this.state = state;
         this.meter = caller.meter;
         this.keys = caller.keys;
+        this.dryRunReader = caller.dryRunReader;
         this.events = events;
     }
 
@@ -349,7 +351,22 @@ final class ContractCallContext implements SystemContext {
 
     @Override
     public <R> R query(Query<R> query) throws ContractRevert {
+        return reader(contract).withReader(reader()).query(query);
+    }
+
+    @Override
+    public <R> R queryWithoutReader(Query<R> query) throws ContractRevert {
         return reader(contract).query(query);
+    }
+
+    @Override
+    public Optional<AccountId> reader() {
+        return dryRunReader.or(() -> Optional.of(sender));
+    }
+
+    /** Sets the account that requested a dry run, in which no signature proves the sender. */
+    void setDryRunReader(AccountId account) {
+        dryRunReader = Optional.of(account);
     }
 
     @Override

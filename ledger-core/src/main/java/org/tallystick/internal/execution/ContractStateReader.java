@@ -33,7 +33,7 @@ import org.tallystick.schema.SchemaDecoder;
  * A contract's read access to its own state and to other contracts' queries. Not thread-safe.
  *
  * @param depth the query nesting depth
- * @param reader the account that queries through a gateway
+ * @param reader the account that receives the result
  */
 public record ContractStateReader(
         ContractSet contracts,
@@ -91,7 +91,12 @@ public record ContractStateReader(
         meter.call(0);
         return ContractSet.timed(
                 other,
-                () -> other.answer(query, new ContractStateReader(contracts, other.id(), state, meter, depth + 1)));
+                () -> other.answer(query, new ContractStateReader(contracts, other.id(), state, meter, depth + 1, reader)));
+    }
+
+    @Override
+    public <R> R queryWithoutReader(Query<R> query) throws ContractRevert {
+        return withReader(Optional.empty()).query(query);
     }
 
     @Override

@@ -36,7 +36,7 @@ public record FeeQuoter(ContractSet contracts, BlockState head, StateReads state
     private static final int UNITS_TO_VERIFY = 500;
 
     /** Quotes a fee; empty if the ledger has no economy or an allowance covers the call. */
-    public Optional<Fee.Quote> quote(AccountId sender, ContractId contract, Bytes call) {
+    public Optional<Fee.Quote> quote(AccountId reader, AccountId sender, ContractId contract, Bytes call) {
         if (!contracts.has(FeesContract.ID)) {
             return Optional.empty();
         }
@@ -53,7 +53,7 @@ public record FeeQuoter(ContractSet contracts, BlockState head, StateReads state
             return Optional.empty();
         }
         ResourceMeter meter = new ResourceMeter(maxLimit);
-        long minimum = succeeds(body, meter) ? MARGIN : FALLBACK_LIMIT;
+        long minimum = succeeds(body, meter, reader) ? MARGIN : FALLBACK_LIMIT;
         long limit = Fee.units(meter.used(), Fee.units(meter.used(), minimum));
         return Optional.of(new Fee.Quote(
                 prices.basePrice(),
@@ -62,7 +62,7 @@ public record FeeQuoter(ContractSet contracts, BlockState head, StateReads state
                 prices.units(UNITS_TO_VERIFY, SIGNATURE_BYTES)));
     }
 
-    private boolean succeeds(Transaction body, ResourceMeter meter) {
+    private boolean succeeds(Transaction body, ResourceMeter meter, AccountId reader) {
         ContractCallContext context = new ContractCallContext(
                 contracts,
                 TransactionCodec.id(body),
@@ -72,6 +72,7 @@ public record FeeQuoter(ContractSet contracts, BlockState head, StateReads state
                 new StateOverlay(state),
                 meter,
                 new StateKeys.Hasher());
+        context.setDryRunReader(reader);
         try {
             Contract<?> contract = contracts.find(body.contract()).orElseThrow();
             meter.call(body.call().size());

@@ -138,9 +138,9 @@ final class NodeState implements LedgerState {
     }
 
     @Override
-    public CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call) {
+    public CompletableFuture<Optional<Fee.Quote>> quoteAs(AccountId reader, AccountId sender, ContractId contract, Bytes call) {
         return supervisor.read(node ->
-                node.queries().quote(sender, contract, call, node.clock().now()));
+                node.queries().quote(reader, sender, contract, call, node.clock().now()));
     }
 
     @Override

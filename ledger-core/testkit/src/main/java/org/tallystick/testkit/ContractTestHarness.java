@@ -399,19 +399,28 @@ public final class ContractTestHarness {
      * @throws IllegalStateException if it exceeds an execution limit
      */
     public <R> R query(Query<R> query) throws ContractRevert {
+        return query(query, Optional.empty());
+    }
+
+    /** Executes a query as a gateway does for a client, which the contract sees as its reader. */
+    public <R> R queryAs(AccountId reader, Query<R> query) throws ContractRevert {
+        return query(query, Optional.of(reader));
+    }
+
+    private <R> R query(Query<R> query, Optional<AccountId> reader) throws ContractRevert {
         ContractCodec codec = contracts.codecOf(query.getClass());
-        Bytes response = query(codec.id(), codec.encode(query));
+        Bytes response = query(codec.id(), codec.encode(query), reader);
         return decoded(() -> codec.decodeResult(query, response));
     }
 
     /** Executes a query of the first contract in its own encoding. */
     public Bytes query(Bytes request) throws ContractRevert {
-        return query(contracts.first(), request);
+        return query(contracts.first(), request, Optional.empty());
     }
 
-    private Bytes query(ContractId contract, Bytes request) throws ContractRevert {
+    private Bytes query(ContractId contract, Bytes request, Optional<AccountId> reader) throws ContractRevert {
         try {
-            return chain.query(contract, request);
+            return chain.query(contract, request, reader);
         } catch (ContractRevert e) {
             throw typed(new Outcome.Reverted(e.contract().orElse(contract), e.code(), e.values()), e.getMessage());
         }

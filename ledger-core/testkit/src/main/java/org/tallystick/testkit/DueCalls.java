@@ -27,7 +27,7 @@ final class DueCalls {
                             DueQuery.of(new SchemaDecoder(records.codec().schema())));
             if (query.isPresent()) {
                 anyHasQuery = true;
-                Bytes response = chain.query(contract.id(), query.get().request(chain.now()));
+                Bytes response = chain.query(contract.id(), query.get().request(chain.now()), Optional.empty());
                 try {
                     query.get()
                             .calls(response)

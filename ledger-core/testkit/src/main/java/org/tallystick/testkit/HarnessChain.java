@@ -147,7 +147,7 @@ final class HarnessChain {
                 .call(contract, call)
                 .resourceLimit(config.parameters().maxResourceLimit());
         new FeeQuoter(contracts.running(), parent(), this::stored, now().toEpochMilli())
-                .quote(sender, contract, call)
+                .quote(sender, sender, contract, call)
                 .ifPresent(quote -> body.resourceLimit(quote.resourceLimit())
                         .fee(quote.offer(Fee.upTo(Amount.UNLIMITED)).orElseThrow()));
         return TransactionCodec.sign(body.build(), List.of(signer(sender)));
@@ -237,25 +237,25 @@ final class HarnessChain {
                 () -> contracts.running().find(contract).orElseThrow().decode(call));
     }
 
-    Bytes query(ContractId contract, Bytes request) throws ContractRevert {
+    Bytes query(ContractId contract, Bytes request, Optional<AccountId> account) throws ContractRevert {
         Optional<ContractSet> twins = contracts.twins();
         try {
-            Bytes response = query(contracts.running(), contract, request);
-            if (twins.isPresent() && !response.equals(query(twins.get(), contract, request))) {
+            Bytes response = query(contracts.running(), contract, request, account);
+            if (twins.isPresent() && !response.equals(query(twins.get(), contract, request, account))) {
                 throw new AssertionError("the query is non-deterministic: two executions return different results");
             }
             return response;
         } catch (ContractRevert revert) {
             if (twins.isPresent()) {
-                query(twins.get(), contract, request); // reverts too
+                query(twins.get(), contract, request, account); // reverts too
                 throw new AssertionError("the query reverts only at one of two executions", revert);
             }
             throw revert;
         }
     }
 
-    private Bytes query(ContractSet queried, ContractId contract, Bytes request) throws ContractRevert {
-        ContractStateReader reader = new ContractStateReader(queried, contract, state::get);
+    private Bytes query(ContractSet queried, ContractId contract, Bytes request, Optional<AccountId> account) throws ContractRevert {
+        ContractStateReader reader = new ContractStateReader(queried, contract, state::get).withReader(account);
         return withExecutionLimit(() -> queried.find(contract).orElseThrow().query(request, reader));
     }
 

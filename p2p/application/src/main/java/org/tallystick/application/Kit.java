@@ -33,7 +33,10 @@ public interface Kit {
     /** The node. */
     Ledger ledger();
 
-    /** Returns a query's result; throws {@link RevertedException} if the query reverts. */
+    /**
+     * Returns a query's result; throws {@link RevertedException} if the query reverts. The contract sees no reader, so the
+     * operation's own access rule must protect the result.
+     */
     <R> R query(Query<R> query);
 
     /** The node's time, in whole milliseconds. */

@@ -16,6 +16,7 @@ import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
 
 /**
  * A request that is authorized for its route. Handlers receive only these.
@@ -84,5 +85,10 @@ public record AuthorizedRequest(
     private boolean isJson() {
         String mediaType = head.headers().find("content-type").orElse("").toLowerCase(Locale.ROOT);
         return mediaType.startsWith(MediaTypes.JSON);
+    }
+
+    /** Returns the reader that contracts see. For an unauthenticated client it is the zero account, to which no key maps. */
+    public AccountId readerForContracts() {
+        return reader().orElse(new AccountId(Hash.ZERO));
     }
 }

@@ -35,8 +35,7 @@ import org.tallystick.schema.ValueJson;
 
 /** The schemas of the contracts, their queries, and previews of proposals. */
 public final class ContractRoutes {
-    /** The reader that a contract sees for an unauthenticated client. No key maps to this account. */
-    private static final AccountId ANONYMOUS_READER = new AccountId(Hash.ZERO);
+    
 
     private final Ledger ledger;
     private final ActiveSchemas schemas;
@@ -104,7 +103,7 @@ public final class ContractRoutes {
         ContractSchema.Operation operation =
                 ActiveSchemas.operation(decoder.schema().queries(), parameters.get("name"));
         RecordValue query = (RecordValue) JsonValueReader.read(operation.type(), request.takeJson());
-        AccountId reader = request.reader().orElse(ANONYMOUS_READER);
+        AccountId reader = request.readerForContracts();
         ContractId contract = decoder.schema().contract();
 
         String kind = "query " + AccessScope.ofContract(parameters).path();

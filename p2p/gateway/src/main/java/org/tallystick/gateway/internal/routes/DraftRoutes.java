@@ -98,7 +98,7 @@ public final class DraftRoutes {
         SchemaDecoder decoder = schemas.require(request.parameters().get("contract"));
         RecordType callType = callType(decoder, request.parameters().get("name"));
         Map<String, JsonNode> draft = membersOfDraft(request.takeJson(), "call");
-        return prepared(draft, decoder.schema().contract(), encode(decoder, callType, draft.get("call")));
+        return prepared(request, draft, decoder.schema().contract(), encode(decoder, callType, draft.get("call")));
     }
 
     /** The body of the request is a {@link BatchDraft}. */
@@ -111,7 +111,7 @@ public final class DraftRoutes {
             Bytes call = encode(decoder, callType(decoder, part.get("name").text()), part.get("value"));
             parts.add(new BatchContract.Part(decoder.schema().contract().name(), call));
         }
-        return prepared(draft, BatchContract.ID, new BatchContract.Batch(parts).encode());
+        return prepared(request, draft, BatchContract.ID, new BatchContract.Batch(parts).encode());
     }
 
     private static RecordType callType(SchemaDecoder decoder, String name) {
@@ -122,7 +122,7 @@ public final class DraftRoutes {
         return decoder.encode((RecordValue) JsonValueReader.read(type, fields));
     }
 
-    private Prepared prepared(Map<String, JsonNode> draft, ContractId contract, Bytes call) throws MalformedException {
+    private Prepared prepared(AuthorizedRequest request, Map<String, JsonNode> draft, ContractId contract, Bytes call) throws MalformedException {
         AccountId sender = AccountId.fromHex(draft.get("sender").text());
         LaneState lane = laneState(sender, laneOf(draft)).join();
         Transaction.Builder builder = Transaction.builder(ledger.chainId(), sender)
@@ -130,7 +130,7 @@ public final class DraftRoutes {
                 .validUntil(lane.validUntil())
                 .call(contract, call)
                 .resourceLimit(lane.resourceLimit());
-        Transaction body = quotes.offer(builder, draft.get("fee"));
+        Transaction body = quotes.offer(request.readerForContracts(), builder, draft.get("fee"));
         Hash id = TransactionCodec.id(body);
         Bytes message = Bytes.wrap(TransactionCodec.signingMessage(ledger.chainId(), id));
         Optional<Bytes> ofSponsor =

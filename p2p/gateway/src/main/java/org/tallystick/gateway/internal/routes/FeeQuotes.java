@@ -51,16 +51,16 @@ final class FeeQuotes {
 
     private QuoteAnswer quote(AuthorizedRequest request) throws MalformedException {
         Map<String, JsonNode> requested = request.takeJson().object(Set.of("sender", "contract", "call"));
-        return new QuoteAnswer(quote(
+        return new QuoteAnswer(quote(request.readerForContracts(),
                 AccountId.fromHex(requested.get("sender").text()),
                 new ContractId(requested.get("contract").text()),
                 Bytes.fromHex(requested.get("call").text())));
     }
 
-    private Optional<Fee.Quote> quote(AccountId sender, ContractId contract, Bytes call) {
+    private Optional<Fee.Quote> quote(AccountId reader, AccountId sender, ContractId contract, Bytes call) {
         return ledger.genesis().economy().isEmpty()
                 ? Optional.empty()
-                : ledger.state().quote(sender, contract, call).join();
+                : ledger.state().quoteAs(reader, sender, contract, call).join();
     }
 
     /**
@@ -69,9 +69,9 @@ final class FeeQuotes {
      * @param choice a {@link FeeChoice}, or null
      * @throws HttpProblem when it can cost more than the limit
      */
-    Transaction offer(Transaction.Builder builder, JsonNode choice) throws MalformedException {
+    Transaction offer(AccountId reader, Transaction.Builder builder, JsonNode choice) throws MalformedException {
         Transaction body = builder.build();
-        Optional<Fee.Quote> quote = quote(body.sender(), body.contract(), body.call());
+        Optional<Fee.Quote> quote = quote(reader, body.sender(), body.contract(), body.call());
         if (quote.isEmpty()) {
             return body;
         }
