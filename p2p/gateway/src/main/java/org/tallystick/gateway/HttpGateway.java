@@ -120,6 +120,7 @@ public final class HttpGateway implements LedgerService {
     /**
      * Adds a URL at which clients reach the gateway, such as {@code https://ledger.example.org} or, with a path prefix,
      * {@code https://example.org/ledger}. Requests for other hosts are rejected. A proxy may strip or preserve the prefix.
+     * Access tokens for the loopback address are then rejected, on the whole port, unless that address is added too.
      *
      * <p>On a shared port, startup fails if the port or another ledger already uses the host. Any client can detect that the
      * port serves this host, and other processes do not forward requests for it.

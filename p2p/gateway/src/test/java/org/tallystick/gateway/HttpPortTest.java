@@ -43,7 +43,7 @@ class HttpPortTest extends SharedPortFixture {
 
     @Test
     void eachLedgerIsServedUnderItsPathItsSubdomainAndItsOwnHost() {
-        HttpPort port = open(loopback().subdomains(SHARED));
+        HttpPort port = open(loopback().address(SHARED).subdomains(SHARED));
         URI own = URI.create("https://assen.example/ledger");
         HttpGateway ofDelft = start(HttpGateway.on(port, "delft"), delft);
         HttpGateway ofAssen = start(HttpGateway.on(port, "assen").address(own), assen);
@@ -66,7 +66,7 @@ class HttpPortTest extends SharedPortFixture {
 
     @Test
     void aStatementCountsAtOneLedgerAndOneOrigin() {
-        HttpPort port = open(loopback().subdomains(SHARED));
+        HttpPort port = open(loopback().address(SHARED).subdomains(SHARED));
         start(HttpGateway.on(port, "delft"), delft);
         start(HttpGateway.on(port, "assen").announce(), assen);
         String governor = governorOf(delft, port.uri());

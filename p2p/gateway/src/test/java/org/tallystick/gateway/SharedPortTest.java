@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.LedgerException;
@@ -61,6 +62,38 @@ class SharedPortTest extends SharedPortFixture {
                 .containsOnly("421 FOREIGN_HOST");
         assertThat(outcome(sendRaw(port, "GET /health/live", "Host: assen.example", "Host: delft.ledgers.example")))
                 .isEqualTo("400 MALFORMED");
+    }
+
+    /** Returns the outcomes of tokens for each loopback name, sent with that name as the host. */
+    private List<String> withLoopbackTokens(HttpPort port) {
+        return Stream.of("127.0.0.1", "localhost", "delft.localhost")
+                .map(name -> name + ":" + port.listenAddress().getPort())
+                .map(host -> outcome(sendRaw(
+                        port,
+                        host.startsWith("delft") ? "GET /v1/status" : "GET /ledgers/delft/v1/status",
+                        "Host: " + host,
+                        governorOf(delft, URI.create("http://" + host)))))
+                .toList();
+    }
+
+    @Test
+    void aPublicPortRejectsTokensForLoopback() {
+        for (HttpPort.Builder exposed : List.of(loopback().address(SHARED), loopback().subdomains(SHARED), loopback().trustedProxy("127.0.0.1"))) {
+            HttpPort port = open(exposed);
+            start(HttpGateway.on(port, "delft").announce(), delft);
+            assertThat(withLoopbackTokens(port)).containsOnly("401 BAD_SIGNATURE");
+        }
+    }
+
+    @Test
+    void theAddressOfOneTenantMakesTheWholePortPublic() {
+        HttpPort port = open(loopback());
+        start(HttpGateway.on(port, "delft"), delft);
+        assertThat(withLoopbackTokens(port)).containsOnly("200");
+
+        start(HttpGateway.on(port, "assen").address(OWN), assen);
+
+        assertThat(withLoopbackTokens(port)).containsOnly("401 UNKNOWN_READER");
     }
 
     @Test

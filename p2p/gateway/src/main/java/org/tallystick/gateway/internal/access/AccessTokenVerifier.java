@@ -113,7 +113,7 @@ final class AccessTokenVerifier {
         if (areSignedFor(verifier, ledger.chainId(), origins, token, signatures)) {
             return;
         }
-        String expected = origins.isEmpty() ? "an address of this gateway" : String.join(" or ", origins);
+        String expected = origins.isEmpty() ? "a configured address of this gateway" : String.join(" or ", origins);
         throw HttpProblem.unauthorized(
                 "BAD_SIGNATURE", "the access token is not signed for this ledger and " + expected);
     }

@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.gateway.internal.access.WebOrigins;
 import org.tallystick.gateway.internal.response.HttpProblem;
-import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
 
 /**
@@ -23,7 +22,10 @@ import org.tallystick.gateway.internal.routes.ApplicationRoute;
  *
  * <p>A proxy may pass {@code Host} on, drop its port, or replace it by the gateway's own address, and it may or may not remove
  * a path prefix. This class undoes those differences. It reads no {@code X-Forwarded-Host}: a page that has rebound its name to
- * this machine can send that header too. Thread-safe.
+ * this machine can send that header too.
+ *
+ * <p>A client chooses its {@code Host}, and a proxy on loopback may pass it on. So the header only selects among the addresses
+ * that the configuration allows; on a public port these exclude the implicit loopback addresses. Thread-safe.
  */
 final class GatewayAddresses {
     /** A request target in absolute form, as sent to proxies (RFC 9112, section 3.2.2). */
@@ -36,10 +38,21 @@ final class GatewayAddresses {
 
     private final List<URI> configured;
     private volatile List<URI> loopback = List.of();
+    private volatile boolean isPublic;
 
     /** @param configured the operator's addresses, each as {@link WebOrigins#normalize} returns it */
     GatewayAddresses(List<URI> configured) {
         this.configured = List.copyOf(configured);
+        this.isPublic = !configured.isEmpty();
+    }
+
+    /** Records that clients can reach the port under other addresses than its loopback ones. Irreversible. */
+    void markPublic() {
+        isPublic = true;
+    }
+
+    boolean isPublic() {
+        return isPublic;
     }
 
     /** Adds the implicit addresses of a gateway that listens on loopback. */
@@ -70,18 +83,19 @@ final class GatewayAddresses {
     /**
      * Checks the {@code Host} of a request, and rewrites its target to a path of the gateway.
      *
-     * @return the addresses that the client may have used, most likely first; none for a probe
+     * @return the addresses that the client may have used, which are the valid audiences of its access token; may be empty
      * @throws HttpProblem when the request is for another host, or has to be redirected
      */
     List<URI> resolve(HttpRequest head) {
         String host = hostOf(head);
         removePrefix(head, longestPrefixOf(pathOf(head) + "/"));
+        List<URI> direct = loopback.stream().filter(address -> hasAuthority(address, host)).toList();
+        if (!direct.isEmpty()) {
+            return isPublic ? configured : direct; // a proxy may send its upstream's address as the host
+        }
         List<URI> candidates = addressesMatching(host);
         if (candidates.isEmpty() && !isProbe(head, host)) {
-            throw new HttpProblem(
-                    HttpStatus.MISDIRECTED_REQUEST,
-                    "FOREIGN_HOST",
-                    "the Host is not one of this gateway's configured addresses");
+            throw HttpProblem.foreignHost();
         }
         return candidates;
     }
@@ -151,11 +165,6 @@ final class GatewayAddresses {
     }
 
     private List<URI> addressesMatching(String host) {
-        List<URI> direct =
-                loopback.stream().filter(address -> hasAuthority(address, host)).toList();
-        if (!direct.isEmpty()) { // the client may also be behind a proxy that sends its upstream's address as the host
-            return Stream.concat(configured.stream(), direct.stream()).toList();
-        }
         return configured.stream()
                 .filter(address ->
                         hasAuthority(address, host) || address.getHost().equals(host))

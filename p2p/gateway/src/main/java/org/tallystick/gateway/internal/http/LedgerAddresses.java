@@ -45,6 +45,9 @@ public final class LedgerAddresses {
     LedgerAddresses(GatewayAddresses portAddresses, List<URI> domains) {
         this.portAddresses = portAddresses;
         this.domains = List.copyOf(domains);
+        if (!domains.isEmpty()) {
+            portAddresses.markPublic();
+        }
         for (URI address : portAddresses.configured()) {
             if (address.getRawPath().startsWith(PREFIX)
                     || !subdomainsOf(address.getHost()).isEmpty()) {
@@ -108,7 +111,11 @@ public final class LedgerAddresses {
         List<URI> subdomains = subdomainsOf(hostName);
         if (!subdomains.isEmpty() && !isConfigured(hostName)) { // a configured host may end in .localhost
             String name = hostName.substring(0, hostName.indexOf('.'));
-            return new NamedTarget(Optional.of(name), new GatewayAddresses(subdomains).resolve(head));
+            List<URI> configured = domains.stream().map(domain -> subdomainOf(name, domain)).toList();
+            List<URI> allowed = new GatewayAddresses(subdomains).resolve(head).stream()
+                    .filter(address -> !portAddresses.isPublic() || configured.contains(address))
+                    .toList();
+            return new NamedTarget(Optional.of(name), allowed);
         }
         List<URI> addresses = portAddresses.resolve(head);
         Matcher path = PATH.matcher(head.uri());

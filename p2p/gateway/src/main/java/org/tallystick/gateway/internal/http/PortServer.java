@@ -29,6 +29,9 @@ final class PortServer {
         this.runtime = new SystemRuntime(
                 threadName, (thread, thrown) -> {}, SystemRuntime.CLOCK, GatewayServer.WORKER_DRAIN_TIMEOUT);
         this.addresses = new GatewayAddresses(settings.addresses());
+        if (!settings.proxies().ranges().isEmpty()) {
+            addresses.markPublic();
+        }
         this.capacity = new GatewayCapacity(settings.limits(), runtime::nanoTime);
         this.socket = new ListeningSocket(threadName);
         this.bound = settings.local();

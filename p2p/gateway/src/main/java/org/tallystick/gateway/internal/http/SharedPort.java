@@ -162,6 +162,9 @@ public final class SharedPort implements SiteRouter {
         PortResources commons = new PortResources(settings.limits(), files, caches.forAnotherGateway(), verifier);
         GatewayServer gateway = new GatewayServer(ledger, name, own, commons);
         PortTenant tenant = new PortTenant(name, gateway, new GatewayAddresses(ownAddresses));
+        if (!ownAddresses.isEmpty()) {
+            server.addresses().markPublic();
+        }
         byName.put(name, tenant);
         ownAddresses.forEach(address -> byOwnHost.put(address.getHost(), tenant));
         return tenant;

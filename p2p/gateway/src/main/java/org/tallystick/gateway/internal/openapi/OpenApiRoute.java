@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.tallystick.api.Ledger;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
+import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteAccess;
 import org.tallystick.gateway.internal.routes.RouteWorker;
@@ -38,7 +39,7 @@ public final class OpenApiRoute {
         List<ContractSchema> contracts = ledger.state().schemas().values().stream()
                 .map(SchemaDecoder::schema)
                 .toList();
-        URI server = request.head().gatewayAddresses().get(0);
+        URI server = request.head().gatewayAddresses().stream().findFirst().orElseThrow(HttpProblem::foreignHost);
         return OpenApi.describe(routes, contracts, ledger.genesis().network(), server);
     }
 }

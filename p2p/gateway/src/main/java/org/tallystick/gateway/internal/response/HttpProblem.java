@@ -155,4 +155,9 @@ public final class HttpProblem extends RuntimeException {
     public GatewayResponse toResponse() {
         return new GatewayResponse(status, MediaTypes.PROBLEM, ResponseJson.bytes(document()), headers);
     }
+
+    /** The request names a host that the operator has not configured. */
+    public static HttpProblem foreignHost() {
+        return new HttpProblem(HttpStatus.MISDIRECTED_REQUEST, "FOREIGN_HOST", "the Host is not one of this gateway's configured addresses");
+    }
 }

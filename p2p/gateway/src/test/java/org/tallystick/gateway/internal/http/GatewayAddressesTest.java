@@ -60,6 +60,6 @@ class GatewayAddressesTest {
                 .hasMessageContaining("not one of this gateway's configured addresses");
 
         addresses.listeningOn(new InetSocketAddress("::1", 8443), true);
-        assertThat(addresses.resolve(head)).containsExactly(INNER, OUTER, URI.create("https://[::1]:8443"));
+        assertThat(addresses.resolve(head)).containsExactly(INNER, OUTER);
     }
 }

@@ -32,7 +32,7 @@ class LedgerAddressesTest {
         LedgerAddresses.NamedTarget named =
                 portAt("https://example.org/host/").resolve(head, GatewayAddresses.withoutPort(host));
         return named.ledger().orElse("-") + " " + head.uri() + " "
-                + named.addresses().get(0);
+                + named.addresses().stream().findFirst().map(URI::toString).orElse("-");
     }
 
     @ParameterizedTest
@@ -43,7 +43,7 @@ class LedgerAddressesTest {
         "example.org, /ledgers/%64elft/, - /ledgers/%64elft/ https://example.org/host/",
         "example.org, /ledgers/delft-/, - /ledgers/delft-/ https://example.org/host/",
         "delft.ledgers.example:443, /ledgers/assen/, delft /ledgers/assen/ https://delft.ledgers.example",
-        "delft.localhost:8640, /v1/status, delft /v1/status http://delft.localhost:8640"
+        "delft.localhost:8640, /v1/status, delft /v1/status -"
     })
     void theNameComesFromTheHostOrElseFromThePath(String host, String target, String expected) {
         assertThat(resolve(host, target)).isEqualTo(expected);
