@@ -11,7 +11,7 @@ import { builtInSchema } from './vectors.mjs';
 
 Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' } });
 Object.defineProperty(globalThis, 'localStorage', { value: {} });
-const { cellOf, columnsOf } = await import('#gateway/js/page/columns.js');
+const { cellOf, columnsOf, typeIn } = await import('#gateway/js/page/columns.js');
 const { el } = await import('#gateway/js/page/elements.js');
 const { byteSize, decimalNumber, duration, lengthOfTime, quantity } = await import('#gateway/js/page/formats.js');
 const { hadNoEffect } = await import('#gateway/js/page/proofs.js');
@@ -86,6 +86,17 @@ test('a quantity has its unit, and loses no digit', () => {
 test('lengths of time and sizes have the unit that suits them', () => {
   assert.deepEqual(['86400000', 5_400_000, 1_500].map(duration), ['1 day', '90 minutes', '1,500 milliseconds']);
   assert.deepEqual([1_023, 1_536].map(byteSize), ['1,023\u00a0B', '1.5\u00a0KiB']);
+});
+
+test('a field that two records share is one column, and has the type of each row', () => {
+  const schema = {
+    ...builtInSchema('token-1.json'),
+    types: { New: [{ name: 'price', type: 'decimal' }], Old: [{ name: 'price', type: 'int' }] },
+    tables: [{ name: 'bills', key: { type: 'long' }, value: { type: 'named', of: ['New', 'Old'] } }],
+  };
+  const [, price, ...others] = columnsOf(schema, 'bills');
+  assert.deepEqual([price.type.type, others], ['decimal', []]);
+  assert.equal(typeIn({ value: { _type: 'Old', price: 5 } }, price).type, 'int');
 });
 
 test('a table has a column for each simple field of its key and its value, and an event also its time', () => {

@@ -231,6 +231,23 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         };
     }
 
+    /** Whether the values of two columns have a common order: all numbers do, and all text. */
+    boolean isComparableWith(SqlColumn other) {
+        return comparisonGroup().equals(other.comparisonGroup());
+    }
+
+    private String comparisonGroup() {
+        if (!(type instanceof FieldType.Basic basic)) {
+            return type instanceof FieldType.Sequence ? "list" : sqlType();
+        }
+        return switch (basic) {
+            case INT, LONG, AMOUNT, DECIMAL -> "number";
+            case DURATION, INSTANT -> basic.name();
+            case HASH, ACCOUNT, MONTH -> "varchar";
+            default -> sqlType();
+        };
+    }
+
     /** Whether the column holds text, whose sort order depends on the collation. */
     boolean isText() {
         return sqlType().equals("varchar");

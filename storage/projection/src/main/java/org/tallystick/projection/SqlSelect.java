@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,6 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.schema.FieldType;
 
 /**
  * Reads one page with keyset pagination, so concurrent inserts and deletes do not shift it. Text is compared by its UTF-8
@@ -31,10 +31,10 @@ import org.tallystick.schema.FieldType;
 final class SqlSelect {
     private static final int MAX_PAGE_BYTES = 1 << 20;
     private static final int MAX_QUERY_SECONDS = 5;
-    private static final int MAX_ORDERED_BYTES = 1_100; // the value becomes part of a URL
+    
 
     /** The index of the sort column in a result. It may duplicate another column, so it cannot be looked up by name. */
-    private static final int ORDER_COLUMN = 4;
+    private static final int ORDER_COLUMN = 3;
 
     /** A cursor is the hex-encoded row key, followed by this separator and the sort value if there is one. */
     private static final String CURSOR_SEPARATOR = ":";
@@ -42,7 +42,7 @@ final class SqlSelect {
     private final SqlSession sql;
     private final SqlTable table;
     private final Selection selection;
-    private final Optional<SqlColumn> order;
+    private final Optional<SqlSortKey> order;
     private final List<Object> parameters = new ArrayList<>();
 
     /** The filters on fields that have no column; they are applied to the rows that the database returns. */
@@ -55,20 +55,7 @@ final class SqlSelect {
         this.sql = sql;
         this.table = table;
         this.selection = selection;
-        this.order = selection.order().map(this::orderedField);
-    }
-
-    private SqlColumn orderedField(String path) {
-        List<SqlColumn> fields = table.fieldsAt(path);
-        for (SqlColumn field : fields) {
-            if (field.maxSize() > MAX_ORDERED_BYTES || field.type() instanceof FieldType.Sequence) {
-                throw new IllegalArgumentException("rows are ordered only by fields of at most " + MAX_ORDERED_BYTES
-                        + " bytes that are not lists");
-            } else if (table.columnOf(field).isEmpty()) {
-                throw new IllegalArgumentException("rows cannot be ordered by " + path + ", which has no column");
-            }
-        }
-        return fields.get(0);
+        this.order = selection.order().map(path -> SqlSortKey.of(table, path));
     }
 
     /** Reads the page as of a block that is in the database. */
@@ -89,8 +76,8 @@ final class SqlSelect {
     private String statement(long height) {
         String rows =
                 table.name() + " where " + where(height) + " order by " + orderBy() + " limit " + (maxExamined() + 1);
-        List<String> columns =
-                new ArrayList<>(List.of("block_height", order.map(this::column).orElse("block_height")));
+        List<String> columns = new ArrayList<>(List.of("block_height"));
+        order.ifPresent(key -> columns.addAll(key.columns()));
         if (table.log()) {
             columns.addAll(List.of("transaction_id", "block_time", "transaction_sender"));
         }
@@ -108,7 +95,7 @@ final class SqlSelect {
                 + " rows unbounded preceding) - \"own bytes\" \"bytes before\" from (" + sorted + ") sorted";
         String value = "case when \"bytes before\" <= " + MAX_PAGE_BYTES + " then (select t.row_value from "
                 + table.name() + " t where t.row_key = s.row_key) end";
-        return "select row_key, " + value + " row_value, " + String.join(", ", columns) + " from (" + summed
+        return "select row_key, " + value + " row_value, " + order.map(SqlSortKey::expression).orElse("block_height") + ", " + String.join(", ", columns) + " from (" + summed
                 + ") s order by " + orderBy();
     }
 
@@ -120,7 +107,7 @@ final class SqlSelect {
             List<Condition> alternatives = conditions(filter);
             if (alternatives.stream().allMatch(this::hasColumn)) {
                 StringJoiner any = new StringJoiner(" or ", "(", ")");
-                alternatives.forEach(condition -> any.add(expression(condition)));
+                alternatives.forEach(condition -> any.add(expression(condition, table.columnOf(condition.field()).orElseThrow())));
                 all.add(any.toString());
             } else {
                 withoutColumn.add(alternatives);
@@ -138,32 +125,42 @@ final class SqlSelect {
     private String orderBy() {
         String byKey = selection.descending() ? "row_key desc" : "row_key";
         String direction = selection.descending() ? " desc nulls first" : " nulls last";
-        return order.map(field -> bytewise(field) + direction + ", " + byKey).orElse(byKey);
+        return order.map(key -> bytewise(key.field(), key.expression()) + direction + ", " + byKey).orElse(byKey);
     }
 
     private int maxExamined() {
         return withoutColumn.isEmpty() ? selection.limit() : Projection.MAX_ROWS;
     }
 
-    /** Returns one condition per field at the filter's path whose type accepts the value; throws if there is none. */
+    /**
+     * Returns one condition per field at the filter's path that can be compared with the value; throws if there is none. The
+     * value need not fit each field's own type: an {@code int} is less than a large {@code long}.
+     */
     private List<Condition> conditions(Projection.Filter filter) {
-        List<Condition> conditions = new ArrayList<>();
+        List<SqlColumn> fields = table.fieldsAt(filter.field());
+        Map<SqlColumn, Object> parsed = new LinkedHashMap<>();
         List<IllegalArgumentException> misfits = new ArrayList<>();
-        for (SqlColumn field : table.fieldsAt(filter.field())) {
+        for (SqlColumn field : fields) {
             try {
-                conditions.add(new Condition(field, filter.comparison(), field.parse(filter.value())));
+                parsed.put(field, field.parse(filter.value()));
             } catch (IllegalArgumentException e) {
                 misfits.add(e);
             }
         }
-        if (conditions.isEmpty()) {
+        if (parsed.isEmpty()) {
             throw misfits.get(0);
+        }
+        List<Condition> conditions = new ArrayList<>();
+        for (SqlColumn field : fields) {
+            Optional.ofNullable(parsed.get(field))
+                    .or(() -> parsed.keySet().stream().filter(field::isComparableWith).findFirst().map(parsed::get))
+                    .ifPresent(value -> conditions.add(new Condition(field, filter.comparison(), value)));
         }
         return conditions;
     }
 
     /** Builds the SQL for a condition and adds its parameters. */
-    private String expression(Condition condition) {
+    private String expression(Condition condition, String column) {
         SqlColumn field = condition.field();
         String operator = switch (condition.comparison()) {
             case EQ -> " = ?";
@@ -177,27 +174,23 @@ final class SqlSelect {
         if (sql.isPostgres() || !field.isText()) {
             parameters.add(condition.value());
             // so that the application's index can be used
-            return (isEquality ? column(field) : bytewise(field)) + operator;
+            return (isEquality ? column : bytewise(field, column)) + operator;
         }
         // H2 may ignore case, so compare bytes. The preceding plain equality allows an index to be used.
         String forIndex = "";
         if (isEquality) {
             parameters.add(condition.value());
-            forIndex = column(field) + " = ? and ";
+            forIndex = column + " = ? and ";
         }
         parameters.add(utf8(condition.value()));
-        return forIndex + bytewise(field) + operator;
+        return forIndex + bytewise(field, column) + operator;
     }
 
-    private String column(SqlColumn field) {
-        return table.columnOf(field).orElseThrow();
-    }
-
-    private String bytewise(SqlColumn field) {
+    private String bytewise(SqlColumn field, String column) {
         if (!field.isText()) {
-            return column(field);
+            return column;
         }
-        return sql.isPostgres() ? column(field) + " collate \"C\"" : "stringtoutf8(" + column(field) + ")";
+        return sql.isPostgres() ? column + " collate \"C\"" : "stringtoutf8(" + column + ")";
     }
 
     /** Builds the condition for rows after a cursor and adds its parameters. */
@@ -208,25 +201,25 @@ final class SqlSelect {
         if (order.isEmpty()) {
             return laterKey;
         }
-        SqlColumn field = order.get();
+        SqlSortKey key = order.get();
         return keyAndValue.length == 1
-                ? afterAbsent(field, laterKey)
-                : afterValue(field, field.fromCursor(keyAndValue[1]), laterKey);
+                ? afterAbsent(key.expression(), laterKey)
+                : afterValue(key.field(), key.expression(), key.fromCursor(keyAndValue[1]), laterKey);
     }
 
     /** Matches the remaining null rows and, in descending order, all non-null rows. */
-    private String afterAbsent(SqlColumn field, String laterKey) {
-        String orPresent = selection.descending() ? " or " + column(field) + " is not null" : "";
-        return "(" + laterKey + " and " + column(field) + " is null" + orPresent + ")";
+    private String afterAbsent(String column, String laterKey) {
+        String orPresent = selection.descending() ? " or " + column + " is not null" : "";
+        return "(" + laterKey + " and " + column + " is null" + orPresent + ")";
     }
 
     /** Matches rows with a later value, or the same value and a later key, plus null rows in ascending order. */
-    private String afterValue(SqlColumn field, Object last, String laterKey) {
+    private String afterValue(SqlColumn field, String column, Object last, String laterKey) {
         boolean descending = selection.descending();
-        String laterValue = expression(new Condition(field, descending ? Comparison.LT : Comparison.GT, last));
-        String noEarlierValue = expression(new Condition(field, descending ? Comparison.LE : Comparison.GE, last));
+        String laterValue = expression(new Condition(field, descending ? Comparison.LT : Comparison.GT, last), column);
+        String noEarlierValue = expression(new Condition(field, descending ? Comparison.LE : Comparison.GE, last), column);
         boolean absentFollow = !descending && !field.equals(SqlColumn.TIME); // every event has a time
-        String orAbsent = absentFollow ? " or " + column(field) + " is null" : "";
+        String orAbsent = absentFollow ? " or " + column + " is null" : "";
         return "((" + laterKey + " or " + laterValue + ") and " + noEarlierValue + orAbsent + ")";
     }
 
@@ -250,7 +243,7 @@ final class SqlSelect {
     }
 
     private String cursorAfter(Row row, ResultSet resultSet) throws SQLException {
-        String value = order.isPresent() ? order.get().toCursor(resultSet, ORDER_COLUMN) : null;
+        String value = order.isPresent() ? order.get().field().toCursor(resultSet, ORDER_COLUMN) : null;
         return value == null ? row.key().toHex() : row.key().toHex() + CURSOR_SEPARATOR + value;
     }
 

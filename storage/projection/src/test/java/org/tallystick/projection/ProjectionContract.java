@@ -42,6 +42,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
+import org.tallystick.schema.FieldType;
 import org.tallystick.schema.FieldType.Basic;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.testkit.LongRun;
@@ -273,6 +274,14 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
             assertThat(sql("select amount from ledger_grants_given_events")).containsExactly("1");
             assertThat(sql("select own from ledger_token_balances")).isEmpty();
             assertThat(sql("select amount from ledger_token_balances_2")).isEmpty();
+        }
+    }
+
+    @Test
+    void aFieldWithDifferentTypesIsFilteredAndOrderedAcrossItsRecords() throws Exception {
+        try (var keepsAnEmbeddedDatabaseOpen = source().getConnection()) {
+            new RoundTrip(71).checkSharedField(source(), Basic.INT, Basic.LONG, Basic.AMOUNT, Basic.DECIMAL);
+            new RoundTrip(72).checkSharedField(source(), Basic.HASH, Basic.MONTH, new FieldType.Text(20));
         }
     }
 

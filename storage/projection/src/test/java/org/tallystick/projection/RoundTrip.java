@@ -2,6 +2,7 @@ package org.tallystick.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -43,6 +44,7 @@ import org.tallystick.schema.ValueJson;
 final class RoundTrip {
     private static final int ROWS = 40;
     private static final int QUERIES = 24;
+    private static final String SHARED = "value.shared";
 
     private final Random random;
     private final RandomSchemas generator;
@@ -65,10 +67,8 @@ final class RoundTrip {
                 return time.compareTo((Instant) other.value);
             } else if (value instanceof Duration duration) {
                 return duration.compareTo((Duration) other.value);
-            } else if (value instanceof Decimal decimal) {
-                return decimal.compareTo((Decimal) other.value);
-            } else if (value instanceof Number || value instanceof Amount) {
-                return Long.compare(Long.parseLong(text()), Long.parseLong(other.text()));
+            } else if (value instanceof Number || value instanceof Amount || value instanceof Decimal) {
+                return new BigDecimal(text()).compareTo(new BigDecimal(other.text()));
             }
             return Arrays.compareUnsigned(
                     text().getBytes(StandardCharsets.UTF_8), other.text().getBytes(StandardCharsets.UTF_8));
@@ -91,6 +91,16 @@ final class RoundTrip {
         Map<String, FieldType> fields = new TreeMap<>();
         Arrays.stream(types).forEach(type -> fields.put(type.toString(), type));
         check(source, generator.record(fields), generator.record(fields));
+    }
+
+    /** A table whose records share a field, each with another of some types. */
+    void checkSharedField(DataSource source, FieldType... types) throws Exception {
+        List<RecordType> versions = Arrays.stream(types)
+                .map(type -> generator.record(Map.of("shared", type)))
+                .sorted(Comparator.comparing(RecordType::name))
+                .toList();
+        check(source, FieldType.Basic.LONG, new FieldType.Variant(versions));
+
     }
 
     /** A table with a field for each of some names. */
@@ -123,6 +133,10 @@ final class RoundTrip {
             table = tables.get(contract.name() + "/rows");
             write(tables, key, value);
             List<Map.Entry<String, Leaf>> samples = new ArrayList<>();
+            if (model.values().stream().allMatch(row -> row.containsKey(SHARED))) {
+                checkOrder(SHARED, FieldType.Basic.LONG, false);
+                checkOrder(SHARED, FieldType.Basic.LONG, true);
+            }
             model.values().forEach(row -> samples.addAll(new TreeMap<>(row).entrySet()));
             for (int i = 0; i < QUERIES; i++) {
                 Map.Entry<String, Leaf> sample = generator.pick(samples);

@@ -8,6 +8,7 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Decimal;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
@@ -42,12 +43,21 @@ public final class Shelter extends RecordContract {
             Optional<@MaxBytes(16) String> remark,
             @MaxBytes(8) Bytes chip) {}
 
+    public sealed interface Bill {}
+
+    public record BillV1(int price, int due) implements Bill {}
+
+    public record BillV2(long price, Instant due) implements Bill {}
+
+    public record BillV3(Optional<Decimal> price) implements Bill {}
+
     public record Feed(long animal) implements Call<Void> {}
 
     public record Fed(long animal) implements Event {}
 
     final StateMap<Long, Animal> animals = table("animals", Long.class, Animal.class);
     final StateMap<Long, Chart> charts = table("charts", Long.class, Chart.class);
+    final StateMap<Long, Bill> bills = table("bills", Long.class, Bill.class);
 
     Shelter() {
         super("shelter", 1);

@@ -18,6 +18,7 @@ import org.tallystick.api.Projection.RowPage;
 import org.tallystick.api.Projection.Selection;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.Shelter.Cat;
 import org.tallystick.projection.Shelter.Chart;
@@ -114,6 +115,27 @@ class SqlSelectTest extends ShelterTables {
                     .isThrownBy(() -> find(ANIMALS, "value.story", Comparison.EQ, text))
                     .withMessageContaining("U+0000");
         }
+    }
+
+    @Test
+    void aFieldThatRecordVersionsShareIsComparedByValue() throws Exception {
+        Source source = new Source("shelter", "bills");
+        List<Shelter.Bill> bills = List.of(
+                new Shelter.BillV1(500, 0),
+                new Shelter.BillV1(700, 0),
+                new Shelter.BillV2(100, NOON),
+                new Shelter.BillV3(Optional.empty()),
+                new Shelter.BillV2(Long.MAX_VALUE, NOON),
+                new Shelter.BillV3(Optional.of(Decimal.parse("500.5"))),
+                new Shelter.BillV2(500, NOON));
+        for (int id = 0; id < bills.size(); id++) {
+            put(source, SHELTER.bills.stateKey((long) id), SHELTER.bills.encode(bills.get(id)));
+        }
+
+        assertThat(ordered(source, "value.price")).containsExactly(2, 0, 6, 5, 1, 4, 3);
+        assertThat(find(source, "value.price", Comparison.LT, "3000000000")).containsExactly(0, 1, 2, 5, 6);
+        assertThat(find(source, "value.price", Comparison.GE, "500.25")).containsExactly(1, 4, 5);
+        assertThatIllegalArgumentException().isThrownBy(() -> ordered(source, "value.due")).withMessageContaining("cannot be compared");
     }
 
     @Test

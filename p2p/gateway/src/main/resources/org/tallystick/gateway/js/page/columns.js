@@ -10,6 +10,8 @@ import { t } from './texts.js';
  * @property {ValueType} type
  * @property {string} name for people
  * @property {string} [within] the name of the record's field that has it
+ * @property {{path: string, record: string}[]} [variants] the records that a row must have for this type to apply
+ * @property {Column[]} [alternatives] the field in each record that declares it
  */
 
 /**
@@ -19,14 +21,16 @@ import { t } from './texts.js';
  * @returns {Column[]}
  */
 function flatten(schema, column) {
-  const { path, type } = column;
+  const { path, type, variants = [] } = column;
   switch (type.type) {
     case 'nothing':
       return [];
     case 'optional':
       return flatten(schema, { ...column, type: contentType(type) });
     case 'named':
-      return type.of.flatMap((/** @type {string} */ record) => flatten(schema, { ...column, type: { type: record } }));
+      return type.of.flatMap((/** @type {string} */ record) =>
+        flatten(schema, { ...column, type: { type: record }, variants: [...variants, { path, record }] }),
+      );
     default: {
       const count = quantityField(schema, type.type);
       if (count) {
@@ -35,11 +39,21 @@ function flatten(schema, column) {
       const within = path.includes('.') ? column.name : undefined;
       const ofFields = fieldsOf(schema, type.type)?.flatMap((field) => {
         const name = title(schema, `${type.type}.${field.name}`);
-        return flatten(schema, { path: `${path}.${field.name}`, type: field, name, within });
+        return flatten(schema, { path: `${path}.${field.name}`, type: field, name, within, variants });
       });
       return ofFields ?? [column];
     }
   }
+}
+
+/**
+ * Merges the declarations of one field. The widest number type represents them, so that a filter accepts all values.
+ * @param {Column[]} alternatives
+ * @returns {Column}
+ */
+function merge(alternatives) {
+  const width = (/** @type {Column} */ { type }) => ['int', 'amount', 'long', 'decimal'].indexOf(type.type);
+  return { ...alternatives.reduce((widest, next) => (width(next) >= width(widest) ? next : widest)), alternatives };
 }
 
 /**
@@ -54,8 +68,8 @@ export function columnsOf(schema, name) {
     : { path: 'time', type: { type: 'instant' }, name: t('common.time') };
   const second = { path: 'value', type: table?.value ?? { type: name }, name: t('common.value') };
   const columns = [...flatten(schema, first), ...flatten(schema, second)];
-  const byPath = new Map(columns.map((column) => [column.path, column])); // variants share fields of the same name
-  const all = [...byPath.values()];
+  const paths = new Set(columns.map(({ path }) => path)); // variants share fields of the same name
+  const all = [...paths].map((path) => merge(columns.filter((column) => column.path === path)));
   return all.map((column) => {
     const isAmbiguous = column.within && all.some((other) => other !== column && other.name === column.name);
     return isAmbiguous ? { ...column, name: `${column.within}: ${column.name.toLowerCase()}` } : column;
@@ -72,10 +86,13 @@ export function cellOf(row, { path }) {
 }
 
 /**
- * A column's type, with its unit resolved for the given row.
+ * A column's type in the given row's record, with its unit resolved.
  * @param {any} row
  * @param {Column} column
  */
 export function typeIn(row, column) {
-  return inRecord(column.type, cellOf(row, { ...column, path: column.path.replace(/\.\w+$/, '') }));
+  const declared = column.alternatives?.find(({ variants = [] }) =>
+    variants.every(({ path, record }) => cellOf(row, { ...column, path: `${path}._type` }) === record),
+  );
+  return inRecord((declared ?? column).type, cellOf(row, { ...column, path: column.path.replace(/\.\w+$/, '') }));
 }
