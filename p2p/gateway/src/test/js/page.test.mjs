@@ -92,7 +92,7 @@ test('a field that two records share is one column, and has the type of each row
   const schema = {
     ...builtInSchema('token-1.json'),
     types: { New: [{ name: 'price', type: 'decimal' }], Old: [{ name: 'price', type: 'int' }] },
-    tables: [{ name: 'bills', key: { type: 'long' }, value: { type: 'named', of: ['New', 'Old'] } }],
+    tables: [{ name: 'bills', listed: true, key: { type: 'long' }, value: { type: 'named', of: ['New', 'Old'] } }],
   };
   const [, price, ...others] = columnsOf(schema, 'bills');
   assert.deepEqual([price.type.type, others], ['decimal', []]);

@@ -248,7 +248,11 @@ class GovernedLedgerIT {
                 .get()
                 .resultOrThrow();
         assertThat(((Claim.Held) schema.claims().get(0)).value()).contains(second.schema());
-        late.governance().acceptCode(second.hash()).get();
+        Hash proposal = late.query(new RegistryContract.ProposalOfCode(second.hash()))
+                .get()
+                .orElseThrow();
+        AccountClient lateGovernor = late.account(cluster.governorKey(3));
+        call(lateGovernor, new GovernanceContract.Approve(lateGovernor.id(), proposal));
         assertThat(awaitSynchronized(3).query(new Visits.VisitorsOf(1)).get()).isEqualTo(10);
 
         ContractCode third = cluster.release(new VisitsV2(new VisitsV2.Settings(3)));

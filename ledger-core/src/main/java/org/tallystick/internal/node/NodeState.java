@@ -138,9 +138,10 @@ final class NodeState implements LedgerState {
     }
 
     @Override
-    public CompletableFuture<Optional<Fee.Quote>> quoteAs(AccountId reader, AccountId sender, ContractId contract, Bytes call) {
-        return supervisor.read(node ->
-                node.queries().quote(reader, sender, contract, call, node.clock().now()));
+    public CompletableFuture<Optional<Fee.Quote>> quoteAs(
+            AccountId reader, AccountId sender, ContractId contract, Bytes call) {
+        return supervisor.read(node -> node.queries()
+                .quote(reader, sender, contract, call, node.clock().now()));
     }
 
     @Override

@@ -197,7 +197,8 @@ public final class QueryService {
     }
 
     /** Estimates a call's fee at the given time in milliseconds. */
-    public CompletableFuture<Optional<Fee.Quote>> quote(AccountId reader, AccountId sender, ContractId contract, Bytes call, long time) {
+    public CompletableFuture<Optional<Fee.Quote>> quote(
+            AccountId reader, AccountId sender, ContractId contract, Bytes call, long time) {
         return read(contractQueries, () -> {
             try (ChainView view = chain.view()) {
                 return new FeeQuoter(contracts.reading(view.head()), view.head(), view::state, time)

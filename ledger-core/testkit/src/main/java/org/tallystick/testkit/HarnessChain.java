@@ -254,7 +254,8 @@ final class HarnessChain {
         }
     }
 
-    private Bytes query(ContractSet queried, ContractId contract, Bytes request, Optional<AccountId> account) throws ContractRevert {
+    private Bytes query(ContractSet queried, ContractId contract, Bytes request, Optional<AccountId> account)
+            throws ContractRevert {
         ContractStateReader reader = new ContractStateReader(queried, contract, state::get).withReader(account);
         return withExecutionLimit(() -> queried.find(contract).orElseThrow().query(request, reader));
     }

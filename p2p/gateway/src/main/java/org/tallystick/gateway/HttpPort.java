@@ -152,7 +152,7 @@ public final class HttpPort implements AutoCloseable {
         /**
          * Gives each ledger a host name, and so an origin of its own in browsers. With {@code https://ledgers.example.org} the
          * ledger {@code delft} is at {@code https://delft.ledgers.example.org}. A port on loopback without any configured
-     * address has {@code NAME.localhost}.
+         * address has {@code NAME.localhost}.
          *
          * @throws IllegalArgumentException when it has a path, or an IP address as its host
          */

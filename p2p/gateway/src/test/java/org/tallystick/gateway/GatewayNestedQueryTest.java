@@ -67,12 +67,14 @@ class GatewayNestedQueryTest extends GatewayFixture {
     }
 
     private int statusOf(String contract, String query) {
-        return post("/v1/contracts/" + contract + "/queries/" + query, Map.of("owner", OWNER.toString())).statusCode();
+        return post("/v1/contracts/" + contract + "/queries/" + query, Map.of("owner", OWNER.toString()))
+                .statusCode();
     }
 
     private long quotedLimit() {
         String call = new Report().codec().encode(new Report.Copy(OWNER)).toHex();
-        JsonNode answer = json(post("/v1/quotes", Map.of("sender", OWNER.toString(), "contract", "report", "call", call)));
+        JsonNode answer =
+                json(post("/v1/quotes", Map.of("sender", OWNER.toString(), "contract", "report", "call", call)));
         return Long.parseLong(answer.at("/quote/resourceLimit").asString());
     }
 
@@ -81,8 +83,15 @@ class GatewayNestedQueryTest extends GatewayFixture {
         gateway.publicScope("");
         open(Town.node(directory)
                 .genesis(Genesis.builder("open", BftEngine.NAME, Instant.EPOCH)
-                        .validator(new Validator("Assen", Town.key(11).publicKey(), new NodeId(Town.key(10).publicKey())))
-                        .governance(new Governance(List.of(new Governor("Assen", OWNER, Town.key(12).publicKey())), 1, 1))
+                        .validator(new Validator(
+                                "Assen",
+                                Town.key(11).publicKey(),
+                                new NodeId(Town.key(10).publicKey())))
+                        .governance(new Governance(
+                                List.of(new Governor(
+                                        "Assen", OWNER, Town.key(12).publicKey())),
+                                1,
+                                1))
                         .economy(Economy.of("TLY", Map.of(OWNER, Amount.of(1_000_000))))
                         .contract(new Payroll().ref())
                         .contract(new Report().ref())
@@ -96,7 +105,9 @@ class GatewayNestedQueryTest extends GatewayFixture {
         assertThat(statusOf("payroll", "Forwarded")).isEqualTo(422);
         assertThat(statusOf("report", "Show")).isEqualTo(422);
         assertThat(statusOf("report", "IsPaid")).isEqualTo(200);
-        assertThat(quotedLimit()).as("the fallback limit of a dry run that reverts").isGreaterThan(ofSuccess);
+        assertThat(quotedLimit())
+                .as("the fallback limit of a dry run that reverts")
+                .isGreaterThan(ofSuccess);
     }
 
     @Test

@@ -103,9 +103,12 @@ class GatewayProxyTest extends GatewayFixture {
         assertThat(statusOf(line, "Host: example.org", signedIn())).isEqualTo("401");
         for (String host : List.of("127.0.0.1:" + port, "localhost:" + port)) {
             token = statement(URI.create("http://" + host), Town.id(MUNICIPALITY), 300, MUNICIPALITY);
-            assertThat(statusOf(line, "Host: " + host, "X-Forwarded-Host: " + host, signedIn())).isEqualTo("401");
-            assertThat(statusOf("GET http://" + host + "/v1/status HTTP/1.1", "Host: example.org", signedIn())).isEqualTo("401");
-            assertThat(statusOf(line, "Host: " + host, "Origin: http://" + host, signedIn())).isEqualTo("403");
+            assertThat(statusOf(line, "Host: " + host, "X-Forwarded-Host: " + host, signedIn()))
+                    .isEqualTo("401");
+            assertThat(statusOf("GET http://" + host + "/v1/status HTTP/1.1", "Host: example.org", signedIn()))
+                    .isEqualTo("401");
+            assertThat(statusOf(line, "Host: " + host, "Origin: http://" + host, signedIn()))
+                    .isEqualTo("403");
         }
     }
 

@@ -78,7 +78,10 @@ class SharedPortTest extends SharedPortFixture {
 
     @Test
     void aPublicPortRejectsTokensForLoopback() {
-        for (HttpPort.Builder exposed : List.of(loopback().address(SHARED), loopback().subdomains(SHARED), loopback().trustedProxy("127.0.0.1"))) {
+        for (HttpPort.Builder exposed : List.of(
+                loopback().address(SHARED),
+                loopback().subdomains(SHARED),
+                loopback().trustedProxy("127.0.0.1"))) {
             HttpPort port = open(exposed);
             start(HttpGateway.on(port, "delft").announce(), delft);
             assertThat(withLoopbackTokens(port)).containsOnly("401 BAD_SIGNATURE");

@@ -31,7 +31,6 @@ import org.tallystick.model.Hash;
 final class SqlSelect {
     private static final int MAX_PAGE_BYTES = 1 << 20;
     private static final int MAX_QUERY_SECONDS = 5;
-    
 
     /** The index of the sort column in a result. It may duplicate another column, so it cannot be looked up by name. */
     private static final int ORDER_COLUMN = 3;
@@ -95,8 +94,9 @@ final class SqlSelect {
                 + " rows unbounded preceding) - \"own bytes\" \"bytes before\" from (" + sorted + ") sorted";
         String value = "case when \"bytes before\" <= " + MAX_PAGE_BYTES + " then (select t.row_value from "
                 + table.name() + " t where t.row_key = s.row_key) end";
-        return "select row_key, " + value + " row_value, " + order.map(SqlSortKey::expression).orElse("block_height") + ", " + String.join(", ", columns) + " from (" + summed
-                + ") s order by " + orderBy();
+        return "select row_key, " + value + " row_value, "
+                + order.map(SqlSortKey::expression).orElse("block_height") + ", " + String.join(", ", columns)
+                + " from (" + summed + ") s order by " + orderBy();
     }
 
     /** Builds the WHERE clause and its parameters, and collects the filters that must be applied in memory. */
@@ -107,7 +107,8 @@ final class SqlSelect {
             List<Condition> alternatives = conditions(filter);
             if (alternatives.stream().allMatch(this::hasColumn)) {
                 StringJoiner any = new StringJoiner(" or ", "(", ")");
-                alternatives.forEach(condition -> any.add(expression(condition, table.columnOf(condition.field()).orElseThrow())));
+                alternatives.forEach(condition -> any.add(
+                        expression(condition, table.columnOf(condition.field()).orElseThrow())));
                 all.add(any.toString());
             } else {
                 withoutColumn.add(alternatives);
@@ -125,7 +126,8 @@ final class SqlSelect {
     private String orderBy() {
         String byKey = selection.descending() ? "row_key desc" : "row_key";
         String direction = selection.descending() ? " desc nulls first" : " nulls last";
-        return order.map(key -> bytewise(key.field(), key.expression()) + direction + ", " + byKey).orElse(byKey);
+        return order.map(key -> bytewise(key.field(), key.expression()) + direction + ", " + byKey)
+                .orElse(byKey);
     }
 
     private int maxExamined() {
@@ -153,7 +155,10 @@ final class SqlSelect {
         List<Condition> conditions = new ArrayList<>();
         for (SqlColumn field : fields) {
             Optional.ofNullable(parsed.get(field))
-                    .or(() -> parsed.keySet().stream().filter(field::isComparableWith).findFirst().map(parsed::get))
+                    .or(() -> parsed.keySet().stream()
+                            .filter(field::isComparableWith)
+                            .findFirst()
+                            .map(parsed::get))
                     .ifPresent(value -> conditions.add(new Condition(field, filter.comparison(), value)));
         }
         return conditions;
@@ -217,7 +222,8 @@ final class SqlSelect {
     private String afterValue(SqlColumn field, String column, Object last, String laterKey) {
         boolean descending = selection.descending();
         String laterValue = expression(new Condition(field, descending ? Comparison.LT : Comparison.GT, last), column);
-        String noEarlierValue = expression(new Condition(field, descending ? Comparison.LE : Comparison.GE, last), column);
+        String noEarlierValue =
+                expression(new Condition(field, descending ? Comparison.LE : Comparison.GE, last), column);
         boolean absentFollow = !descending && !field.equals(SqlColumn.TIME); // every event has a time
         String orAbsent = absentFollow ? " or " + column + " is null" : "";
         return "((" + laterKey + " or " + laterValue + ") and " + noEarlierValue + orAbsent + ")";

@@ -26,15 +26,20 @@ record SqlSortKey(SqlColumn field, List<String> columns) {
         SqlColumn first = fields.get(0);
         for (SqlColumn field : fields) {
             if (field.maxSize() > MAX_BYTES || field.type() instanceof FieldType.Sequence) {
-                throw new IllegalArgumentException("rows are ordered only by fields of at most " + MAX_BYTES + " bytes that are not lists");
+                throw new IllegalArgumentException(
+                        "rows are ordered only by fields of at most " + MAX_BYTES + " bytes that are not lists");
             } else if (table.columnOf(field).isEmpty()) {
                 throw new IllegalArgumentException("rows cannot be ordered by " + path + ", which has no column");
             } else if (!field.isComparableWith(first)) {
-                throw new IllegalArgumentException("rows cannot be ordered by " + path + ": its records give it the types "
-                        + first.type() + " and " + field.type() + ", which cannot be compared");
+                throw new IllegalArgumentException(
+                        "rows cannot be ordered by " + path + ": its records give it the types " + first.type()
+                                + " and " + field.type() + ", which cannot be compared");
             }
         }
-        List<String> columns = fields.stream().flatMap(field -> table.columnOf(field).stream()).distinct().toList();
+        List<String> columns = fields.stream()
+                .flatMap(field -> table.columnOf(field).stream())
+                .distinct()
+                .toList();
         SqlColumn text = new SqlColumn(path, new FieldType.Text(MAX_BYTES));
         return new SqlSortKey(columns.size() > 1 && first.isComparableWith(text) ? text : first, columns);
     }
@@ -46,7 +51,8 @@ record SqlSortKey(SqlColumn field, List<String> columns) {
 
     /** Parses the value in a cursor, which may come from any of the columns. */
     Object fromCursor(String text) {
-        boolean isMixedNumber = columns.size() > 1 && !field.isText() && NUMBER.matcher(text).matches();
+        boolean isMixedNumber =
+                columns.size() > 1 && !field.isText() && NUMBER.matcher(text).matches();
         return isMixedNumber ? new BigDecimal(text) : field.fromCursor(text);
     }
 }

@@ -100,7 +100,6 @@ final class RoundTrip {
                 .sorted(Comparator.comparing(RecordType::name))
                 .toList();
         check(source, FieldType.Basic.LONG, new FieldType.Variant(versions));
-
     }
 
     /** A table with a field for each of some names. */

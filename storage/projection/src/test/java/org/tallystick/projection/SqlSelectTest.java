@@ -135,7 +135,9 @@ class SqlSelectTest extends ShelterTables {
         assertThat(ordered(source, "value.price")).containsExactly(2, 0, 6, 5, 1, 4, 3);
         assertThat(find(source, "value.price", Comparison.LT, "3000000000")).containsExactly(0, 1, 2, 5, 6);
         assertThat(find(source, "value.price", Comparison.GE, "500.25")).containsExactly(1, 4, 5);
-        assertThatIllegalArgumentException().isThrownBy(() -> ordered(source, "value.due")).withMessageContaining("cannot be compared");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ordered(source, "value.due"))
+                .withMessageContaining("cannot be compared");
     }
 
     @Test

@@ -89,7 +89,8 @@ final class GatewayAddresses {
     List<URI> resolve(HttpRequest head) {
         String host = hostOf(head);
         removePrefix(head, longestPrefixOf(pathOf(head) + "/"));
-        List<URI> direct = loopback.stream().filter(address -> hasAuthority(address, host)).toList();
+        List<URI> direct =
+                loopback.stream().filter(address -> hasAuthority(address, host)).toList();
         if (!direct.isEmpty()) {
             return isPublic ? configured : direct; // a proxy may send its upstream's address as the host
         }

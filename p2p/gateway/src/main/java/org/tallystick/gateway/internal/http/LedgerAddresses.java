@@ -111,10 +111,12 @@ public final class LedgerAddresses {
         List<URI> subdomains = subdomainsOf(hostName);
         if (!subdomains.isEmpty() && !isConfigured(hostName)) { // a configured host may end in .localhost
             String name = hostName.substring(0, hostName.indexOf('.'));
-            List<URI> configured = domains.stream().map(domain -> subdomainOf(name, domain)).toList();
-            List<URI> allowed = new GatewayAddresses(subdomains).resolve(head).stream()
-                    .filter(address -> !portAddresses.isPublic() || configured.contains(address))
-                    .toList();
+            List<URI> configured =
+                    domains.stream().map(domain -> subdomainOf(name, domain)).toList();
+            List<URI> allowed = new GatewayAddresses(subdomains)
+                    .resolve(head).stream()
+                            .filter(address -> !portAddresses.isPublic() || configured.contains(address))
+                            .toList();
             return new NamedTarget(Optional.of(name), allowed);
         }
         List<URI> addresses = portAddresses.resolve(head);

@@ -158,6 +158,9 @@ public final class HttpProblem extends RuntimeException {
 
     /** The request names a host that the operator has not configured. */
     public static HttpProblem foreignHost() {
-        return new HttpProblem(HttpStatus.MISDIRECTED_REQUEST, "FOREIGN_HOST", "the Host is not one of this gateway's configured addresses");
+        return new HttpProblem(
+                HttpStatus.MISDIRECTED_REQUEST,
+                "FOREIGN_HOST",
+                "the Host is not one of this gateway's configured addresses");
     }
 }

@@ -35,7 +35,6 @@ import org.tallystick.schema.ValueJson;
 
 /** The schemas of the contracts, their queries, and previews of proposals. */
 public final class ContractRoutes {
-    
 
     private final Ledger ledger;
     private final ActiveSchemas schemas;

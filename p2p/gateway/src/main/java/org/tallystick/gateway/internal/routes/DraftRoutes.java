@@ -122,7 +122,8 @@ public final class DraftRoutes {
         return decoder.encode((RecordValue) JsonValueReader.read(type, fields));
     }
 
-    private Prepared prepared(AuthorizedRequest request, Map<String, JsonNode> draft, ContractId contract, Bytes call) throws MalformedException {
+    private Prepared prepared(AuthorizedRequest request, Map<String, JsonNode> draft, ContractId contract, Bytes call)
+            throws MalformedException {
         AccountId sender = AccountId.fromHex(draft.get("sender").text());
         LaneState lane = laneState(sender, laneOf(draft)).join();
         Transaction.Builder builder = Transaction.builder(ledger.chainId(), sender)

@@ -51,7 +51,8 @@ final class FeeQuotes {
 
     private QuoteAnswer quote(AuthorizedRequest request) throws MalformedException {
         Map<String, JsonNode> requested = request.takeJson().object(Set.of("sender", "contract", "call"));
-        return new QuoteAnswer(quote(request.readerForContracts(),
+        return new QuoteAnswer(quote(
+                request.readerForContracts(),
                 AccountId.fromHex(requested.get("sender").text()),
                 new ContractId(requested.get("contract").text()),
                 Bytes.fromHex(requested.get("call").text())));
