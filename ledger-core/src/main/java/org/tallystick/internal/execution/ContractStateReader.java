@@ -91,7 +91,8 @@ public record ContractStateReader(
         meter.call(0);
         return ContractSet.timed(
                 other,
-                () -> other.answer(query, new ContractStateReader(contracts, other.id(), state, meter, depth + 1, reader)));
+                () -> other.answer(
+                        query, new ContractStateReader(contracts, other.id(), state, meter, depth + 1, reader)));
     }
 
     @Override
