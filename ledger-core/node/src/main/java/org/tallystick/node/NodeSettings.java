@@ -19,6 +19,7 @@ import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Contract;
@@ -31,6 +32,7 @@ import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.files.DurableFile;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -44,6 +46,7 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.node.internal.BuiltInEngines;
 import org.tallystick.node.internal.SettingsFile;
+import org.tallystick.node.internal.tenant.FileTrees;
 import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.projection.SqlProjection;
@@ -416,6 +419,7 @@ public final class NodeSettings implements AutoCloseable {
     LedgerBuilder builder(
             List<Contract<?>> contracts, Transport transport, NodeDisk disk, Function<Path, KeyVault> vaults) {
         Genesis genesis = genesis();
+        installMovedWatermark(genesis);
         LedgerBuilder node = Ledger.builder()
                 .transport(transport)
                 .storage(disk.storage())
@@ -446,6 +450,26 @@ public final class NodeSettings implements AutoCloseable {
                 .identity(identity())
                 .attachments(disk.attachments(), vaults.apply(file(TenantFiles.VAULT)))
                 .engine(BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new));
+    }
+
+    Path watermarkFile(Hash chainId) {
+        return path(Setting.WATERMARKS).resolve(chainId.toHex());
+    }
+
+    /** Copies instead of renaming, since the watermarks may have their own volume. */
+    private void installMovedWatermark(Genesis genesis) {
+        Path moved = file(TenantFiles.MOVED_WATERMARK);
+        if (Files.notExists(moved)) {
+            return;
+        }
+        Path target = watermarkFile(GenesisCodec.chainId(genesis));
+        try {
+            OwnerOnlyFile.directory(path(Setting.WATERMARKS));
+            DurableFile.replace(target, Path.of(target + ".tmp"), out -> Files.copy(moved, out));
+            FileTrees.delete(moved);
+        } catch (IOException e) {
+            throw wrong(Setting.WATERMARKS, target + " cannot be written: " + e);
+        }
     }
 
     /** Returns the account whose release approvals count as this node's consent; empty for a host without an account. */

@@ -1,6 +1,7 @@
 package org.tallystick.node;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostRef;
 import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantArchive;
+import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.TenantRegistry;
@@ -95,9 +97,13 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
 
     /** The watermark does not bound the receiver's votes, so it must not let the tenant vote without its journal. */
     private void deleteWatermark(TenantRecord leaving) throws IOException {
-        try (NodeSettings settings = tenants.settingsOf(leaving.name()).load()) {
-            FileTrees.delete(
-                    settings.path(Setting.WATERMARKS).resolve(leaving.chain().toHex()));
+        FileTrees.delete(watermarkFile(leaving));
+        FileTrees.delete(tenants.files().of(leaving.name()).resolve(TenantFiles.MOVED_WATERMARK));
+    }
+
+    private Path watermarkFile(TenantRecord tenant) {
+        try (NodeSettings settings = tenants.settingsOf(tenant.name()).load()) {
+            return settings.watermarkFile(tenant.chain());
         }
     }
 
@@ -143,6 +149,7 @@ record TenantMigrationSender(Tenants tenants, HostLink link) {
 
     private Response send(TenantRecord leaving) throws IOException {
         TenantArchive archive = TenantArchive.of(tenants.files().of(leaving.name()));
+        archive.include(TenantFiles.MOVED_WATERMARK, watermarkFile(leaving));
         try (HostConnection other =
                 link.connect(NetworkSettings.address(leaving.holder().address()))) {
             if (!other.peerId().equals(leaving.holder().id())) {

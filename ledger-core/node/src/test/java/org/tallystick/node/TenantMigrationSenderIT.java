@@ -73,7 +73,11 @@ class TenantMigrationSenderIT {
     @BeforeAll
     static void start() throws IOException {
         one = TestHost.withNewKeys(directory.resolve("one"), Map.of());
-        two = one.sibling(directory.resolve("two"), Map.of());
+        two = one.sibling(
+                directory.resolve("two"),
+                Map.of(
+                        Setting.WATERMARKS,
+                        directory.resolve("watermarks of two").toString()));
         them = TestHost.withNewKeys(directory.resolve("them"), Map.of());
         for (TestHost host : List.of(one, two, them)) {
             host.options = builder -> builder.contract(new Letters());
@@ -133,6 +137,23 @@ class TenantMigrationSenderIT {
         assertThat(one.write("pair")).isGreaterThan(back);
         assertThat(one.running("pair").config().epoch()).isZero();
         assertThat(them.running("pair").governance().evidence()).isEmpty();
+    }
+
+    @Test
+    void theWatermarkMovesBetweenHostsThatKeepItInDifferentPlaces() {
+        createNetwork("marked", one);
+        one.host.move("marked", addressOf(two));
+        Path backup = directory.resolve("marked.backup");
+        two.running("marked").operations().backup(backup).join();
+        two.write("marked");
+        two.host.restore("marked", backup);
+
+        two.host.move("marked", addressOf(one));
+
+        awaitWithTimeout()
+                .untilAsserted(
+                        () -> assertThat(one.host.tenant("marked").orElseThrow().describe())
+                                .contains("older than its signing watermark"));
     }
 
     @Test

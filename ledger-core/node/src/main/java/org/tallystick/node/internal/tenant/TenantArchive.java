@@ -13,7 +13,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.SafeText;
@@ -37,6 +39,7 @@ public final class TenantArchive {
 
     private final Path directory;
     private final List<Entry> entries = new ArrayList<>();
+    private final Map<String, Path> externalFiles = new HashMap<>();
 
     private TenantArchive(Path directory) {
         this.directory = directory;
@@ -50,6 +53,14 @@ public final class TenantArchive {
         TenantArchive archive = new TenantArchive(directory);
         archive.list("");
         return archive;
+    }
+
+    /** Adds a file from anywhere under a top-level name, unless the file is absent or the directory has that name. */
+    public void include(String name, Path file) throws IOException {
+        if (!Files.notExists(file) && Files.notExists(directory.resolve(name))) {
+            entries.add(new Entry(name, Files.size(file)));
+            externalFiles.put(name, file);
+        }
     }
 
     private void list(String prefix) throws IOException {
@@ -82,7 +93,8 @@ public final class TenantArchive {
             out.writeUTF(entry.path());
             out.writeLong(entry.size());
             if (entry.size() != DIRECTORY) {
-                try (InputStream content = Files.newInputStream(directory.resolve(entry.path()))) {
+                Path file = externalFiles.getOrDefault(entry.path(), directory.resolve(entry.path()));
+                try (InputStream content = Files.newInputStream(file)) {
                     copy(content, out, entry.size());
                 }
             }

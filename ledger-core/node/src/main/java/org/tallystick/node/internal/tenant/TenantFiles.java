@@ -32,6 +32,9 @@ public record TenantFiles(Path home) {
     /** The file holding the tenant's attachment root key. */
     public static final String VAULT = "vault";
 
+    /** The signing watermark that arrived with a migration, until the tenant opens. Each host may keep it elsewhere. */
+    public static final String MOVED_WATERMARK = "watermark.moved";
+
     private static final String ATTACHMENTS = "attachments";
     private static final String LOST = "lost";
     private static final String REMOVING = "removing";
