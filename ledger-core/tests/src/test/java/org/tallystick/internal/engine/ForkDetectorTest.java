@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +41,7 @@ import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
+import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.Transport;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.TokenCalls;
@@ -46,7 +49,7 @@ import org.tallystick.testkit.node.SilentNetwork;
 import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-/** Whole nodes with one validator key, on branches that the test creates. They exchange no blocks, so they stay idle. */
+/** Whole nodes with one validator key, on branches that the test creates. They exchange one status, and no blocks. */
 @Timeout(60)
 class ForkDetectorTest {
     private static final MockSigner GOVERNOR = MockSigner.numbered(100);
@@ -71,6 +74,7 @@ class ForkDetectorTest {
                                 PrivateKey.fromSeed(new byte[32]).publicKey())),
                         1,
                         1));
+        private final Set<NodeId> informed = ConcurrentHashMap.newKeySet();
         private volatile NetworkListener listener;
         private Ledger ledger;
 
@@ -82,10 +86,18 @@ class ForkDetectorTest {
 
         @Override
         public boolean send(NodeId to, MessageKind kind, byte[] payload) {
-            if (kind != MessageKind.SYNC_REQUEST && connected.containsKey(to)) {
+            boolean isFirstStatus = kind == MessageKind.STATUS && informed.add(to);
+            if ((isFirstStatus || kind == MessageKind.CONSENSUS) && connected.containsKey(to)) {
                 connected.get(to).listener.onMessage(id, kind, payload);
             }
             return true;
+        }
+
+        @Override
+        public Collection<PeerInfo> peers() {
+            return connected.keySet().stream()
+                    .map(peer -> new PeerInfo(peer, "", false, 0, 0, 0))
+                    .toList();
         }
 
         @Override
@@ -223,11 +235,11 @@ class ForkDetectorTest {
     }
 
     @Test
+    @Tag("slow")
     void aHeadThatWasAheadIsComparedOnceItsHeightIsReached() {
         Node node = new Node().start();
         Node idle = new Node().start().grow(2, 0, 1);
         node.connect(idle);
-        node.receive(new ForkDetectorMessage.Probe(0, 0, 0, idle.prove(1)));
 
         node.grow(1, 0, 2);
 
