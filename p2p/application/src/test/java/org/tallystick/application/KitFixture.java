@@ -177,10 +177,11 @@ public final class KitFixture implements AutoCloseable {
         return cluster.directory(node);
     }
 
-    /** Stops a node, and replaces its store of blocks by a backup. */
+    /** Stops a node, and replaces its store of blocks by a backup. As on a new machine, it has no signing watermark. */
     public void restore(int node, Path backup) throws IOException {
         Path directory = stop(node);
         Files.move(directory.resolve("store"), directory.resolve("lost store"));
+        Files.move(directory.resolve("watermarks"), directory.resolve("lost watermarks"));
         LedgerStores.restore(backup, cluster.storage(node), cluster.genesis(), new BftEngine());
     }
 
