@@ -63,7 +63,11 @@ public final class Idioms extends RecordContract {
 
     private static Item item(int bits) {
         Optional<Name> alias = Optional.of(new Name("alias")).filter(name -> (bits & 64) == 0);
-        return new Item(new Name("n" + (bits >>> 29)), (bits >>> 8) % 5, alias, Colour.values()[(bits >>> 16) % 3]);
+        return new Item(
+                new Name("n" + (bits >>> 29)),
+                (bits >>> 8) % 5,
+                alias,
+                List.of(Colour.values()).get((bits >>> 16) % 3));
     }
 
     private static long search(List<Item> items) {

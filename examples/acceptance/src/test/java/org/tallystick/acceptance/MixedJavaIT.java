@@ -98,8 +98,10 @@ class MixedJavaIT {
                 .start()) {
             Harness own = new Harness();
             for (int i = 1; i <= MAX_ROUNDS; i++) {
-                String call = random.nextInt() + " " + (i == MAX_ROUNDS ? 2_000 : random.nextInt(30));
-                assertThat(other.ask(call)).as(call).isEqualTo(own.receiptOf(call));
+                String call = random.nextInt() + " " + (i == MAX_ROUNDS ? 2_000 : random.nextInt(1, 30));
+                String expected = own.receiptOf(call);
+                assertThat(expected.contains("OUT_OF_RESOURCES")).as(expected).isEqualTo(i == MAX_ROUNDS);
+                assertThat(other.ask(call)).as(call).isEqualTo(expected);
             }
         }
     }
@@ -237,7 +239,9 @@ class MixedJavaIT {
             try {
                 harness.call(harness.account("player"), call);
             } catch (ContractRevert | IllegalStateException e) {
-                assertThat(harness.receipt().succeeded()).isFalse();
+                if (harness.receipt().outcome().equals(new Outcome.Failed(Outcome.Cause.EXCEPTION))) {
+                    throw new AssertionError("the idioms end early", e);
+                }
             }
             return harness.receipt().toString();
         }

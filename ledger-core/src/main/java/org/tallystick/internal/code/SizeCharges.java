@@ -151,13 +151,12 @@ final class SizeCharges {
     }
 
     private void chargeOperands(Charge charge, String name, List<Operand> operands, List<Operand> arguments) {
-        String deepSize = USES_EQUALS.contains(name) ? "comparedSize" : "deepSize";
         loadLimiter();
         switch (charge) {
             case SIZE -> sum(operands, "shallowSize");
-            case DEEP -> sum(operands, deepSize);
+            case DEEP -> deepSum(name, operands, arguments);
             case ARGUMENTS, VIEW, CODEC -> sum(arguments, USES_EQUALS.contains(name) ? "keySize" : "deepSize");
-            case PRODUCT -> product(operands, deepSize);
+            case PRODUCT -> product(operands, USES_EQUALS.contains(name) ? "searchedSize" : "deepSize");
             case COUNT -> {
                 out.visitLdcInsn((long) Sizes.ELEMENT);
                 load(arguments.stream()
@@ -251,6 +250,20 @@ final class SizeCharges {
                 measure(operand, measure);
                 out.visitInsn(Opcodes.LADD);
             }
+        }
+    }
+
+    /** A search such as {@code contains} compares its last argument with the elements of the other operand. */
+    private void deepSum(String name, List<Operand> operands, List<Operand> arguments) {
+        if (!USES_EQUALS.contains(name)) {
+            sum(operands, "deepSize");
+        } else if (name.equals("equals")) {
+            sum(operands, "comparedSize");
+        } else {
+            Operand wanted = arguments.get(arguments.size() - 1);
+            sum(operands.stream().filter(operand -> !operand.equals(wanted)).toList(), "searchedSize");
+            measure(wanted, "comparedSize");
+            out.visitInsn(Opcodes.LADD);
         }
     }
 

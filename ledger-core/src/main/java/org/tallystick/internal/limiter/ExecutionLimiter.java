@@ -232,6 +232,11 @@ public final class ExecutionLimiter {
         return Sizes.deep(value, this, 1, Sizes.Use.COMPARED);
     }
 
+    /** Returns the deep size of a collection whose elements are operands of {@code equals}. */
+    public long searchedSize(Object value) {
+        return Sizes.deep(value, this, 1, Sizes.Use.SEARCHED);
+    }
+
     /** Returns the deep size of the key of a lookup. An entry set compares the value of an entry with {@code equals}. */
     public long keySize(Object value) {
         return value instanceof Map.Entry<?, ?> ? comparedSize(value) : deepSize(value);

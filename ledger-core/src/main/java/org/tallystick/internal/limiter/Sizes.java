@@ -55,6 +55,8 @@ public final class Sizes {
     /** What an operation does with a value. */
     enum Use {
         READ,
+        /** Only the parts are compared. */
+        SEARCHED,
         COMPARED,
         /** Compared as part of a record whose fields each JDK visits in its own order, so no billed code may run. */
         COMPARED_IN_ANY_ORDER
@@ -91,26 +93,31 @@ public final class Sizes {
         if (value == null || value instanceof String || value instanceof Bytes || isSmall(value)) {
             return size;
         }
-        if (use != Use.READ) {
+        if (use != Use.READ && use != Use.SEARCHED) {
             requireValue(value, limiter);
         }
         if (use == Use.COMPARED_IN_ANY_ORDER && mayRunContractCode(value)) {
             throw limiter.noValue("a record of the library with an element of the wrong type");
         }
-        // The library's generic records, which are meant to hold contract objects, compare their fields in a fixed
-        // order.
-        boolean hasGeneratedEquals =
-                use == Use.COMPARED && isCoreRecord(value) && value.getClass().getTypeParameters().length == 0;
         limiter.nest(nesting);
         if (value instanceof Record && !isCoreRecord(value)) {
             return size;
         }
         limiter.step(STEPS_PER_CONTAINER);
+        Use ofParts = useOfParts(value, use);
         for (Object part : partsOf(value)) {
             limiter.step(2);
-            size += ELEMENT + deep(part, limiter, nesting + 1, hasGeneratedEquals ? Use.COMPARED_IN_ANY_ORDER : use);
+            size += ELEMENT + deep(part, limiter, nesting + 1, ofParts);
         }
         return size;
+    }
+
+    /** The library's generic records, which are meant to hold contract objects, compare their fields in a fixed order. */
+    private static Use useOfParts(Object value, Use use) {
+        if (use == Use.COMPARED && isCoreRecord(value) && value.getClass().getTypeParameters().length == 0) {
+            return Use.COMPARED_IN_ANY_ORDER;
+        }
+        return use == Use.SEARCHED ? Use.COMPARED : use;
     }
 
     private static boolean isCoreRecord(Object value) {

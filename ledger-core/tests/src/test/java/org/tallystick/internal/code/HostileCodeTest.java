@@ -141,7 +141,8 @@ class HostileCodeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"growingMap", "growingSet", "growingList", "pieces", "sortedChain", "manyParts"})
+    @ValueSource(
+            strings = {"growingMap", "growingSet", "growingList", "pieces", "sortedChain", "manyParts", "searches"})
     void ordinaryWorkIsNotChargedForWhatItDoesNotTouch(String name) throws Exception {
         assertThat(ask(name)).isEqualTo("done");
     }
