@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.tallystick.model.Hash;
+import org.tallystick.spi.transport.LinkStatus;
 
 /**
  * Tracks in-flight requests for the announced items of one topic. Each item is requested from one peer at a time, falling back
@@ -19,6 +20,9 @@ final class FetchTracker {
     private static final int GUARANTEED_PART = 16;
 
     private static final Duration VALIDATION_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Limits how long a peer can delay an item by sending other data. */
+    private static final int MAX_EXTENSIONS = 14;
 
     private final IoThread io;
     private final Duration requestTimeout;
@@ -68,6 +72,8 @@ final class FetchTracker {
         fetch.from = peer;
         fetch.arrived = false;
         inFlightByPeer.merge(peer, 1, Integer::sum);
+        fetch.extensions = 0;
+        fetch.bytesReceived = peer.bulkBytesReceived();
         requests.add(id, fetch, requestTimeout);
         return true;
     }
@@ -170,6 +176,20 @@ final class FetchTracker {
         }
     }
 
+    /** Restarts a request's timer if the peer is delivering, since a second copy would compete with the first. */
+    private boolean tryExtend(Hash id, Fetch fetch) {
+        long received = fetch.from.bulkBytesReceived();
+        if (fetch.arrived
+                || !LinkStatus.isProgress(received - fetch.bytesReceived, requestTimeout)
+                || fetch.extensions == MAX_EXTENSIONS) {
+            return false;
+        }
+        fetch.extensions++;
+        fetch.bytesReceived = received;
+        requests.add(id, fetch, requestTimeout);
+        return true;
+    }
+
     private void release(Fetch fetch) {
         fetch.round++; // invalidates this round's timer
         if (fetch.from != null && !fetch.arrived) {
@@ -183,6 +203,8 @@ final class FetchTracker {
         PeerChannel from;
         boolean arrived;
         int round;
+        int extensions;
+        long bytesReceived; // from that peer, when the timer was set
     }
 
     private record Timer(Hash id, Fetch fetch, int round, long deadline) {
@@ -230,7 +252,7 @@ final class FetchTracker {
             long now = io.now();
             while (!queue.isEmpty() && queue.peek().deadline - now <= 0) {
                 Timer timer = queue.poll();
-                if (!timer.isStale()) {
+                if (!timer.isStale() && !tryExtend(timer.id, timer.fetch)) {
                     onRetry.accept(timer.id);
                 }
             }

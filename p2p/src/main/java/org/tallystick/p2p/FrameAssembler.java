@@ -59,7 +59,7 @@ final class FrameAssembler {
         if (type == null) {
             throw new ProtocolViolation("a frame of unknown type " + code);
         }
-        if (more && length != Segments.MAX_BODY) {
+        if (more && length < Segments.MIN_PARTIAL_BODY) {
             throw new ProtocolViolation("a segment of " + length + " bytes in a frame of type " + type);
         }
         Unfinished partial = unfinished.get(type.lane());

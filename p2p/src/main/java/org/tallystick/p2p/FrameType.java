@@ -25,10 +25,11 @@ enum FrameType {
     UNREACHABLE(22, 64, SendPriority.PROMPT),
     ATTACHMENT(23, Frames.withPayload(MessageKind.ATTACHMENT.maxBytes()), SendPriority.BULK),
     PEERS(24, 4 << 10, SendPriority.PROMPT),
+    BLOCK_DATA(25, Frames.withPayload(MessageKind.CONSENSUS.maxBytes()), SendPriority.PROPOSALS),
     ANNOUNCE(32, Frames.withPayload(Frames.MAX_IDS * 32), SendPriority.PROMPT),
     REQUEST(33, Frames.withPayload(Frames.MAX_IDS * 32), SendPriority.PROMPT),
     MISSING(34, Frames.withPayload(Frames.MAX_IDS * 32), SendPriority.PROMPT),
-    TRANSACTION(35, Frames.withPayload(Topic.TRANSACTIONS.maxBytes()), SendPriority.BULK),
+    TRANSACTION(35, Frames.withPayload(Topic.TRANSACTIONS.maxBytes()), SendPriority.TRANSACTIONS),
     BLOCK(36, Frames.withPayload(Topic.BLOCKS.maxBytes()), SendPriority.BULK),
     EVIDENCE(37, Frames.withPayload(Topic.EVIDENCE.maxBytes()), SendPriority.BULK);
 

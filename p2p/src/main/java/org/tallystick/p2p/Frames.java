@@ -66,6 +66,10 @@ final class Frames {
         return text.length() <= 200 ? text : text.substring(0, 200);
     }
 
+    static OutFrame ping(long nonce) {
+        return control(FrameType.PING, Wire.Ping.newBuilder().setNonce(nonce).build());
+    }
+
     static OutFrame credit(int channel, int units) {
         return control(
                 FrameType.CREDIT,
@@ -74,6 +78,10 @@ final class Frames {
 
     static OutFrame direct(MessageKind kind, byte[] payload) {
         return new OutFrame(FrameType.of(kind), field(new byte[8], 0, FIELD_1, payload.length), payload);
+    }
+
+    static OutFrame blockData(byte[] payload) {
+        return new OutFrame(FrameType.BLOCK_DATA, field(new byte[8], 0, FIELD_1, payload.length), payload);
     }
 
     static OutFrame relay(NodeId target, byte[] payload) {

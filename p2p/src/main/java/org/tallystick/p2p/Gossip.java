@@ -89,6 +89,11 @@ final class Gossip {
         use(topic).push(peer, id, payload);
     }
 
+    void reannounce(PeerChannel peer, Topic topic, Hash id, byte[] payload) {
+        use(topic).reannounce(peer, id, payload);
+        scheduleFlush();
+    }
+
     void onDown(PeerChannel peer) {
         topics.values().forEach(topic -> topic.onDown(peer));
     }

@@ -12,6 +12,10 @@ import org.tallystick.spi.transport.Topic;
  * requests. I/O thread only.
  */
 final class GossipTopic {
+    private static final int MAX_UNANNOUNCED_PUSH = 4 << 10;
+    private static final long MIN_OBSOLETE_NANOS = 1_000_000_000;
+
+    private final IoThread io;
     private final Topic topic;
     private final PeerTable peers;
     private final SafeListener listener;
@@ -20,6 +24,7 @@ final class GossipTopic {
     private final Map<PeerChannel, List<Hash>> announcements = new LinkedHashMap<>();
 
     GossipTopic(Topic topic, Bounds bounds, IoThread io, PortContext port, PeerTable peers, SafeListener listener) {
+        this.io = io;
         this.topic = topic;
         this.peers = peers;
         this.listener = listener;
@@ -55,22 +60,49 @@ final class GossipTopic {
         long item = cache.findOrAdd(id);
         endFetch(id, item);
         OutFrame kept = cache.frame(id);
-        deliver(peer, item, kept != null ? kept : Frames.item(topic, id, payload));
+        OutFrame frame = kept != null ? kept : Frames.item(topic, id, payload);
+        if (frame.size() > MAX_UNANNOUNCED_PUSH && peer.wouldDelay(frame)) {
+            send(
+                    peer,
+                    FrameType.ANNOUNCE,
+                    List.of(id)); // arrives first, so that the peer does not fetch the item elsewhere
+        }
+        deliver(peer, id, item, frame);
     }
 
-    private void deliver(PeerChannel peer, long item, OutFrame frame) {
-        if (peer.offer(frame)) {
+    void reannounce(PeerChannel peer, Hash id, byte[] payload) {
+        if (!peer.outbox().contains(id)) {
+            cache.clearKnown(cache.findOrAdd(id), peer.slot());
+            cache.store(id, Frames.item(topic, id, payload));
+            announceLater(peer, id);
+        }
+    }
+
+    private void deliver(PeerChannel peer, Hash id, long item, OutFrame frame) {
+        if (peer.offer(peer.wouldDelay(frame) ? droppable(frame, id) : frame)) {
             cache.setKnown(item, peer.slot());
         }
+    }
+
+    /** A peer that lags only a little still needs a final transaction, to reconstruct its block. */
+    private OutFrame droppable(OutFrame frame, Hash id) {
+        long queuedAt = io.now();
+        return frame.droppable(id, () -> io.now() - queuedAt > MIN_OBSOLETE_NANOS && listener.isObsolete(topic, id));
     }
 
     void onAnnounce(PeerChannel peer, List<Hash> ids) {
         List<Hash> wanted = new ArrayList<>();
         for (Hash id : ids) {
             long item = cache.find(id);
+            boolean mayBeMissing = item == ItemCache.ABSENT || cache.isKnown(item, peer.slot()); // new, or repeated
             if (item != ItemCache.ABSENT) {
                 cache.setKnown(item, peer.slot());
-            } else if (!fetches.addAnnouncer(id, peer) && listener.wants(topic, id) && fetches.tryStart(id, peer)) {
+                peer.outbox().cancel(id);
+            }
+            if (mayBeMissing
+                    && !fetches.addAnnouncer(id, peer)
+                    && listener.wants(topic, id)
+                    && fetches.tryStart(id, peer)) {
                 wanted.add(id);
             }
         }
@@ -81,11 +113,14 @@ final class GossipTopic {
     void onRequest(PeerChannel peer, List<Hash> ids) {
         List<Hash> missing = new ArrayList<>();
         for (Hash id : ids) {
+            if (peer.outbox().contains(id)) {
+                continue; // MISSING would overtake the item
+            }
             OutFrame frame = cache.frame(id);
             if (frame == null || cache.isKnown(cache.findOrAdd(id), peer.slot())) {
                 missing.add(id);
             } else {
-                deliver(peer, cache.findOrAdd(id), frame);
+                deliver(peer, id, cache.findOrAdd(id), frame);
             }
         }
         send(peer, FrameType.MISSING, missing);
@@ -105,6 +140,7 @@ final class GossipTopic {
         boolean isNew = item == ItemCache.ABSENT;
         if (!isNew) {
             cache.setKnown(item, peer.slot());
+            endFetch(id, item);
         }
         if (isNew ? fetches.arrived(id, peer) : listener.wants(topic, id)) {
             listener.onGossip(peer.peer(), topic, id, payload);

@@ -140,12 +140,17 @@ final class ItemCache {
         }
     }
 
+    /** Notes that the peer in a slot may have discarded an item. */
+    void clearKnown(long item, int slot) {
+        if (isKnown(item, slot)) {
+            known[wordOf(item, slot)] &= ~(1L << slot);
+        }
+    }
+
     /** Clears a peer slot's bits before the slot is reused. */
     void clearPeer(int slot) {
         for (int place = 0; place < Math.min(count, capacity); place++) {
-            if (isKnown(place, slot)) {
-                known[wordOf(place, slot)] &= ~(1L << slot);
-            }
+            clearKnown(place, slot);
         }
     }
 

@@ -3,7 +3,6 @@ package org.tallystick.p2p;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import org.tallystick.p2p.wire.Wire;
 
 /**
  * Monitors established links several times per keep-alive interval, using one timer per port. Pings idle links, and closes
@@ -66,8 +65,7 @@ final class KeepAliveMonitor {
         } else if (link.writer().stalledFor(now) > timings.writeStall().toNanos()) {
             link.abort(DisconnectReason.TOO_SLOW, stallText());
         } else if (silent > timings.keepAlive().toNanos() && link.shouldPing(now, timings.keepAlive())) {
-            link.send(Frames.control(
-                    FrameType.PING, Wire.Ping.newBuilder().setNonce(now).build()));
+            link.send(Frames.ping(now));
         }
     }
 

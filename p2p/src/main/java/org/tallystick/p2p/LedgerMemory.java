@@ -44,7 +44,7 @@ final class LedgerMemory {
     /** A frame was dropped because the share was full; frees memory for the next one. Thread-safe. */
     void onOverflow(OutFrame frame, PeerChannel to) {
         int bytes = frame.cost();
-        if (frame.type().lane() == SendPriority.URGENT) {
+        if (frame.type().lane().isConsensus()) {
             io.execute(() -> shedForUrgent(bytes));
         } else if (recentlySearched.compareAndSet(false, true)) {
             io.execute(() -> {

@@ -247,7 +247,7 @@ final class LedgerPeers {
     void onFrame(PeerChannel from, FrameType type, ByteBuf body) throws ProtocolViolation {
         switch (type) {
             case PEERS -> exchange.onPeers(from, body);
-            case CONSENSUS -> deliver(from, MessageKind.CONSENSUS, body);
+            case CONSENSUS, BLOCK_DATA -> deliver(from, MessageKind.CONSENSUS, body);
             case STATUS -> deliver(from, MessageKind.STATUS, body);
             case SYNC_REQUEST -> deliver(from, MessageKind.SYNC_REQUEST, body);
             case SYNC_RESPONSE -> deliver(from, MessageKind.SYNC_RESPONSE, body);

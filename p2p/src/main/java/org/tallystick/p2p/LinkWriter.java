@@ -2,7 +2,9 @@ package org.tallystick.p2p;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import java.util.LinkedHashSet;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,6 +25,8 @@ final class LinkWriter {
     private final LongSupplier clock;
     private final Queue<SendQueue> readyQueues = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final CongestionWindow window = new CongestionWindow();
+    private final Set<SendQueue> blockedQueues = new LinkedHashSet<>(); // waiting for the window, longest first
     private boolean unflushed;
     private boolean stalled;
     private long stalledSince;
@@ -51,12 +55,27 @@ final class LinkWriter {
         }
     }
 
+    /** The size of the congestion window in bytes. Thread-safe. */
+    int windowSize() {
+        return window.size();
+    }
+
+    /** Handles a PONG. One that acknowledges data shows that the peer is reading, however slowly. */
+    void onPong(long nonce, long now) {
+        if (window.onPong(nonce, now)) {
+            resetStallTimer(now);
+            updateStall();
+            blockedQueues.forEach(this::wake);
+            blockedQueues.clear();
+        }
+    }
+
     void onWritabilityChanged() {
         updateStall();
         scheduleRemaining();
     }
 
-    /** How long the socket has been full without the peer reading, in nanoseconds. */
+    /** How long the socket or the window has been full without the peer reading, in nanoseconds. */
     long stalledFor(long now) {
         return stalled ? now - stalledSince : 0;
     }
@@ -85,11 +104,15 @@ final class LinkWriter {
             if (queue == null) {
                 break;
             }
-            ByteBuf segments = queue.next(socket.alloc());
+            long bulkBefore = queue.bulkBytesSent();
+            ByteBuf segments = queue.next(socket.alloc(), window.segmentLimit());
             if (segments != null) {
                 written += segments.readableBytes();
                 socket.write(segments);
+                probe(queue.bulkBytesSent() - bulkBefore);
                 readyQueues.add(queue);
+            } else if (window.isFull()) {
+                blockedQueues.add(queue);
             }
         }
         if (written > 0 || unflushed) {
@@ -100,6 +123,13 @@ final class LinkWriter {
         scheduleRemaining(); // yield to other links
     }
 
+    private void probe(long bulkBytes) {
+        if (bulkBytes > 0) {
+            window.onWritten(bulkBytes, clock.getAsLong())
+                    .ifPresent(nonce -> socket.write(Segments.ofLink(socket.alloc(), Frames.ping(nonce))));
+        }
+    }
+
     private void scheduleRemaining() {
         if (socket.isWritable() && !readyQueues.isEmpty()) {
             scheduleDrain();
@@ -107,7 +137,7 @@ final class LinkWriter {
     }
 
     private void updateStall() {
-        boolean full = !socket.isWritable();
+        boolean full = !socket.isWritable() || window.isFull();
         if (full && !stalled) {
             stalledSince = clock.getAsLong();
         }

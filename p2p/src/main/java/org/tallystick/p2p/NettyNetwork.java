@@ -4,11 +4,17 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.spi.transport.LinkStatus;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.NetworkContext;
@@ -26,6 +32,7 @@ final class NettyNetwork implements Network {
     private final LedgerPeers ledger;
     private final Inbox inbox;
     private final PeerTable peers;
+    private final AtomicLong pushedBytesInInbox = new AtomicLong();
 
     /** Starts connecting, on the shared port from the settings or else on a dedicated port. */
     NettyNetwork(
@@ -58,6 +65,27 @@ final class NettyNetwork implements Network {
     }
 
     @Override
+    public boolean sendBlockData(NodeId to, byte[] payload, BooleanSupplier isObsolete) {
+        PeerChannel peer = peers.get(to);
+        if (peer == null) {
+            return send(to, MessageKind.CONSENSUS, payload);
+        }
+        requireFits(payload, MessageKind.CONSENSUS.maxBytes(), MessageKind.CONSENSUS);
+        OutFrame frame = Frames.blockData(payload);
+        return peer.offer(
+                peer.wouldDelay(frame) ? frame.droppable(Sha256.hash(Bytes.wrap(payload)), isObsolete) : frame);
+    }
+
+    @Override
+    public LinkStatus linkStatus(NodeId node) {
+        PeerChannel peer = peers.get(node);
+        long pushed = pushedBytesInInbox.get(); // read first, since these bytes move to the queue
+        return peer == null
+                ? LinkStatus.UNKNOWN
+                : new LinkStatus(peer.sendCapacity() - pushed, peer.bulkBytesReceived(), peer.unfinishedBytes() > 0);
+    }
+
+    @Override
     public void publish(Topic topic, Hash id, byte[] payload) {
         requireFits(payload, topic.maxBytes(), topic);
         if (!inbox.offer(payload.length, () -> ledger.gossip().publish(topic, id, payload))) {
@@ -69,16 +97,36 @@ final class NettyNetwork implements Network {
     public void push(List<NodeId> to, Topic topic, Hash id, byte[] payload) {
         requireFits(payload, topic.maxBytes(), topic);
         List<NodeId> targets = List.copyOf(to);
+        pushedBytesInInbox.addAndGet(payload.length);
         boolean queued = inbox.offer(payload.length, () -> {
-            for (NodeId target : targets) {
-                PeerChannel peer = peers.get(target);
-                if (peer != null) {
-                    ledger.gossip().push(peer, topic, id, payload);
-                }
+            try {
+                forEachConnected(targets, peer -> ledger.gossip().push(peer, topic, id, payload));
+            } finally {
+                pushedBytesInInbox.addAndGet(-payload.length);
             }
         });
         if (!queued) {
+            pushedBytesInInbox.addAndGet(-payload.length);
             LOG.debug("an item of {} was not pushed: queue full or closed", topic);
+        }
+    }
+
+    @Override
+    public void reannounce(List<NodeId> to, Topic topic, Hash id, byte[] payload) {
+        requireFits(payload, topic.maxBytes(), topic);
+        List<NodeId> targets = List.copyOf(to);
+        Runnable task = () -> forEachConnected(targets, peer -> ledger.gossip().reannounce(peer, topic, id, payload));
+        if (!inbox.offer(payload.length, task)) {
+            LOG.debug("an item of {} was not announced: queue full or closed", topic);
+        }
+    }
+
+    private void forEachConnected(List<NodeId> nodes, Consumer<PeerChannel> action) {
+        for (NodeId node : nodes) {
+            PeerChannel peer = peers.get(node);
+            if (peer != null) {
+                action.accept(peer);
+            }
         }
     }
 

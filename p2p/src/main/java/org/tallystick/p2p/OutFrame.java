@@ -1,5 +1,8 @@
 package org.tallystick.p2p;
 
+import java.util.function.BooleanSupplier;
+import org.tallystick.model.Hash;
+
 /**
  * An outbound frame: its body is {@code head} followed by {@code payload}. Neither array is modified after construction, so one
  * frame can be queued on many channels without copying.
@@ -11,11 +14,33 @@ final class OutFrame {
     private final FrameType type;
     private final byte[] head;
     private final byte[] payload;
+    private final Hash key;
+    private final BooleanSupplier isObsolete;
 
     OutFrame(FrameType type, byte[] head, byte[] payload) {
+        this(type, head, payload, null, () -> false);
+    }
+
+    private OutFrame(FrameType type, byte[] head, byte[] payload, Hash key, BooleanSupplier isObsolete) {
+        this.key = key;
+        this.isObsolete = isObsolete;
         this.type = type;
         this.head = head;
         this.payload = payload;
+    }
+
+    /** Returns a copy that a queue holds only once for each key, and drops if it is obsolete before its first byte is sent. */
+    OutFrame droppable(Hash newKey, BooleanSupplier newIsObsolete) {
+        return new OutFrame(type, head, payload, newKey, newIsObsolete);
+    }
+
+    /** The deduplication key, or null. */
+    Hash key() {
+        return key;
+    }
+
+    boolean isObsolete() {
+        return isObsolete.getAsBoolean();
     }
 
     FrameType type() {

@@ -1,6 +1,7 @@
 package org.tallystick.p2p;
 
 import io.netty.buffer.ByteBuf;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.model.NodeId;
 import org.tallystick.p2p.wire.Wire;
@@ -8,7 +9,7 @@ import org.tallystick.spi.transport.PeerInfo;
 
 /**
  * One ledger's connection to one peer, multiplexed on a {@link PeerLink}. It has its own queues and credit, and an error closes
- * only this channel. I/O thread only, except for {@link #offer} and {@link #info}.
+ * only this channel. I/O thread only, except for {@link #offer}, {@link #info} and the load accessors.
  */
 final class PeerChannel implements FrameAssembler.Sink {
     /** The phase of the channel. */
@@ -31,6 +32,7 @@ final class PeerChannel implements FrameAssembler.Sink {
     private final FrameAssembler assembler = new FrameAssembler(this);
     private final AtomicLong bytesReceived = new AtomicLong();
 
+    private final AtomicLong bulkBytesReceived = new AtomicLong();
     private Stage stage;
     private NodeId peer;
     private NodeId addressee; // the expected responder; null if the offer is for any node
@@ -39,7 +41,7 @@ final class PeerChannel implements FrameAssembler.Sink {
     private int creditHeldBack;
     private boolean starved;
     private long starvedSince;
-    private int unfinishedBytes;
+    private final AtomicInteger unfinishedBytes = new AtomicInteger();
     private int slot = -1;
 
     /** Adds a channel to its link and its ledger; {@code offeredBy} is null if this side offers it. */
@@ -98,7 +100,7 @@ final class PeerChannel implements FrameAssembler.Sink {
     }
 
     int unfinishedBytes() {
-        return unfinishedBytes;
+        return unfinishedBytes.get();
     }
 
     SendQueue outbox() {
@@ -138,6 +140,21 @@ final class PeerChannel implements FrameAssembler.Sink {
                 peer, link.address(), link.isInbound(), outbox.bytesSent(), bytesReceived.get(), outbox.bytes());
     }
 
+    // --- load; see LinkStatus ---
+
+    long sendCapacity() {
+        return link.writer().windowSize() - outbox.bytesAheadOfTransaction();
+    }
+
+    long bulkBytesReceived() {
+        return bulkBytesReceived.get();
+    }
+
+    /** Whether a frame of bulk data would not be sent within one window. */
+    boolean wouldDelay(OutFrame frame) {
+        return outbox.bytes() + frame.size() > link.writer().windowSize();
+    }
+
     // --- the stages ---
 
     /** Records the authenticated peer key that the local offer is addressed to. */
@@ -165,6 +182,10 @@ final class PeerChannel implements FrameAssembler.Sink {
 
     void onSegment(int typeByte, ByteBuf body) {
         bytesReceived.lazySet(bytesReceived.get() + Segments.CHANNEL_HEADER + body.readableBytes());
+        FrameType type = FrameType.ofCode(typeByte & ~Segments.MORE);
+        if (type != null && type.lane().isBulkData()) {
+            bulkBytesReceived.lazySet(bulkBytesReceived.get() + body.readableBytes());
+        }
         try {
             window.receive(body.readableBytes());
             assembler.add(typeByte, body);
@@ -191,7 +212,7 @@ final class PeerChannel implements FrameAssembler.Sink {
 
     @Override
     public void onUnfinished(int change) {
-        unfinishedBytes += change;
+        unfinishedBytes.addAndGet(change);
         ledger.memory().onUnfinished(change);
     }
 

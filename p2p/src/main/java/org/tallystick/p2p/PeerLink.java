@@ -304,7 +304,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
                 send(Frames.control(
                         FrameType.PONG, Wire.Pong.newBuilder().setNonce(nonce).build()));
             }
-            case PONG -> Frames.read(Wire.Pong.parser(), body); // only its arrival matters
+            case PONG -> writer.onPong(Frames.read(Wire.Pong.parser(), body).getNonce(), clock.getAsLong());
             case CREDIT -> LOG.trace("credit for a channel that has ended");
             default -> events.onFrame(this, type, body);
         }

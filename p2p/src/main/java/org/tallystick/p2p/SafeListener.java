@@ -50,6 +50,11 @@ final class SafeListener implements NetworkListener {
         return test(() -> delegate.wants(topic, id));
     }
 
+    @Override
+    public boolean isObsolete(Topic topic, Hash id) {
+        return test(() -> delegate.isObsolete(topic, id));
+    }
+
     /** Evaluates a predicate of the ledger; false if it throws. */
     boolean test(BooleanSupplier predicate) {
         try {

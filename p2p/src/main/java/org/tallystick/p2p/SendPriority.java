@@ -9,8 +9,22 @@ enum SendPriority {
     URGENT,
     /** Small messages: status, requests, announcements. */
     PROMPT,
-    /** Large messages: blocks and gossip items. */
+    /** Consensus messages with block data. */
+    PROPOSALS,
+    /** Transactions. This lane and the next share the link equally. */
+    TRANSACTIONS,
+    /** Final blocks, sync responses, attachments and evidence. */
     BULK,
     /** Messages relayed for other nodes. This node cannot validate them, so they never delay its own. */
-    FOREIGN
+    FOREIGN;
+
+    /** Whether the lane carries bulk data, which the {@link CongestionWindow} limits. */
+    boolean isBulkData() {
+        return this != URGENT && this != PROMPT;
+    }
+
+    /** Whether the lane carries this node's consensus messages, which may use the memory reserve. */
+    boolean isConsensus() {
+        return this == URGENT || this == PROPOSALS;
+    }
 }

@@ -5,9 +5,11 @@ import io.netty.buffer.ByteBufAllocator;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.tallystick.model.Hash;
 
 /**
  * A channel's priority send queues. Each is bounded in bytes, and all share a budget with the ledger's other peers. Any thread
@@ -45,6 +47,10 @@ final class SendQueue {
     private final LongSupplier clock;
     private final long guaranteedBytes;
     private final Map<SendPriority, Queue> queues = new EnumMap<>(SendPriority.class); // contents guarded by lock
+    private final Map<Hash, Boolean> keys = new HashMap<>(); // guarded by lock: of queued frames; true if cancelled
+    private long bulkBytesSent; // I/O thread only
+    private int
+            transactionLead; // guarded by lock: bytes sent from the TRANSACTIONS lane, less those from the BULK lane
     private boolean draining; // guarded by lock: whether it is scheduled for writing
     private int credit = ReceiveWindow.SIZE; // guarded by lock
     private long bytesSent; // guarded by lock
@@ -60,18 +66,23 @@ final class SendQueue {
         this.guaranteedBytes = limits.totalQueueBytes() / 8 / limits.maxPeers();
         queues.put(SendPriority.URGENT, new Queue(limits.urgentQueueBytes()));
         queues.put(SendPriority.PROMPT, new Queue(limits.promptQueueBytes()));
+        queues.put(SendPriority.PROPOSALS, new Queue(limits.urgentQueueBytes()));
+        queues.put(SendPriority.TRANSACTIONS, new Queue(limits.bulkQueueBytes()));
         queues.put(SendPriority.BULK, new Queue(limits.bulkQueueBytes()));
         queues.put(SendPriority.FOREIGN, new Queue(limits.bulkQueueBytes()));
     }
 
     Offer offer(OutFrame frame) {
-        boolean urgent = frame.type().lane() == SendPriority.URGENT;
+        boolean urgent = isConsensus(frame);
         synchronized (lock) {
             Queue queue = queues.get(frame.type().lane());
             if (closed
                     || (deferred != null
                             && deferred.type().lane() == frame.type().lane())) { // none overtakes it
                 return Offer.DROPPED;
+            }
+            if (keys.containsKey(frame.key())) {
+                return Offer.QUEUED;
             }
             if (queue.bytes + frame.cost() > queue.limit) {
                 return urgent ? Offer.OVERFLOW : Offer.DROPPED;
@@ -87,8 +98,26 @@ final class SendQueue {
         }
     }
 
+    private static boolean isConsensus(OutFrame frame) {
+        return frame.type().lane().isConsensus();
+    }
+
+    /** Whether a frame with this key is queued. */
+    boolean contains(Hash key) {
+        synchronized (lock) {
+            return keys.containsKey(key);
+        }
+    }
+
+    /** Drops the queued frame with this key, if there is one and none of it has been sent. */
+    void cancel(Hash key) {
+        synchronized (lock) {
+            keys.replace(key, true);
+        }
+    }
+
     private boolean tryToAdd(OutFrame frame) {
-        boolean urgent = frame.type().lane() == SendPriority.URGENT;
+        boolean urgent = isConsensus(frame);
         if (!(urgent ? shared.tryAcquire(frame.cost()) : tryAcquireNonUrgent(frame.cost()))) {
             return false;
         }
@@ -99,6 +128,9 @@ final class SendQueue {
         Queue queue = queues.get(frame.type().lane());
         queue.bytes += frame.cost();
         queue.frames.add(frame);
+        if (frame.key() != null) {
+            keys.put(frame.key(), false);
+        }
         return true;
     }
 
@@ -126,7 +158,7 @@ final class SendQueue {
         }
     }
 
-    /** Whether the bytes queued outside the urgent lane exceed the guaranteed amount. */
+    /** Whether the bytes queued outside the consensus lanes exceed the guaranteed amount. */
     boolean hasBacklog() {
         return otherBytes() > guaranteedBytes;
     }
@@ -144,11 +176,24 @@ final class SendQueue {
                 || (bytes() + cost <= guaranteedBytes && shared.tryAcquireLeavingHalfReserve(cost));
     }
 
-    /** The bytes queued outside the urgent lane. */
+    /** The bytes queued outside the consensus lanes. */
     long otherBytes() {
         synchronized (lock) {
-            return bytes() - queues.get(SendPriority.URGENT).bytes;
+            return bytes() - queues.get(SendPriority.URGENT).bytes - queues.get(SendPriority.PROPOSALS).bytes;
         }
+    }
+
+    /** The unsent bytes of proposals and transactions, which a new transaction would wait for. */
+    long bytesAheadOfTransaction() {
+        synchronized (lock) {
+            return queues.get(SendPriority.PROPOSALS).unsent()
+                    + queues.get(SendPriority.TRANSACTIONS).unsent();
+        }
+    }
+
+    /** The bytes of bulk data that {@link #next} has returned so far. I/O thread only. */
+    long bulkBytesSent() {
+        return bulkBytesSent;
     }
 
     /** The bytes queued for relaying. */
@@ -172,31 +217,39 @@ final class SendQueue {
     /**
      * Returns the next batch of segments, or null, which deschedules the queue, if it is empty or out of credit. Small segments
      * are coalesced, so that a burst of votes or transactions costs one TLS record. I/O thread only.
+     *
+     * @param bulkLimit the maximum body size of a segment of bulk data; 0 to treat those lanes as empty
      */
-    ByteBuf next(ByteBufAllocator allocator) {
+    ByteBuf next(ByteBufAllocator allocator, int bulkLimit) {
         ByteBuf out = null;
-        while (out == null || out.readableBytes() < BATCH_BYTES) {
+        int batchBytes = bulkLimit == 0 ? BATCH_BYTES : Math.min(BATCH_BYTES, bulkLimit);
+        while (out == null || out.readableBytes() < batchBytes) {
             OutFrame frame;
             int from;
-            int size;
+            int length;
             synchronized (lock) {
                 Queue queue = firstWaiting();
-                if (queue == null || !hasCreditFor(queue)) {
+                frame = queue == null ? null : queue.frames.element();
+                int limit = frame != null && frame.type().lane().isBulkData() ? bulkLimit : Segments.MAX_BODY;
+                if (frame == null || limit == 0 || !hasCreditFor(queue)) {
                     draining = out != null;
                     return out;
                 }
-                frame = queue.frames.peek();
                 from = queue.written;
-                size = Segments.CHANNEL_HEADER + Segments.length(frame, from);
-                if (out != null && size > BATCH_BYTES) {
+                if (from == 0 && (keys.getOrDefault(frame.key(), false) || frame.isObsolete())) {
+                    removeFirst(queue);
+                    continue;
+                }
+                length = Segments.length(frame, from, limit);
+                if (out != null && Segments.CHANNEL_HEADER + length > BATCH_BYTES) {
                     return out;
                 }
-                advance(queue, frame);
+                advance(queue, frame, length);
             }
             if (out == null) {
-                out = allocator.buffer(Math.max(INITIAL_BUFFER_BYTES, size));
+                out = allocator.buffer(Math.max(INITIAL_BUFFER_BYTES, Segments.CHANNEL_HEADER + length));
             }
-            Segments.write(out, channel, frame, from);
+            Segments.write(out, channel, frame, from, length);
         }
         return out;
     }
@@ -204,20 +257,31 @@ final class SendQueue {
     private boolean hasCreditFor(Queue queue) {
         OutFrame frame = queue.frames.element();
         int reserve = frame.type().lane() == SendPriority.URGENT ? 0 : URGENT_CREDIT;
-        return ReceiveWindow.cost(Segments.length(frame, queue.written)) <= credit - reserve;
+        return ReceiveWindow.cost(Segments.length(frame, queue.written, Segments.MAX_BODY)) <= credit - reserve;
     }
 
-    private void advance(Queue queue, OutFrame frame) {
-        int length = Segments.length(frame, queue.written);
+    private void advance(Queue queue, OutFrame frame, int length) {
+        SendPriority lane = frame.type().lane();
         credit -= ReceiveWindow.cost(length);
         bytesSent += Segments.CHANNEL_HEADER + length;
+        bulkBytesSent += lane.isBulkData() ? length : 0;
+        if (lane == SendPriority.TRANSACTIONS) {
+            transactionLead = Math.min(0, transactionLead) + length;
+        } else if (lane == SendPriority.BULK) {
+            transactionLead = Math.max(0, transactionLead) - length;
+        }
         queue.written += length;
         if (queue.written == frame.size()) {
-            queue.frames.remove();
-            queue.written = 0;
-            queue.bytes -= frame.cost();
-            shared.release(frame.cost());
+            removeFirst(queue);
         }
+    }
+
+    private void removeFirst(Queue queue) {
+        OutFrame frame = queue.frames.remove();
+        keys.remove(frame.key());
+        queue.written = 0;
+        queue.bytes -= frame.cost();
+        shared.release(frame.cost());
     }
 
     int credit() {
@@ -261,6 +325,7 @@ final class SendQueue {
     void close() {
         synchronized (lock) {
             closed = true;
+            keys.clear();
             deferred = null;
             for (Queue queue : queues.values()) {
                 shared.release(queue.bytes);
@@ -274,7 +339,9 @@ final class SendQueue {
     private Queue firstWaiting() {
         for (Queue queue : queues.values()) { // in lane order
             if (!queue.frames.isEmpty()) {
-                return queue;
+                Queue bulk = queues.get(SendPriority.BULK);
+                boolean yields = transactionLead > 0 && queue == queues.get(SendPriority.TRANSACTIONS);
+                return yields && !bulk.frames.isEmpty() ? bulk : queue;
             }
         }
         return null;
@@ -288,6 +355,10 @@ final class SendQueue {
 
         Queue(long limit) {
             this.limit = limit;
+        }
+
+        long unsent() {
+            return bytes - written;
         }
     }
 }

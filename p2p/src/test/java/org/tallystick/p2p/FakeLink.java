@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -39,6 +40,7 @@ final class FakeLink {
     private final LinkChannels numbers;
     private final LinkProofs proofs;
     private final LinkProofs portsProofs;
+    private long bulkBytesRead;
 
     FakeLink(FakePort port, PeerLink link, InetSocketAddress remote, PublicKey ownKey, boolean isDirect) {
         this.port = port;
@@ -181,6 +183,13 @@ final class FakeLink {
         FrameType type = FrameType.ofCode(segment.readUnsignedByte() & ~Segments.MORE);
         int channel = type.code() >= FrameType.FIRST_CHANNEL_CODE ? segment.readInt() : 0;
         segment.readBytes(body).release();
+        bulkBytesRead += type.lane().isBulkData() ? body.length : 0;
+        if (type == FrameType.PING
+                && bulkBytesRead > 0
+                && Arrays.equals(body, Frames.ping(bulkBytesRead).head())) {
+            deliver(FrameType.PONG, body); // opens the congestion window
+            return next();
+        }
         return new Frame(type, channel, body);
     }
 

@@ -206,7 +206,7 @@ class GossipTest extends TransportTestBase {
         request(peer, item(0));
         assertThat(ids(peer.expect(FrameType.MISSING))).containsExactly(item(0));
         request(peer, item(9));
-        assertThat(peer.expect(FrameType.TRANSACTION).body()).hasSizeGreaterThan(10_000);
+        assertThat(peer.expect(FrameType.TRANSACTION).body()).containsSequence(item(9).toArray());
     }
 
     @Test

@@ -20,7 +20,7 @@ class LinkWriterTest {
         socket.config().setWriteBufferWaterMark(new WriteBufferWaterMark(1 << 20, 1 << 20));
         socket.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
         enqueue(1, MessageKind.CONSENSUS, 250_000);
-        enqueue(3, MessageKind.SYNC_RESPONSE, 100_000);
+        enqueue(3, MessageKind.SYNC_RESPONSE, 8_000);
         enqueue(5, MessageKind.STATUS, 10);
         socket.runPendingTasks();
         socket.unsafe().outboundBuffer().setUserDefinedWritability(1, true);
@@ -29,7 +29,9 @@ class LinkWriterTest {
 
         List<Integer> channels = new ArrayList<>();
         for (ByteBuf segment = socket.readOutbound(); segment != null; segment = socket.readOutbound()) {
-            channels.add(segment.getInt(Segments.LINK_HEADER));
+            if (segment.getByte(Integer.BYTES) != FrameType.PING.code()) {
+                channels.add(segment.getInt(Segments.LINK_HEADER));
+            }
             segment.release();
         }
         assertThat(channels).containsExactly(1, 3, 5, 1, 3, 1, 1);

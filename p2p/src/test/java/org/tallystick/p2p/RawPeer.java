@@ -13,6 +13,7 @@ import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import javax.net.ssl.KeyManagerFactory;
@@ -38,6 +39,7 @@ final class RawPeer implements AutoCloseable {
     private PublicKey ownPort;
     private LinkProofs proofs;
     private LinkProofs otherSide;
+    private long bulkBytesRead;
     private int channel;
 
     private RawPeer(SSLSocket socket) throws IOException {
@@ -229,6 +231,12 @@ final class RawPeer implements AutoCloseable {
             int number = type.code() >= FrameType.FIRST_CHANNEL_CODE ? in.readInt() : 0;
             byte[] body = new byte[length];
             in.readFully(body);
+            bulkBytesRead += type.lane().isBulkData() ? length : 0;
+            if (type == FrameType.PING
+                    && Arrays.equals(body, Frames.ping(bulkBytesRead).head())) {
+                sendSegment(FrameType.PONG.code(), body); // opens the congestion window
+                return read();
+            }
             return new Frame(type, number, body);
         } catch (EOFException e) {
             return null;

@@ -154,7 +154,8 @@ class SendQueueTest {
         outbox.close();
         assertThat(shared.tryAcquire(1 << 20)).isTrue();
         assertThat(outbox.offer(frame(MessageKind.CONSENSUS, 1))).isEqualTo(SendQueue.Offer.DROPPED);
-        assertThat(outbox.next(UnpooledByteBufAllocator.DEFAULT)).isNull();
+        assertThat(outbox.next(UnpooledByteBufAllocator.DEFAULT, Segments.MAX_BODY))
+                .isNull();
     }
 
     @Test
@@ -183,7 +184,7 @@ class SendQueueTest {
     }
 
     private ByteBuf buffer() {
-        return outbox.next(UnpooledByteBufAllocator.DEFAULT);
+        return outbox.next(UnpooledByteBufAllocator.DEFAULT, Segments.MAX_BODY);
     }
 
     /** The next segment, until the one after it is taken; several may come in one buffer. */

@@ -170,8 +170,8 @@ class SlowPeerTest extends TransportTestBase {
                 bulk++;
             }
         }
-        // What the sockets hold of the large one is ahead, and no more; it takes 257 segments in all.
-        assertThat(bulk).isLessThan(128);
+        // The congestion window of the large one is ahead, and no more.
+        assertThat(bulk).isLessThan(16);
     }
 
     @Test

@@ -10,6 +10,7 @@ import picocli.CommandLine;
         description = "Tests real nodes under sustained load, corruption and attack.",
         subcommands = {
             KillSoak.class,
+            SlowLinksSoak.class,
             BitFlipSoak.class,
             DiskUse.class,
             ImportSoak.class,

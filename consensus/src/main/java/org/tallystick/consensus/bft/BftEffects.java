@@ -35,7 +35,7 @@ final class BftEffects {
 
     void send(NodeId to, List<Item> items, boolean repeat) {
         if (!items.isEmpty()) {
-            sink.accept(new Effect.Send(to, codec.encode(new Envelope(repeat, items))));
+            sink.accept(codec.broadcast(new Envelope(repeat, items)).to(to));
         }
     }
 

@@ -28,6 +28,9 @@ final class BftProposalHandler {
             return;
         }
         reply(block); // the node may be waiting for this block
+        if (proposal.view() < views.current() && views.viewOf(block.hash()) == proposal.view()) {
+            core.blocks().offer(block, true, false); // its certificate, and perhaps its child's, overtook it
+        }
         if (proposal.view() < views.current() || proposal.view() > views.current() + Limits.PROPOSAL_WINDOW) {
             return;
         }

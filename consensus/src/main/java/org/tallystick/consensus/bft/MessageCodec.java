@@ -64,7 +64,7 @@ final class MessageCodec {
         return broadcast(envelope).message();
     }
 
-    /** Encodes a broadcast. A first transmission includes the offset of the proposed block. */
+    /** Encodes a broadcast. It includes the offset of a block body, if there is one. */
     Effect.Broadcast broadcast(Envelope envelope) {
         CanonicalWriter out = new CanonicalWriter(estimate(envelope.items()));
         out.u8(VERSION).u8(envelope.repeat() ? REPEAT : 0).hash(chainId).u64(epoch);
@@ -72,13 +72,18 @@ final class MessageCodec {
         Effect.BlockBodyRange place = null;
         for (Item item : envelope.items()) {
             write(out, item);
-            if (item instanceof BftProposal proposal && !envelope.repeat()) {
-                ProposedBlock block = proposal.block();
-                int length = block.body().size();
-                place = new Effect.BlockBodyRange(block.hash(), out.size() - length, length);
+            if (item instanceof BftProposal proposal) {
+                place = bodyRange(proposal.block(), out.size());
+            } else if (item instanceof Item.BlockReply reply) {
+                place = bodyRange(reply.block(), out.size());
             }
         }
         return new Effect.Broadcast(Bytes.wrap(out.toArray()), Optional.ofNullable(place));
+    }
+
+    private static Effect.BlockBodyRange bodyRange(ProposedBlock block, int end) {
+        return new Effect.BlockBodyRange(
+                block.hash(), end - block.body().size(), block.body().size());
     }
 
     /** Peeks at a message's epoch; -1 if the message is too short. */

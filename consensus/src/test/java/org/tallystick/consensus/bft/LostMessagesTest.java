@@ -130,6 +130,19 @@ class LostMessagesTest {
     }
 
     @Test
+    void proposalsThatTheirCertificatesOvertookAreNotRequested() {
+        ProposedBlock first = probe.block(1, genesis, 5);
+        ProposedBlock second = probe.block(2, first, 6);
+        probe.receive(0, probe.certificate(Probe.notarize(1, first), 0, 1, 2));
+        probe.receive(0, probe.certificate(Probe.notarize(2, second), 0, 1, 2));
+
+        probe.receive(1, probe.proposal(1, 0, first));
+        probe.receive(2, probe.proposal(2, 1, second));
+
+        assertThat(probe.timers).doesNotContainKey(Timers.FETCH);
+    }
+
+    @Test
     void blocksAndCertificatesAreServed() {
         ProposedBlock block = probe.notarized(1, 0, genesis, 5);
         probe.effects.clear();

@@ -50,8 +50,8 @@ class MessageCodecTest {
         assertThat(place.block()).isEqualTo(block.hash());
         assertThat(broadcast.message().slice(place.from(), place.length())).isEqualTo(block.body());
         assertThat(codec.broadcast(new Envelope(true, first.items())).block())
-                .as("what is sent again goes whole")
-                .isEmpty();
+                .as("a retransmission can be compact too")
+                .contains(place);
         assertThat(codec.broadcast(new Envelope(false, List.of(vote))).block()).isEmpty();
     }
 

@@ -25,6 +25,20 @@ final class NodeMutants {
                             "store.commit(batch); tree.committed();",
                             "store.commit(second); tree.committed();")),
             Mutant.of(
+                    "bulk data resent by timer",
+                    new Edit(
+                            CORE + "internal/mempool/TransactionAdmission.java",
+                            "pacer.add(transaction, payer);",
+                            "broadcaster.broadcastLocal(transaction);"),
+                    new Edit(
+                            CORE + "internal/mempool/TransactionBroadcaster.java",
+                            "peerNetwork.reannounce(",
+                            "peerNetwork.push("),
+                    new Edit(
+                            CORE + "internal/engine/CompactSender.java",
+                            "return range.isPresent() &&",
+                            "return false &&")),
+            Mutant.of(
                     "state not stored with its block",
                     new Edit(CORE + "internal/chain/FinalChain.java", "changes.put(batch, rows);", "")),
             Mutant.of(

@@ -68,6 +68,11 @@ public interface AttachmentLink {
     /** Queues a message to a peer; false when it is not connected. */
     boolean send(NodeId to, byte[] payload);
 
+    /** Returns the bytes of bulk data received from a peer, including those of incomplete messages. Never blocks. */
+    default long bulkBytesReceived(NodeId peer) {
+        return 0;
+    }
+
     /** Whether a node is listed on the ledger or belongs to a validator. Never blocks. */
     boolean isKnownNode(NodeId peer);
 

@@ -53,7 +53,7 @@ public final class AttachmentService implements LedgerAttachments {
             NodeRuntime nodeRuntime,
             SignatureVerifier verifier) {
         CustodianRuntime runtime = new CustodianRuntime(nodeRuntime);
-        this.channel = new SealedChannel(link::send, runtime, link.chainId());
+        this.channel = new SealedChannel(link::send, link::bulkBytesReceived, runtime, link.chainId());
         this.context = new CustodianContext(
                 link,
                 runtime,

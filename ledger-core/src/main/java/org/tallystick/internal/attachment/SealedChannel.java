@@ -8,11 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.runtime.TransferTimeout;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -58,12 +61,14 @@ final class SealedChannel {
     private record RequestKey(NodeId to, long number) {}
 
     private final Sender sender;
+    private final ToLongFunction<NodeId> bulkBytesReceived;
     private final CustodianRuntime runtime;
     private final ResponseCipher cipher;
     private final Map<RequestKey, CompletableFuture<Bytes>> open = new ConcurrentHashMap<>();
 
-    SealedChannel(Sender sender, CustodianRuntime runtime, Hash chainId) {
+    SealedChannel(Sender sender, ToLongFunction<NodeId> bulkBytesReceived, CustodianRuntime runtime, Hash chainId) {
         this.sender = sender;
+        this.bulkBytesReceived = bulkBytesReceived;
         this.runtime = runtime;
         this.cipher = new ResponseCipher(chainId, runtime::nanoTime);
     }
@@ -74,12 +79,13 @@ final class SealedChannel {
         RequestKey sent = new RequestKey(to, runtime.random().nextLong() >>> 1);
         CompletableFuture<Bytes> sealed = new CompletableFuture<>();
         open.put(sent, sealed);
-        NodeRuntime.Scheduled timeout =
-                runtime.schedule(maxWait, () -> sealed.completeExceptionally(new IOException("the request timed out")));
-        sealed.whenComplete((response, failure) -> {
-            timeout.cancel();
-            open.remove(sent);
-        });
+        BiConsumer<Duration, Runnable> scheduler = (delay, task) -> {
+            NodeRuntime.Scheduled timer = runtime.schedule(delay, task);
+            sealed.whenComplete((response, failure) -> timer.cancel());
+        };
+        new TransferTimeout(scheduler, () -> bulkBytesReceived.applyAsLong(to), () -> !sealed.isDone())
+                .start(maxWait, () -> sealed.completeExceptionally(new IOException("the request timed out")));
+        sealed.whenComplete((response, failure) -> open.remove(sent));
         byte[] message = header(REQUEST, sent.number(), ResponseCipher.POINT_SIZE + body.size())
                 .raw(recipient.point())
                 .raw(body)

@@ -45,6 +45,7 @@ import org.tallystick.model.ValidatorSet;
  * @param keys this node's voting keys
  * @param nanoTime the node's clock
  * @param intervalMillis the engine's fixed block interval, or 0
+ * @param sizeLimit applies only without a fixed interval; with one, blocks compete and do not time out
  */
 public record BlockBuilder(
         Hash chainId,
@@ -55,7 +56,8 @@ public record BlockBuilder(
         NodeId self,
         Set<PublicKey> keys,
         LongSupplier nanoTime,
-        ToIntFunction<Parameters> intervalMillis) {
+        ToIntFunction<Parameters> intervalMillis,
+        BlockSizeLimit sizeLimit) {
     /** Number of blocks' worth of candidates to consider, since some are already in non-final ancestors. */
     private static final int LOOK_AHEAD = 4;
 
@@ -115,6 +117,7 @@ public record BlockBuilder(
         if (proposer.isEmpty()) {
             return Optional.empty();
         }
+        sizeLimit.update(parent.height(), parent::hashAt);
         long timestamp = Math.max(now, parent.header().timestamp() + 1);
         List<List<EncodedTransaction>> byPayer =
                 mempool.candidates(LOOK_AHEAD * config.parameters().maxBlockTransactions());
@@ -151,7 +154,11 @@ public record BlockBuilder(
                 engineFields);
         Hash hash = HeaderCodec.hash(header);
         disputes.executed(parent, header, hash, draft.trace(), /* isRejected= */ false);
-        return Optional.of(new BlockState(parent, header, hash, BlockCodec.encodeBody(picked), picked, executed));
+        Bytes body = BlockCodec.encodeBody(picked);
+        if (intervalMillis.applyAsInt(config.parameters()) == 0) {
+            sizeLimit.onBuilt(header.height(), hash, body.size());
+        }
+        return Optional.of(new BlockState(parent, header, hash, body, picked, executed));
     }
 
     /**
@@ -257,9 +264,13 @@ public record BlockBuilder(
         long now = startedAt;
         boolean started = false;
         long bytes = 0;
+        long smallBytes = 0;
         for (EncodedTransaction transaction = shares.next(); transaction != null; transaction = shares.next()) {
             if (picked.size() == limit.transactions() || (started && now - startedAt > limit.nanos())) {
                 break;
+            }
+            if (!sizeLimit.admits(transaction.isLarge(), bytes, smallBytes)) {
+                continue;
             }
             if (bytes + transaction.size() > limit.bytes()) {
                 shares.skipPayer();
@@ -273,6 +284,7 @@ public record BlockBuilder(
             if (violation == null) {
                 picked.add(transaction);
                 bytes += transaction.size();
+                smallBytes += transaction.isLarge() ? 0 : transaction.size();
                 started = true;
                 shares.charge(new Resources(
                         1,

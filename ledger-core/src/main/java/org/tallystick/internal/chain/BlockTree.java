@@ -5,7 +5,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.model.Hash;
@@ -18,6 +20,9 @@ public final class BlockTree {
     /** A block in the tree; {@code above} counts its transactions plus those of its non-final ancestors. */
     private record TreeEntry(BlockState state, int above) {}
 
+    private static final int MAX_RECENTLY_FINAL = 64;
+
+    private final Queue<Hash> recentlyFinal = new ArrayBlockingQueue<>(MAX_RECENTLY_FINAL);
     private final Map<Hash, TreeEntry> byHash = new ConcurrentHashMap<>();
     private final FinalChain chain;
     private volatile int inBlocks;
@@ -32,6 +37,11 @@ public final class BlockTree {
         return head.hash().equals(hash)
                 ? Optional.of(head)
                 : Optional.ofNullable(byHash.get(hash)).map(TreeEntry::state);
+    }
+
+    /** Whether a block is in the tree, or is one of the last that became final. */
+    public boolean isKnown(Hash hash) {
+        return find(hash).isPresent() || recentlyFinal.contains(hash);
     }
 
     /** Adds an executed block, unless a block at its height is already final. */
@@ -74,6 +84,10 @@ public final class BlockTree {
                 byHash.remove(state.hash());
                 if (state.parent() != null) { // otherwise the block itself is final
                     gone.add(state);
+                } else {
+                    while (!recentlyFinal.offer(state.hash())) {
+                        recentlyFinal.poll();
+                    }
                 }
             }
         }

@@ -38,4 +38,14 @@ public record EncodedTransaction(SignedTransaction transaction, Hash id, Hash le
     public int size() {
         return bytes.size();
     }
+
+    /** Whether it has over 1 KiB, so that avoiding a second copy on the network is worth some delay and bookkeeping. */
+    public boolean isLarge() {
+        return isLarge(size());
+    }
+
+    /** Whether a transaction of this size in bytes {@linkplain #isLarge() is large}. */
+    public static boolean isLarge(int size) {
+        return size > 1 << 10;
+    }
 }

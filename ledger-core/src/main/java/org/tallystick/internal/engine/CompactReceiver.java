@@ -1,34 +1,80 @@
 package org.tallystick.internal.engine;
 
-import java.util.ArrayList;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.crypto.MerkleTree;
 import org.tallystick.internal.mempool.Mempool;
+import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.spi.consensus.EngineEvent;
+import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.MessageKind;
 
 /**
  * Reconstructs compact messages from the mempool, and requests missing transactions from the sender. Thread-safe.
  *
- * <p>At most one message per sender is pending; a newer one replaces it. A compact message can expand to thousands of times its
- * size, so a sender's messages above {@link #MAX_BYTES_PER_SECOND} are dropped. Both cases are equivalent to message loss.
+ * <p>A missing transaction is requested only if it is not likely to be in flight already, by gossip or for an earlier copy of the
+ * block. Every such wait is limited, since a peer can simulate a transfer.
+ *
+ * <p>A sender's pending messages are limited in number and size; the oldest is evicted. A compact message can expand to
+ * thousands of times its size, so a sender's messages above {@link #MAX_BYTES_PER_SECOND} are dropped. Both cases are
+ * equivalent to message loss.
  */
 public final class CompactReceiver {
     /** A message with missing transactions. */
-    @SuppressWarnings("ArrayRecordComponent") // compared by identity
-    private record Waiting(CompactWire.Compact compact, Bytes[] transactions, List<Integer> missing) {}
+    private static final class Waiting {
+        final NodeId from;
+        final CompactWire.Compact compact;
+        final boolean isResent;
+        final long since;
+        final Bytes[] transactions;
+        final Map<Hash, Integer> missing = new LinkedHashMap<>(); // indices by leaf hash, ascending
+        long bytes;
+        boolean isRequested;
+        long activeAt; // the time of the request or of the last response
+
+        Waiting(NodeId from, byte[] payload, long now) throws MalformedException {
+            this.from = from;
+            this.compact = CompactWire.decodeCompact(payload);
+            this.isResent = CompactSender.kindOf(payload) == CompactSender.Kind.RESENT;
+            this.since = now;
+            this.transactions = new Bytes[compact.parts().size()];
+            this.bytes = payload.length + (long) BYTES_PER_PART * transactions.length;
+            for (int i = 0; i < transactions.length; i++) {
+                CompactWire.Part part = compact.parts().get(i);
+                transactions[i] = part.bytes();
+                // No block has duplicates. Without them, a message cannot expand beyond the mempool's content.
+                if (part.isReference() && missing.put(part.leaf(), i) != null) {
+                    throw new MalformedException("a transaction is referred to twice");
+                }
+            }
+        }
+
+        boolean put(Hash leaf, Bytes transaction) {
+            Integer index = missing.remove(leaf);
+            if (index != null) {
+                transactions[index] = transaction;
+                bytes += transaction.size();
+            }
+            return index != null;
+        }
+    }
 
     /** The number of bytes recently reconstructed for a sender. */
     private record Spent(double bytes, long atNanos) {}
@@ -39,93 +85,231 @@ public final class CompactReceiver {
     /** The burst limit in bytes: twice the maximum message size. */
     static final long MAX_BURST_BYTES = 2L * MessageKind.CONSENSUS.maxBytes();
 
+    /** The approximate heap usage of a decoded reference. */
+    private static final int BYTES_PER_PART = 128;
+
+    private static final Duration MAX_IDLE = Duration.ofSeconds(15);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+    /** How long a transfer counts as active after its last message, which may still await its signature check. */
+    private static final long ACTIVE_NANOS = 200_000_000;
+    /** For how many view timeouts a transfer from one node delays a request for the same block to another. */
+    private static final int MAX_TRANSFER_TIMEOUTS = 4;
+
     private final Mempool mempool;
-    private final BiConsumer<NodeId, byte[]> sendRequest;
-    private final LongSupplier nanoTime;
-    private final Map<NodeId, Waiting> waiting = new HashMap<>(); // guarded by itself
+    private final PeerNetwork peerNetwork;
+    private final NodeRuntime runtime;
+    private final LongSupplier viewTimeoutMillis;
+    private final Consumer<EngineEvent.Received> engine;
+    private final BiConsumer<NodeId, EncodedTransaction> admission;
+    private final Map<NodeId, Deque<Waiting>> waiting = new HashMap<>(); // guarded by itself; oldest first
     private final Map<NodeId, Spent> spent = new HashMap<>(); // guarded by waiting
+    private OptionalLong deferringSince = OptionalLong.empty(); // guarded by waiting
+    private volatile long largeTransactionAt;
 
     /**
-     * @param sendRequest sends a consensus message to a node
-     * @param nanoTime a monotonic clock in nanoseconds
+     * Creates a receiver.
+     *
+     * @param engine receives the reconstructed messages
+     * @param admission receives requested transactions, so that they need not be transferred again if the block fails
      */
-    public CompactReceiver(Mempool mempool, BiConsumer<NodeId, byte[]> sendRequest, LongSupplier nanoTime) {
+    public CompactReceiver(
+            Mempool mempool,
+            PeerNetwork peerNetwork,
+            NodeRuntime runtime,
+            LongSupplier viewTimeoutMillis,
+            Consumer<EngineEvent.Received> engine,
+            BiConsumer<NodeId, EncodedTransaction> admission) {
         this.mempool = mempool;
-        this.sendRequest = sendRequest;
-        this.nanoTime = nanoTime;
+        this.peerNetwork = peerNetwork;
+        this.runtime = runtime;
+        this.viewTimeoutMillis = viewTimeoutMillis;
+        this.engine = engine;
+        this.admission = admission;
+        this.largeTransactionAt = runtime.nanoTime() - ACTIVE_NANOS;
     }
 
-    /** Handles a compact message. Returns the full message, or empty if transactions had to be requested. */
-    public Optional<Bytes> received(NodeId from, byte[] payload) throws MalformedException {
-        CompactWire.Compact compact = CompactWire.decodeCompact(payload);
-        Map<Hash, EncodedTransaction> held = mempool.withLeaves(references(compact));
-        Bytes[] transactions = new Bytes[compact.parts().size()];
-        List<Integer> missing = new ArrayList<>();
-        for (int i = 0; i < transactions.length; i++) {
-            CompactWire.Part part = compact.parts().get(i);
-            EncodedTransaction own = part.isReference() ? held.get(part.leaf()) : null;
-            transactions[i] = own == null ? part.bytes() : own.bytes();
-            if (transactions[i] == null) {
-                missing.add(i);
+    /** Notes that a transaction of this size in bytes has arrived, and may soon be in the mempool. */
+    public void onTransaction(int size) {
+        if (EncodedTransaction.isLarge(size)) {
+            largeTransactionAt = runtime.nanoTime();
+        }
+    }
+
+    /** Whether large transactions or other large messages are arriving. */
+    public boolean isDataArriving() {
+        return runtime.nanoTime() - largeTransactionAt < ACTIVE_NANOS || peerNetwork.isReceiving();
+    }
+
+    /** Whether a block is about to be complete, since its transactions are arriving. */
+    public boolean isReconstructing() {
+        synchronized (waiting) {
+            return waiting.values().stream().flatMap(Deque::stream).anyMatch(this::isActive);
+        }
+    }
+
+    private boolean isActive(Waiting message) {
+        long idle = runtime.nanoTime() - message.activeAt;
+        return !message.isRequested
+                || idle < ACTIVE_NANOS
+                || (idle < MAX_IDLE.toNanos()
+                        && peerNetwork.linkStatus(message.from).isReceiving());
+    }
+
+    /** Handles a compact message. */
+    void received(NodeId from, byte[] payload) throws MalformedException {
+        Waiting message = new Waiting(from, payload, runtime.nanoTime());
+        synchronized (waiting) {
+            Optional<Waiting> earlier = find(from, message.compact.number());
+            earlier.filter(other -> other.compact.parts().equals(message.compact.parts()))
+                    .ifPresent(other -> inherit(message, other));
+            resolve(message);
+            if (!message.missing.isEmpty() && message.isResent && isBeingFetched(message)) {
+                return; // the engine sends or requests it again if that transfer fails
+            }
+            earlier.ifPresent(this::remove);
+            waiting.computeIfAbsent(from, absent -> new ArrayDeque<>()).add(message);
+            advance(message);
+        }
+    }
+
+    private static void inherit(Waiting message, Waiting earlier) {
+        for (int i = 0; i < earlier.transactions.length; i++) {
+            if (message.transactions[i] == null && earlier.transactions[i] != null) {
+                message.put(message.compact.parts().get(i).leaf(), earlier.transactions[i]);
             }
         }
-        if (missing.isEmpty()) {
-            return assemble(from, compact, transactions);
-        }
-        synchronized (waiting) {
-            waiting.put(from, new Waiting(compact, transactions, missing));
-        }
-        sendRequest.accept(from, CompactWire.encode(new CompactWire.Want(compact.number(), missing)));
-        return Optional.empty();
     }
 
-    /** Rejects duplicate references, which no block has, so a message cannot expand beyond the mempool's content. */
-    private static List<Hash> references(CompactWire.Compact compact) throws MalformedException {
-        List<Hash> leaves = new ArrayList<>(compact.parts().size());
-        Set<Hash> seen = new HashSet<>();
-        for (CompactWire.Part part : compact.parts()) {
-            if (part.isReference()) {
-                if (!seen.add(part.leaf())) {
-                    throw new MalformedException("a transaction is referred to twice");
+    private Optional<Waiting> find(NodeId from, long number) {
+        return Stream.ofNullable(waiting.get(from))
+                .flatMap(Deque::stream)
+                .filter(message -> message.compact.number() == number)
+                .findAny();
+    }
+
+    private void remove(Waiting message) {
+        waiting.get(message.from).remove(message);
+    }
+
+    private void resolve(Waiting message) {
+        mempool.withLeaves(List.copyOf(message.missing.keySet()))
+                .forEach((leaf, held) -> message.put(leaf, held.bytes()));
+    }
+
+    private boolean isBeingFetched(Waiting message) {
+        long now = runtime.nanoTime();
+        return waiting.values().stream()
+                .flatMap(Deque::stream)
+                .filter(other -> other.missing.keySet().containsAll(message.missing.keySet()))
+                .filter(this::isActive)
+                .anyMatch(other -> other.from.equals(message.from) || mayDeferToOthers(now));
+    }
+
+    /** Allows deferral during half of the time, since a Byzantine validator can always have a transfer in progress. */
+    private boolean mayDeferToOthers(long now) {
+        long period = MAX_TRANSFER_TIMEOUTS * viewTimeoutNanos();
+        if (deferringSince.isEmpty() || now - deferringSince.getAsLong() >= 2 * period) {
+            deferringSince = OptionalLong.of(now);
+        }
+        return now - deferringSince.getAsLong() < period;
+    }
+
+    private long viewTimeoutNanos() {
+        return viewTimeoutMillis.getAsLong() * 1_000_000;
+    }
+
+    /** Delivers a complete message. Otherwise waits for its transactions, or requests them. */
+    private void advance(Waiting message) throws MalformedException {
+        if (message.missing.isEmpty()) {
+            remove(message);
+            assemble(message.from, message.compact, message.transactions)
+                    .ifPresent(whole -> engine.accept(new EngineEvent.Received(message.from, whole)));
+        } else if (!message.isRequested) {
+            long now = runtime.nanoTime();
+            if (mempool.isRecentlyFinal(message.missing.keySet().iterator().next())) {
+                remove(message); // the block is final, or conflicts with a final one
+            } else if (mayArriveByGossip(message, now - message.since)) {
+                schedulePoll(message.from, message.compact.number(), message.since, message.missing.size());
+            } else {
+                message.isRequested = true;
+                message.activeAt = now;
+                CompactWire.Want want =
+                        new CompactWire.Want(message.compact.number(), List.copyOf(message.missing.values()));
+                peerNetwork.send(message.from, MessageKind.CONSENSUS, CompactWire.encode(want));
+            }
+        }
+        trim(waiting.get(message.from));
+    }
+
+    /** A proposer that is sending something may use up the whole view; other peers only a part of it. */
+    private boolean mayArriveByGossip(Waiting message, long waited) {
+        return waited < viewTimeoutNanos() / 2
+                ? isDataArriving()
+                : waited < viewTimeoutNanos()
+                        && peerNetwork.linkStatus(message.from).isReceiving();
+    }
+
+    /** A poll costs time for each missing transaction, so the interval grows with their number. It retains no message. */
+    private void schedulePoll(NodeId from, long number, long since, int missing) {
+        Duration delay = POLL_INTERVAL.plusMillis(missing / 100);
+        runtime.schedule(delay, () -> runtime.parallel().execute(() -> poll(from, number, since)));
+    }
+
+    private void poll(NodeId from, long number, long since) {
+        synchronized (waiting) {
+            Optional<Waiting> message = find(from, number).filter(found -> found.since == since);
+            try {
+                if (message.isPresent()) {
+                    resolve(message.get());
+                    advance(message.get());
                 }
-                leaves.add(part.leaf());
+            } catch (MalformedException e) {
+                peerNetwork.penalize(from, "malformed consensus message: " + e.getMessage());
             }
         }
-        return leaves;
     }
 
-    /** Handles requested transactions. Returns the full message, or empty if no message is waiting for them. */
-    public Optional<Bytes> filled(NodeId from, byte[] payload) throws MalformedException {
-        Waiting open;
-        synchronized (waiting) {
-            open = waiting.get(from);
+    private void trim(Deque<Waiting> ofSender) {
+        long bytes = ofSender.stream().mapToLong(message -> message.bytes).sum();
+        while (ofSender.size() > CompactSender.MAX_CACHED_BLOCKS
+                || bytes > MAX_BURST_BYTES
+                || isAbandoned(ofSender.peek())) {
+            bytes -= ofSender.remove().bytes;
         }
-        if (open == null) {
-            return Optional.empty();
-        }
+    }
+
+    private boolean isAbandoned(Waiting message) {
+        return message != null && message.isRequested && runtime.nanoTime() - message.activeAt > MAX_IDLE.toNanos();
+    }
+
+    /** Handles requested transactions. Ignores any that no message is waiting for, since gossip may have been faster. */
+    void filled(NodeId from, byte[] payload) throws MalformedException {
         CompactWire.Fill fill = CompactWire.decodeFill(payload);
         synchronized (waiting) {
-            if (open.compact.number() != fill.number() || !waiting.remove(from, open)) {
-                return Optional.empty();
+            Waiting message =
+                    find(from, fill.number()).filter(found -> found.isRequested).orElse(null);
+            if (message == null) {
+                return;
             }
-        }
-        if (fill.transactions().size() != open.missing.size()) {
-            throw new MalformedException(fill.transactions().size() + " transactions received instead of the "
-                    + open.missing.size() + " requested");
-        }
-        for (int i = 0; i < open.missing.size(); i++) {
-            int index = open.missing.get(i);
-            Bytes transaction = fill.transactions().get(i);
-            if (!MerkleTree.leafHash(transaction)
-                    .equals(open.compact.parts().get(index).leaf())) {
-                throw new MalformedException("received a transaction that was not requested");
+            for (Bytes view : fill.transactions()) {
+                Bytes transaction = Bytes.wrap(view.toArray()); // a view would retain the entire payload
+                if (message.put(MerkleTree.leafHash(transaction), transaction)) {
+                    message.activeAt = runtime.nanoTime();
+                    keep(message, transaction);
+                }
             }
-            open.transactions[index] = transaction;
+            advance(message);
         }
-        return assemble(from, open.compact, open.transactions);
     }
 
-    /** Discards the pending message of a disconnected peer. */
+    private void keep(Waiting message, Bytes transaction) throws MalformedException {
+        if (message.isResent || EncodedTransaction.isLarge(transaction.size())) {
+            onTransaction(transaction.size());
+            admission.accept(message.from, EncodedTransaction.decode(transaction));
+        }
+    }
+
+    /** Discards the pending messages of a disconnected peer. */
     public void disconnected(NodeId peer) {
         synchronized (waiting) {
             waiting.remove(peer);
@@ -134,7 +318,7 @@ public final class CompactReceiver {
     }
 
     private boolean tryConsume(NodeId from, long size) {
-        long now = nanoTime.getAsLong();
+        long now = runtime.nanoTime();
         synchronized (waiting) {
             Spent before = spent.getOrDefault(from, new Spent(0, now));
             double paidBack = (now - before.atNanos) * (MAX_BYTES_PER_SECOND / 1e9);

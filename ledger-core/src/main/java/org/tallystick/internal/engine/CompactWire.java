@@ -40,18 +40,22 @@ final class CompactWire {
     /** Requests transactions by their indices in the block, ascending. */
     record Want(long number, List<Integer> indices) {}
 
-    /** The requested transactions, in request order. */
+    /** Some of the requested transactions. */
     record Fill(long number, List<Bytes> transactions) {}
 
     private CompactWire() {}
 
     static byte[] encode(Compact compact) {
+        return encode(compact, Kind.COMPACT);
+    }
+
+    static byte[] encode(Compact compact, Kind kind) {
         int size = 64 + compact.rest().size();
         for (Part part : compact.parts()) {
             size += part.isReference() ? 1 + Hash.SIZE : 5 + part.bytes().size();
         }
         CanonicalWriter out = new CanonicalWriter(size)
-                .u8(Kind.COMPACT.ordinal())
+                .u8(kind.ordinal())
                 .u64(compact.number())
                 .u32(compact.offset())
                 .u32(compact.parts().size());

@@ -1,14 +1,11 @@
 package org.tallystick.internal.engine;
 
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.peers.PeerNetwork;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.EngineEvent;
-import org.tallystick.spi.transport.MessageKind;
 
 /**
  * Unwraps compact and relayed consensus messages and delivers them to the engine. Compact messages are accepted only between
@@ -23,16 +20,15 @@ public record ConsensusMessageReceiver(
 
     public void received(NodeId from, byte[] payload) {
         try {
-            switch (CompactSender.kindOf(payload)) {
+            CompactSender.Kind kind = CompactSender.kindOf(payload);
+            if (kind != CompactSender.Kind.WHOLE && !isValidator(from)) {
+                return;
+            }
+            switch (kind) {
                 case WHOLE -> engine.accept(new EngineEvent.Received(from, CompactSender.messageIn(payload)));
-                case COMPACT -> deliver(from, isValidator(from) ? receiver.received(from, payload) : Optional.empty());
-                case FILL -> deliver(from, receiver.filled(from, payload));
-                case WANT -> {
-                    if (isValidator(from)) {
-                        sender.handleRequest(from, payload)
-                                .ifPresent(response -> peerNetwork.send(from, MessageKind.CONSENSUS, response));
-                    }
-                }
+                case COMPACT, RESENT -> receiver.received(from, payload);
+                case FILL -> receiver.filled(from, payload);
+                case WANT -> sender.handleRequest(from, payload);
             }
         } catch (MalformedException e) {
             peerNetwork.penalize(from, "malformed consensus message: " + e.getMessage());
@@ -55,10 +51,6 @@ public record ConsensusMessageReceiver(
 
     public void disconnected(NodeId peer) {
         receiver.disconnected(peer);
-    }
-
-    private void deliver(NodeId from, Optional<Bytes> message) {
-        message.ifPresent(whole -> engine.accept(new EngineEvent.Received(from, whole)));
     }
 
     public boolean isValidator(NodeId node) {

@@ -1,27 +1,20 @@
 package org.tallystick.internal.engine;
 
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.block.BlockCommitter;
 import org.tallystick.internal.block.BlockProcessor;
 import org.tallystick.internal.block.ParallelSignatureVerifier;
 import org.tallystick.internal.mempool.TransactionAdmission;
 import org.tallystick.internal.mempool.TransactionBroadcaster;
-import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.internal.sync.ChainSynchronizer;
-import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
-import org.tallystick.spi.transport.MessageKind;
-import org.tallystick.spi.transport.PeerInfo;
 
 /** Executes an engine's effects. */
 public record EffectHandler(
         SignatureVerifier verifier,
-        PeerNetwork peerNetwork,
+
         CompactSender compactor,
         ConsensusDriver driver,
         BlockProcessor processor,
@@ -37,9 +30,9 @@ public record EffectHandler(
     /** Executes effects from the {@link DurableEffectQueue}, in order. */
     public void ordered(Effect effect) {
         if (effect instanceof Effect.Send send) {
-            peerNetwork.send(send.to(), MessageKind.CONSENSUS, CompactSender.encodeFull(send.message()));
+            compactor.send(send);
         } else if (effect instanceof Effect.Broadcast broadcast) {
-            broadcast(broadcast);
+            compactor.broadcast(broadcast, broadcaster.otherValidators());
         } else if (effect instanceof Effect.Finalize decided) {
             processor.onLedgerThread(() -> committer.finalizeBlock(decided.block(), decided.certificate()));
         } else {
@@ -62,18 +55,6 @@ public record EffectHandler(
         }
     }
 
-    /** Nodes without a direct connection get the full message through a relay, which could not serve missing transactions. */
-    private void broadcast(Effect.Broadcast broadcast) {
-        Optional<byte[]> compact = compactor.compact(broadcast);
-        byte[] whole = CompactSender.encodeFull(broadcast.message());
-        Set<NodeId> connected = compact.isEmpty()
-                ? Set.of()
-                : peerNetwork.peers().stream().map(PeerInfo::id).collect(Collectors.toSet());
-        for (NodeId node : broadcaster.otherValidators()) {
-            peerNetwork.send(node, MessageKind.CONSENSUS, connected.contains(node) ? compact.get() : whole);
-        }
-    }
-
     /** Executes unordered effects. */
     public void immediate(Effect effect) {
         if (effect instanceof Effect.Verify verify) {
@@ -93,7 +74,7 @@ public record EffectHandler(
         } else if (effect instanceof Effect.CatchUp catchUp) {
             syncer.catchUp(catchUp.from(), catchUp.height());
         } else if (effect instanceof Effect.RebroadcastPending) {
-            admission.pushPending(broadcaster.otherValidators());
+            admission.reannouncePending(broadcaster.otherValidators());
         } else if (effect instanceof Effect.SetNextLeaders route) {
             broadcaster.setNextLeaders(route.leaders());
         } else if (effect instanceof Effect.ReportEquivocation accuse) {

@@ -62,6 +62,7 @@ public final class Mempool {
     public record Dropped(EncodedTransaction transaction, String reason, boolean isPermanent) {}
 
     private static final int MAX_EXCLUDED = 10_000;
+    private static final int MAX_RECENTLY_FINAL = 2_048;
     private static final long OVERDUE_RETRY_MS = 10_000;
     private static final String OVER_QUOTA =
             "its payer's quota was used up while it was pending; resubmit the same transaction when the quota has refilled";
@@ -80,6 +81,8 @@ public final class Mempool {
     private final Map<Hash, MempoolEntry> byLeaf = new HashMap<>();
     private final Map<PendingLane.Key, PendingLane> lanes = new LinkedHashMap<>(); // in order of arrival
     private final Map<Hash, String> excluded = new LinkedHashMap<>(); // exclusion reasons by id, oldest first
+    private final Set<MempoolEntry> withheld = new HashSet<>();
+    private final Set<Hash> recentlyFinal = new LinkedHashSet<>(); // ids and leaf hashes, oldest first
     private int organisations = 1; // as of the last transaction that was offered
     private long earliestExpiry = Long.MAX_VALUE; // a lower bound
 
@@ -193,9 +196,9 @@ public final class Mempool {
      */
     public synchronized List<List<EncodedTransaction>> candidates(int max) {
         if (payers.fees().isEmpty()) {
-            return shares.candidates(lanes.values(), max);
+            return shares.candidates(lanes.values(), withheld, max);
         }
-        return shares.candidates(lanes.values(), Integer.MAX_VALUE).stream()
+        return shares.candidates(lanes.values(), withheld, Integer.MAX_VALUE).stream()
                 .map(ofPayer -> FeeMarket.byTip(ofPayer).subList(0, Math.min(max, ofPayer.size())))
                 .toList();
     }
@@ -227,6 +230,10 @@ public final class Mempool {
         List<Dropped> dropped = new ArrayList<>();
         Set<PendingLane.Key> touched = new HashSet<>();
         for (EncodedTransaction transaction : transactions) {
+            if (transaction.isLarge()) {
+                rememberFinal(transaction.id());
+                rememberFinal(transaction.leaf());
+            }
             PendingLane.Key key = PendingLane.Key.of(transaction);
             PendingLane lane = lanes.get(key);
             if (lane != null) {
@@ -449,6 +456,9 @@ public final class Mempool {
     private void discard(MempoolEntry removed) {
         if (removed != null) {
             byId.remove(removed.transaction.id());
+            if (!withheld.isEmpty()) {
+                withheld.remove(removed);
+            }
             byLeaf.remove(removed.transaction.leaf());
             shares.remove(removed);
             if (removed.bid != null) {
@@ -491,6 +501,34 @@ public final class Mempool {
     /** Returns the number of ready transactions, relative to the last final block. */
     public synchronized int ready() {
         return shares.ready();
+    }
+
+    /** Returns the number of ready transactions that are not withheld. */
+    synchronized int proposable() {
+        return shares.ready()
+                - (int) withheld.stream().filter(MempoolEntry::isReady).count();
+    }
+
+    /** Sets whether a transaction is left out of the {@link #candidates}, because the validators have yet to receive it. */
+    synchronized void setWithheld(Hash id, boolean isWithheld) {
+        MempoolEntry entry = byId.get(id);
+        if (entry != null && isWithheld) {
+            withheld.add(entry);
+        } else {
+            withheld.remove(entry);
+        }
+    }
+
+    /** Whether an id or leaf hash belongs to one of the last large transactions that became final. */
+    public synchronized boolean isRecentlyFinal(Hash idOrLeaf) {
+        return recentlyFinal.contains(idOrLeaf);
+    }
+
+    private void rememberFinal(Hash idOrLeaf) {
+        recentlyFinal.add(idOrLeaf);
+        if (recentlyFinal.size() > MAX_RECENTLY_FINAL) {
+            recentlyFinal.remove(recentlyFinal.iterator().next());
+        }
     }
 
     public synchronized int size() {

@@ -102,6 +102,10 @@ final class MempoolFairShares {
             return sender.share.payer();
         }
 
+        boolean isReady() {
+            return ready;
+        }
+
         void setReady(boolean now) {
             if (ready != now) {
                 ready = now;
@@ -404,10 +408,13 @@ final class MempoolFairShares {
     }
 
     /** See {@link Mempool#candidates}. The result order depends only on the lane order. */
-    List<List<EncodedTransaction>> candidates(Collection<PendingLane> lanes, int max) {
+    List<List<EncodedTransaction>> candidates(Collection<PendingLane> lanes, Set<MempoolEntry> withheld, int max) {
         Map<Payer, List<Sender>> byPayer = new LinkedHashMap<>();
         for (PendingLane lane : lanes) {
             for (MempoolEntry held : lane.ready()) {
+                if (!withheld.isEmpty() && withheld.contains(held)) {
+                    break;
+                }
                 Sender sender = held.sender;
                 if (sender.collected == null) {
                     sender.collected = new ArrayList<>(sender.held.ready());

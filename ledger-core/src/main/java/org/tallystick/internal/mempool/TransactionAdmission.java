@@ -67,6 +67,7 @@ public final class TransactionAdmission {
     private final Consumer<Supplier<EngineEvent>> engine;
     private final PeerNetwork peerNetwork;
     private final TransactionBroadcaster broadcaster;
+    private final BroadcastPacer pacer;
     private final SignatureBatcher queue;
     private final LoadShedder loadShedder;
     private final PayerResolver payers;
@@ -108,6 +109,8 @@ public final class TransactionAdmission {
         this.engine = engine;
         this.peerNetwork = peerNetwork;
         this.broadcaster = broadcaster;
+        this.pacer = new BroadcastPacer(
+                runtime, mempool, broadcaster::sendCapacity, broadcaster::broadcastLocal, this::notifyEngine);
         this.loadShedder = loadShedder;
         this.payers = payers;
         this.rejections = rejections;
@@ -147,6 +150,12 @@ public final class TransactionAdmission {
         if (bad.isPresent()) {
             rejections.count(bad.get().reason());
             return rejected(bad.get());
+        }
+        if (!payer.isReserved()
+                && pacer.isOverloaded(payer, signed.body().sender())
+                && mempool.find(transaction.id()).isEmpty()) {
+            return busy(
+                    source, "the links to the validators are congested by this account's transactions; retry later");
         }
         CompletableFuture<SubmitResult> future = new CompletableFuture<>();
         Slot slot = backlogs.forApplication(source, transaction.size()).orElse(null);
@@ -236,7 +245,7 @@ public final class TransactionAdmission {
         if (admission instanceof Admission.Rejected rejected) {
             rejectLocal(transaction, payer, source, future, rejected.rejection());
         } else if (admission instanceof Admission.Added) {
-            broadcaster.broadcastLocal(transaction);
+            pacer.add(transaction, payer);
         }
     }
 
@@ -481,25 +490,25 @@ public final class TransactionAdmission {
         if (notificationPending.compareAndSet(false, true)) {
             engine.accept(() -> {
                 notificationPending.set(false); // clear before reading, so that later arrivals notify again
-                return new EngineEvent.PendingTransactions(mempool.ready());
+                return new EngineEvent.PendingTransactions(mempool.proposable());
             });
         }
     }
 
     /**
-     * Periodically resends pending transactions to the validators, which may have lost them. Called twice per second on an
+     * Periodically announces pending transactions to the validators, which may have lost them. Called twice per second on an
      * observer, which has no engine to trigger this.
      */
     public void rebroadcastIfDue(List<NodeId> validators) {
         if (mempool.size() == 0) {
             rounds.set(0);
         } else if (rounds.incrementAndGet() % REBROADCAST_ROUNDS == 0) {
-            pushPending(validators);
+            reannouncePending(validators);
         }
     }
 
-    /** Pushes up to one megabyte of pending transactions to the given nodes. */
-    public void pushPending(List<NodeId> to) {
-        broadcaster.pushFairly(mempool.candidates(2_000), to);
+    /** Announces up to one megabyte of pending transactions to the given nodes. */
+    public void reannouncePending(List<NodeId> to) {
+        broadcaster.reannounce(mempool.candidates(2_000), to);
     }
 }

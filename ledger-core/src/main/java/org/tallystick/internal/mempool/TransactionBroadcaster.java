@@ -2,7 +2,9 @@ package org.tallystick.internal.mempool;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -14,6 +16,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.spi.transport.LinkStatus;
 import org.tallystick.spi.transport.Topic;
 
 /**
@@ -22,7 +25,7 @@ import org.tallystick.spi.transport.Topic;
  */
 public final class TransactionBroadcaster {
     private static final int SMALL_VALIDATOR_SET = 8;
-    private static final int MAX_PUSH_BYTES = 1 << 20;
+    private static final int MAX_REANNOUNCED_BYTES = 1 << 20;
 
     /**
      * Announcement delay for transactions pushed to all validators. They are almost always final by then, and need no
@@ -103,15 +106,45 @@ public final class TransactionBroadcaster {
         announce(transaction, validators.size() <= SMALL_VALIDATOR_SET && validators.contains(from));
     }
 
-    /** Pushes up to one megabyte of transactions, divided equally among the payers. */
-    void pushFairly(List<List<EncodedTransaction>> byPayer, List<NodeId> to) {
+    /**
+     * Returns the bytes that the links to the validators can take now. Congested links count only if they lead to most of the
+     * connected voting power, and not only to validators that may be Byzantine.
+     *
+     * @param ofEveryLink whether a single congested link counts too
+     */
+    long sendCapacity(boolean ofEveryLink) {
+        ValidatorSet validators = chain.head().epochInfo().config().validators();
+        Map<Long, Long> powerByCapacity = new TreeMap<>();
+        long connected = 0;
+        for (int i = 0; i < validators.size(); i++) {
+            LinkStatus status = peerNetwork.linkStatus(validators.get(i).node());
+            if (!status.equals(LinkStatus.UNKNOWN)) {
+                powerByCapacity.merge(status.sendCapacity(), validators.power(i), Long::sum);
+                connected += validators.power(i);
+            }
+        }
+        long ignored = ofEveryLink ? 0 : Math.max(connected / 2, Math.min(validators.maxFaulty(), connected - 1));
+        for (Map.Entry<Long, Long> links : powerByCapacity.entrySet()) {
+            ignored -= links.getValue();
+            if (ignored < 0) {
+                return links.getKey();
+            }
+        }
+        return LinkStatus.UNKNOWN.sendCapacity();
+    }
+
+    /** Announces up to one megabyte of transactions again, divided equally among the payers. Skips congested links. */
+    void reannounce(List<List<EncodedTransaction>> byPayer, List<NodeId> to) {
+        List<NodeId> uncongested = to.stream()
+                .filter(node -> peerNetwork.linkStatus(node).sendCapacity() > 0)
+                .toList();
         for (List<EncodedTransaction> ofPayer : byPayer) {
-            int remainingBytes = MAX_PUSH_BYTES / byPayer.size();
+            int remainingBytes = MAX_REANNOUNCED_BYTES / byPayer.size();
             for (int i = 0; i < ofPayer.size() && remainingBytes > 0; i++) {
                 EncodedTransaction transaction = ofPayer.get(i);
                 remainingBytes -= transaction.size();
-                peerNetwork.push(
-                        to,
+                peerNetwork.reannounce(
+                        uncongested,
                         Topic.TRANSACTIONS,
                         transaction.id(),
                         transaction.bytes().toArray());

@@ -124,6 +124,11 @@ final class NodeAttachmentLink implements AttachmentLink, VolumeMarkerRecord {
     }
 
     @Override
+    public long bulkBytesReceived(NodeId peer) {
+        return supervisor.node().peerNetwork().linkStatus(peer).bulkBytesReceived();
+    }
+
+    @Override
     public boolean isKnownNode(NodeId peer) {
         NodePermissioning permissioning = supervisor.node().permissioning();
         return permissioning.isListed(peer) || permissioning.isOfValidator(peer);

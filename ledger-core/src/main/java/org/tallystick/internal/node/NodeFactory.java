@@ -17,6 +17,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.internal.block.BlockBuilder;
 import org.tallystick.internal.block.BlockCommitter;
 import org.tallystick.internal.block.BlockProcessor;
+import org.tallystick.internal.block.BlockSizeLimit;
 import org.tallystick.internal.block.BlockValidator;
 import org.tallystick.internal.block.CallQuarantine;
 import org.tallystick.internal.block.CertifiedBlockImporter;
@@ -257,7 +258,8 @@ public final class NodeFactory {
                         self,
                         config.validatorKeys().stream().map(Signer::publicKey).collect(Collectors.toSet()),
                         runtime::nanoTime,
-                        config.engine()::blockIntervalMillis),
+                        config.engine()::blockIntervalMillis,
+                        new BlockSizeLimit()),
                 config.engine()::headerRule,
                 config.engine().headerRule(genesis.parameters()).certificatesAttestExecution(),
                 supervisor.meters().execution);
@@ -364,7 +366,11 @@ public final class NodeFactory {
         forkDetector = new ForkDetector(
                 genesis, chain, store, config.engine()::finalityVerifier, config.verifier(), peers, evidence);
         compactor = new CompactSender(
-                mempool, block -> tree.find(block).map(BlockState::transactions), clock::monotonicMillis);
+                mempool,
+                block -> tree.find(block).map(BlockState::transactions),
+                clock::monotonicMillis,
+                peers,
+                node -> isValidator(self) && isValidator(node));
         health = new HealthMonitor(
                 lifecycle,
                 self,
@@ -401,7 +407,12 @@ public final class NodeFactory {
                 compactor,
                 supervisor.attachmentRequests()::received,
                 peer -> supervisor.attachments().ifPresent(service -> service.disconnected(peer)),
-                runtime::nanoTime);
+                runtime,
+                self);
+    }
+
+    private boolean isValidator(NodeId node) {
+        return chain.head().epochInfo().config().validators().indexOf(node).isPresent();
     }
 
     private void announceBlocks() {
@@ -431,7 +442,6 @@ public final class NodeFactory {
     private void runEngine() {
         EffectHandler effects = new EffectHandler(
                 config.verifier(),
-                peers,
                 compactor,
                 driver,
                 processor,
@@ -535,6 +545,16 @@ public final class NodeFactory {
             @Override
             public void penalize(NodeId peer, String reason) {
                 peers.penalize(peer, reason);
+            }
+
+            @Override
+            public long bulkBytesReceived(NodeId peer) {
+                return peers.linkStatus(peer).bulkBytesReceived();
+            }
+
+            @Override
+            public boolean isBlockArriving() {
+                return router.isBlockArriving();
             }
         };
     }

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.MalformedException;
@@ -30,6 +29,7 @@ import org.tallystick.internal.sync.ChainSynchronizer;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.EngineEvent;
+import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
@@ -38,6 +38,7 @@ import org.tallystick.spi.transport.Topic;
 final class PeerMessageRouter implements NetworkListener {
     private static final Logger LOG = LoggerFactory.getLogger(PeerMessageRouter.class);
 
+    private final NodeId self;
     private final NodeLifecycle lifecycle;
     private final BlockTree tree;
     private final Mempool mempool;
@@ -75,7 +76,9 @@ final class PeerMessageRouter implements NetworkListener {
             CompactSender compactor,
             BiConsumer<NodeId, byte[]> attachments,
             Consumer<NodeId> onLost,
-            LongSupplier nanoTime) {
+            NodeRuntime runtime,
+            NodeId self) {
+        this.self = self;
         this.attachments = attachments;
         this.onLost = onLost;
         this.lifecycle = lifecycle;
@@ -92,7 +95,13 @@ final class PeerMessageRouter implements NetworkListener {
         this.forkDetector = health.forkDetector();
         this.disputes = disputes;
         CompactReceiver receiver = new CompactReceiver(
-                mempool, (node, payload) -> peerNetwork.send(node, MessageKind.CONSENSUS, payload), nanoTime);
+                mempool,
+                peerNetwork,
+                runtime,
+                () -> chain.head().epochInfo().config().parameters().viewTimeoutMs(),
+                this::toEngine,
+                (from, transaction) -> admission.onPeerTransaction(
+                        from, transaction.id(), transaction.bytes().toArray()));
         this.messages = new ConsensusMessageReceiver(chain, compactor, receiver, peerNetwork, this::toEngine);
     }
 
@@ -128,7 +137,7 @@ final class PeerMessageRouter implements NetworkListener {
         forkDetector.connected(peer);
         disputes.onConnected(peer);
         if (mempool.size() > 0) {
-            admission.pushPending(List.of(peer));
+            admission.reannouncePending(List.of(peer));
         }
     }
 
@@ -196,10 +205,25 @@ final class PeerMessageRouter implements NetworkListener {
     public boolean wants(Topic topic, Hash id) {
         return lifecycle.isAlive()
                 && switch (topic) {
-                    case TRANSACTIONS -> mempool.find(id).isEmpty();
-                    case BLOCKS -> tree.find(id).isEmpty();
+                    case TRANSACTIONS -> mempool.find(id).isEmpty() && !mempool.isRecentlyFinal(id);
+                    case BLOCKS -> !tree.isKnown(id) && !mayArriveByConsensus();
                     case EVIDENCE -> evidence.wants(id);
                 };
+    }
+
+    /** If it does not, block sync fetches the block. */
+    private boolean mayArriveByConsensus() {
+        return messages.isValidator(self) && (messages.receiver().isDataArriving() || isBlockArriving());
+    }
+
+    /** Whether a missing block may be in flight: to a validator as a compact block, to another node by gossip. */
+    boolean isBlockArriving() {
+        return messages.isValidator(self) ? messages.receiver().isReconstructing() : peerNetwork.isReceiving();
+    }
+
+    @Override
+    public boolean isObsolete(Topic topic, Hash id) {
+        return topic == Topic.TRANSACTIONS && mempool.find(id).isEmpty();
     }
 
     @Override
@@ -208,6 +232,7 @@ final class PeerMessageRouter implements NetworkListener {
             switch (topic) {
                 case TRANSACTIONS -> {
                     disputes.onGossip(from, claimedId);
+                    messages.receiver().onTransaction(payload.length);
                     admission.onPeerTransaction(from, claimedId, payload);
                 }
                 case BLOCKS -> synchronizer.gossip(from, payload);

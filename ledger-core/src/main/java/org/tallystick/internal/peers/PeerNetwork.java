@@ -3,8 +3,10 @@ package org.tallystick.internal.peers;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.spi.transport.LinkStatus;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.PeerInfo;
@@ -30,6 +32,26 @@ public final class PeerNetwork {
         if (!to.isEmpty()) {
             network.ifPresent(open -> open.push(to, topic, id, payload));
         }
+    }
+
+    /** See {@link Network#sendBlockData}. */
+    public void sendBlockData(NodeId to, byte[] payload, BooleanSupplier isObsolete) {
+        network.ifPresent(open -> open.sendBlockData(to, payload, isObsolete));
+    }
+
+    public void reannounce(List<NodeId> to, Topic topic, Hash id, byte[] payload) {
+        if (!to.isEmpty()) {
+            network.ifPresent(open -> open.reannounce(to, topic, id, payload));
+        }
+    }
+
+    public LinkStatus linkStatus(NodeId peer) {
+        return network.map(open -> open.linkStatus(peer)).orElse(LinkStatus.UNKNOWN);
+    }
+
+    /** Whether a message from any peer has arrived in part. A peer can keep this true, so waiting for it needs a limit. */
+    public boolean isReceiving() {
+        return peers().stream().anyMatch(peer -> linkStatus(peer.id()).isReceiving());
     }
 
     public void penalize(NodeId peer, String reason) {

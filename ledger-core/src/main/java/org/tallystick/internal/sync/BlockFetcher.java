@@ -11,12 +11,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.chain.StoredBlock;
+import org.tallystick.internal.runtime.TransferTimeout;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
  * Fetches blocks with their receipts from peers for store repair. One request of at most a few megabytes is in flight at a
- * time, and times out after {@code REQUEST_TIMEOUT}. Does not verify the blocks. Confined to the given thread unless noted
+ * time, and times out by {@link TransferTimeout}. Does not verify the blocks. Confined to the given thread unless noted
  * otherwise.
  */
 public final class BlockFetcher {
@@ -78,11 +79,13 @@ public final class BlockFetcher {
         peer.ifPresent(asked -> {
             last = peer;
             long id = ++lastId;
-            runtime.schedule(
-                    REQUEST_TIMEOUT,
-                    () -> thread.execute(() -> inFlight.filter(request -> request.id() == id)
-                            .ifPresent(request -> complete(request, Optional.empty()))));
-            inFlight = Optional.of(new PendingRequest(id, asked, done));
+            PendingRequest request = new PendingRequest(id, asked, done);
+            inFlight = Optional.of(request);
+            new TransferTimeout(
+                            (delay, task) -> runtime.schedule(delay, () -> thread.execute(task)),
+                            () -> sender.bulkBytesReceived(asked),
+                            () -> inFlight.equals(Optional.of(request)))
+                    .start(REQUEST_TIMEOUT, () -> complete(request, Optional.empty()));
             sender.request(asked, SyncCodec.request(id, from, blocks, true));
         });
         return peer;

@@ -1,6 +1,7 @@
 package org.tallystick.internal.sync;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.chain.StoredBlock;
 import org.tallystick.internal.codec.ConfigCodec;
+import org.tallystick.internal.runtime.TransferTimeout;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
@@ -53,6 +55,11 @@ public final class ChainSynchronizer {
     /** How long a participating node waits for consensus to deliver a block before requesting it. */
     private static final Duration GRACE = Duration.ofMillis(250);
 
+    /** The grace period is extended up to this many times while a message, which may be that block, is arriving. */
+    private static final int MAX_GRACE_EXTENSIONS = 8;
+    /** A response that is arriving is hedged only if a recent one was this many times faster. */
+    private static final int HEDGE_SPEED_RATIO = 8;
+
     private static final int MAX_BLOCKS_PER_REQUEST = 256;
 
     /** Limit on unread message bytes; enough for the largest message and some small ones. */
@@ -72,6 +79,16 @@ public final class ChainSynchronizer {
 
         /** Reports a misbehaving peer. */
         void penalize(NodeId peer, String reason);
+
+        /** Returns the bytes of bulk data received from a peer, including those of incomplete messages. */
+        default long bulkBytesReceived(NodeId peer) {
+            return 0;
+        }
+
+        /** Returns whether a missing block may be in flight, by consensus or gossip. */
+        default boolean isBlockArriving() {
+            return false;
+        }
     }
 
     /** Receives the last final block that a peer claims to have. */
@@ -120,6 +137,8 @@ public final class ChainSynchronizer {
     private int blocksPerRequest = MAX_BLOCKS_PER_REQUEST; // on the thread; reduced on slow links
     private boolean inGracePeriod; // on the thread
     private long lastId; // on the thread
+    private final Map<NodeId, Long> requestedAt = new HashMap<>(); // on the thread
+    private long bestBytesPerSecond; // on the thread; a decaying maximum over the responses
     private volatile long credible;
     private boolean maySnapshotSync = true; // on the thread; whether a new node may start from a snapshot
     private boolean maySnapshotResync = true; // on the thread; whether to try a snapshot when blocks are pruned
@@ -184,7 +203,11 @@ public final class ChainSynchronizer {
     public void catchUp(NodeId peer, long height) {
         thread.execute(() -> {
             claims.raiseHeight(peer, height);
-            fetch();
+            if (dependencies.sender().isBlockArriving()) {
+                afterGrace();
+            } else {
+                fetch();
+            }
         });
     }
 
@@ -226,9 +249,21 @@ public final class ChainSynchronizer {
             return;
         }
         inGracePeriod = true;
+        extendGrace(claims.greatest(own), 0);
+    }
+
+    private void extendGrace(long awaitedHeight, int extensions) {
         later(GRACE, () -> {
-            inGracePeriod = false;
-            fetch();
+            boolean hasArrived = dependencies.chain().head().height() >= awaitedHeight;
+            boolean isBlockArriving = dependencies.sender().isBlockArriving();
+            inGracePeriod = isBlockArriving && !hasArrived && extensions < MAX_GRACE_EXTENSIONS;
+            if (inGracePeriod) {
+                extendGrace(awaitedHeight, extensions + 1);
+            } else if (isBlockArriving && hasArrived) {
+                afterGrace(); // later blocks get their own
+            } else {
+                fetch();
+            }
         });
     }
 
@@ -322,6 +357,11 @@ public final class ChainSynchronizer {
         }
 
         @Override
+        public long bulkBytesReceived(NodeId peer) {
+            return dependencies.sender().bulkBytesReceived(peer);
+        }
+
+        @Override
         public Set<NodeId> ahead() {
             long own = dependencies.chain().head().height();
             long farEnough = blocksRemoved
@@ -358,17 +398,20 @@ public final class ChainSynchronizer {
                 new DownloadScheduler.PendingRequest(++lastId, peer, gap.from(), gap.to());
         scheduler.onRequested(request);
         requestedPeers.add(peer);
-        later(HEDGE_DELAY, () -> {
+        requestedAt.put(peer, dependencies.runtime().nanoTime());
+        TransferTimeout timeout = new TransferTimeout(
+                this::later,
+                () -> dependencies.sender().bulkBytesReceived(peer),
+                () -> scheduler.find(request.id()).isPresent());
+        timeout.start(HEDGE_DELAY, () -> bestBytesPerSecond * HEDGE_DELAY.toSeconds() / HEDGE_SPEED_RATIO, () -> {
             if (scheduler.markOverdue(request)) {
                 claims.recordFault(peer);
                 fetch();
             }
         });
-        later(REQUEST_TIMEOUT, () -> {
-            if (scheduler.find(request.id()).isPresent()) {
-                blocksPerRequest = Math.max(1, blocksPerRequest / 4);
-                failRequest(request, "request timed out");
-            }
+        timeout.start(REQUEST_TIMEOUT, () -> {
+            blocksPerRequest = Math.max(1, blocksPerRequest / 4);
+            failRequest(request, "request timed out");
         });
         dependencies.sender().request(peer, SyncCodec.request(request.id(), gap.from(), (int)
                 (gap.to() - gap.from() + 1)));
@@ -377,6 +420,7 @@ public final class ChainSynchronizer {
     private void completeRequest(DownloadScheduler.PendingRequest request) {
         scheduler.onCompleted(request);
         requestedPeers.remove(request.peer());
+        requestedAt.remove(request.peer());
     }
 
     /** Handles a peer's failure to deliver blocks it claims to have. */
@@ -438,6 +482,11 @@ public final class ChainSynchronizer {
             throw new MalformedException("blocks that were not requested");
         }
         firstPart(range);
+        long nanos = Math.max(1, dependencies.runtime().nanoTime() - requestedAt.get(request.peer()));
+        bestBytesPerSecond = Math.max(bestBytesPerSecond / 2, range.bytes() * 1_000_000_000L / nanos);
+        if (nanos > HEDGE_DELAY.toNanos()) {
+            claims.recordFault(request.peer()); // the next blocking range goes to another peer, which may be faster
+        }
         completeRequest(request);
         claims.delivered(request, range, target());
         blocksPerRequest = Math.min(MAX_BLOCKS_PER_REQUEST, blocksPerRequest * 2);

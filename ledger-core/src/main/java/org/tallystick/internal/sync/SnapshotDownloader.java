@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.chain.SnapshotStagingArea;
+import org.tallystick.internal.runtime.TransferTimeout;
 import org.tallystick.internal.sync.SyncCodec.OfferMessage;
 import org.tallystick.internal.sync.SyncCodec.PartMessage;
 import org.tallystick.internal.trie.PartialSubtree;
@@ -47,6 +48,7 @@ final class SnapshotDownloader {
     private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(2);
     private static final int ROUNDS_WITHOUT_OFFER = 20;
     private static final int ROUNDS_PER_OFFER = 10;
+    private static final int MAX_ROUNDS_WITH_TRANSFER = 80;
     private static final int MAX_DOUBLINGS = 4;
     /** Maximum number of peers queried concurrently. Bounds the memory for responses, even maximum-size ones from attackers. */
     private static final int MAX_CONCURRENT_PEERS = 4;
@@ -66,6 +68,7 @@ final class SnapshotDownloader {
         private boolean isOnOwnBranch; // it has contradicted the furthest cursor
         private boolean sendsEpochs; // its last response was an epoch proof
         private int retryRound; // until this round, its response is awaited
+        private boolean isOfferPending; // until a round passes without data from it
         private final SnapshotPeerStats sent = new SnapshotPeerStats();
         private int queueRound; // the round in which it was queued; the earliest are queried
         private boolean wasInFlight; // at the start of the last round
@@ -82,6 +85,11 @@ final class SnapshotDownloader {
         void send(NodeId to, byte[] request);
 
         void penalize(NodeId peer, String reason);
+
+        /** Returns the bytes of bulk data received from a peer, including those of incomplete messages. */
+        default long bulkBytesReceived(NodeId peer) {
+            return 0;
+        }
 
         /** Returns the peers that report being far enough ahead. */
         Set<NodeId> ahead();
@@ -151,11 +159,13 @@ final class SnapshotDownloader {
         rounds++;
         queueRound++;
         problem = queueRound - lastProgressRound > ROUNDS_WITHOUT_OFFER ? Optional.of(diagnose()) : Optional.empty();
+        boolean isOfferArriving = rounds <= MAX_ROUNDS_WITH_TRANSFER
+                && servers.values().stream().anyMatch(server -> server.isOfferPending);
         requestOffers();
         if (chosen == null && !offers.isEmpty() && rounds > 2) {
             choose();
         }
-        if (chosen == null && rounds > ROUNDS_WITHOUT_OFFER && problem.isPresent()) {
+        if (chosen == null && rounds > ROUNDS_WITHOUT_OFFER && problem.isPresent() && !isOfferArriving) {
             ended = true;
             port.onNoOffer();
             return;
@@ -181,6 +191,7 @@ final class SnapshotDownloader {
             boolean hasTurn = asksAll || !server.sendsEpochs || peer.equals(peers.get(queueRound % peers.size()));
             if (useless
                     && hasTurn
+                    && !server.isOfferPending
                     && queueRound >= server.retryRound
                     && server.inFlight == null
                     && !server.banned
@@ -195,7 +206,11 @@ final class SnapshotDownloader {
         EpochCursor from = server.isOnOwnBranch ? server.cursor : furthest;
         server.requestedFrom = from;
         server.retryRound = queueRound + ROUNDS_PER_OFFER;
-        server.id = ++lastId;
+        long id = ++lastId;
+        server.id = id;
+        server.isOfferPending = true; // an offer can be large, and a new request would invalidate it
+        new TransferTimeout(port::later, () -> port.bulkBytesReceived(peer), () -> server.id == id)
+                .start(ROUND, () -> server.isOfferPending = false);
         port.send(
                 peer,
                 SyncCodec.snapshotRequest(
@@ -348,14 +363,18 @@ final class SnapshotDownloader {
         long id = ++lastId;
         server.id = id;
         server.inFlight = wanted;
-        port.later(REQUEST_TIMEOUT, () -> {
-            if (server.inFlight != null && server.id == id) {
-                LOG.info("{} is not responding; requesting its part of the state from other peers", peer.shortHex());
-                release(server);
-                backOff(server);
-                assign();
-            }
-        });
+        server.isOfferPending = false;
+        new TransferTimeout(
+                        port::later,
+                        () -> port.bulkBytesReceived(peer),
+                        () -> server.inFlight != null && server.id == id)
+                .start(REQUEST_TIMEOUT, () -> {
+                    LOG.info(
+                            "{} is not responding; requesting its part of the state from other peers", peer.shortHex());
+                    release(server);
+                    backOff(server);
+                    assign();
+                });
         port.send(peer, SyncCodec.stateRequest(id, chosen.header().stateRoot(), wanted.prefix()));
     }
 
@@ -399,6 +418,7 @@ final class SnapshotDownloader {
             return;
         }
         server.id = 0; // one offer per request
+        server.isOfferPending = false;
         server.retryRound = 0;
         server.sendsEpochs = false;
         if (message.proof().size() == 0) {

@@ -29,20 +29,35 @@ public sealed interface Effect {
     /** Allow the journal to delete records below a position. */
     record Discard(long belowPosition) implements Effect {}
 
-    /** Send a message to one node. Unreliable. */
-    record Send(NodeId to, Bytes message) implements Effect {}
+    /**
+     * Send a message to one node. Unreliable.
+     *
+     * @param block the position of a block body in the message, if any. The node then sends references to the transactions, and
+     *     drops a message that repeats a large block too soon, so an engine may retransmit it by timer
+     */
+    record Send(NodeId to, Bytes message, Optional<BlockBodyRange> block) implements Effect {
+        /** A message without a block. */
+        public Send(NodeId to, Bytes message) {
+            this(to, message, Optional.empty());
+        }
+    }
 
     /**
      * Broadcast a message to all other validators, best effort.
      *
      * @param block the position of a block body in the message, if any. The node may transmit it as a compact block of
      *     transaction references, and the receiving engine gets the original message. Set this only if the message will be
-     *     retransmitted in full when lost
+     *     retransmitted when lost
      */
     record Broadcast(Bytes message, Optional<BlockBodyRange> block) implements Effect {
         /** A message without a block. */
         public Broadcast(Bytes message) {
             this(message, Optional.empty());
+        }
+
+        /** Returns the effect that sends this message to one node. */
+        public Send to(NodeId node) {
+            return new Send(node, message, block);
         }
     }
 
@@ -109,7 +124,7 @@ public sealed interface Effect {
     /** Cancel a timer, so that its event is not delivered. */
     record CancelTimer(int timer) implements Effect {}
 
-    /** Rebroadcast the mempool's transactions to all validators. */
+    /** Announce the mempool's transactions to all validators again; each requests those that it lacks. */
     record RebroadcastPending() implements Effect {}
 
     /**

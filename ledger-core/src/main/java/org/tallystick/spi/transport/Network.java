@@ -2,6 +2,7 @@ package org.tallystick.spi.transport;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 
@@ -26,6 +27,17 @@ public interface Network extends AutoCloseable {
     boolean send(NodeId to, MessageKind kind, byte[] payload);
 
     /**
+     * Sends a {@link MessageKind#CONSENSUS} message that carries block data. Other consensus messages may overtake it. It may be
+     * dropped if an equal one is still queued for the peer. By default, it is sent like any other.
+     *
+     * @param isObsolete whether the message may be dropped after waiting in a queue; called from I/O threads, and must not block
+     * @return as for {@link #send}
+     */
+    default boolean sendBlockData(NodeId to, byte[] payload, BooleanSupplier isObsolete) {
+        return send(to, MessageKind.CONSENSUS, payload);
+    }
+
+    /**
      * Gossips an item: announces it to connected peers that are not known to have it, and serves their requests until newer
      * items evict it from a bounded cache. A recently published item is not announced again.
      *
@@ -34,12 +46,27 @@ public interface Network extends AutoCloseable {
     void publish(Topic topic, Hash id, byte[] payload);
 
     /**
-     * Pushes an item's payload to the given peers, even if it was sent before. Skips disconnected peers, and does not announce
-     * it to others.
+     * Pushes an item's payload to the given peers, even if it was sent before, unless it is still queued. Skips disconnected
+     * peers, and does not announce it to others.
      *
      * @throws IllegalArgumentException when the payload is larger than an item of the topic may be
      */
     void push(List<NodeId> to, Topic topic, Hash id, byte[] payload);
+
+    /**
+     * Announces an item to the given peers, even if it was announced or sent before, and serves one more request from each. A
+     * peer that has discarded the item requests it after at most two calls. By default, the payload is pushed instead.
+     *
+     * @throws IllegalArgumentException when the payload is larger than an item of the topic may be
+     */
+    default void reannounce(List<NodeId> to, Topic topic, Hash id, byte[] payload) {
+        push(to, topic, id, payload);
+    }
+
+    /** Returns the load on the connection to a peer. The default, {@link LinkStatus#UNKNOWN}, disables congestion control. */
+    default LinkStatus linkStatus(NodeId peer) {
+        return LinkStatus.UNKNOWN;
+    }
 
     /**
      * Reports a protocol violation by a peer. After several within a short time, the peer is disconnected and banned for a

@@ -36,10 +36,15 @@ public interface NetworkListener {
      *
      * <p>Not called for announcements of items that this node recently published or pushed, or that are in flight or just
      * received. Called again if another peer announces an item that was received but not yet published, because the payload may
-     * not have matched the id. Also called when the payload of an item that this node published or pushed arrives, because the
-     * listener may have evicted it.
+     * not have matched the id. Also called when the payload of an item that this node published or pushed arrives, or a peer
+     * announces it repeatedly, because the listener may have evicted it.
      */
     boolean wants(Topic topic, Hash id);
+
+    /** Returns whether an item that has been queued for over a second no longer needs to be sent. False by default. */
+    default boolean isObsolete(Topic topic, Hash id) {
+        return false;
+    }
 
     /**
      * Called, normally once, for a requested or pushed item within its topic's size limit. The payload and the claimed id are

@@ -176,6 +176,23 @@ public final class Namespaces implements AutoCloseable {
         takeStatistics();
     }
 
+    /** Limits a node's uplink with an HTB queueing discipline, in kbit/s. Needs the program {@code tc}. */
+    public void limitUplink(int node, int kilobits) throws IOException {
+        shellOf(node)
+                .run(
+                        "tc qdisc add dev wan root handle 1: htb default 1 && tc class add dev wan parent 1: classid 1:1 htb rate "
+                                + kilobits + "kbit quantum 1514");
+    }
+
+    /** Returns the kernel's count of bytes sent on a limited uplink, with all headers, acknowledgements and retransmissions. */
+    public long bytesSent(int node) throws IOException {
+        return Long.parseLong(shellOf(node).run("tc -s qdisc show dev wan | awk '/Sent/ { print $2; exit }'"));
+    }
+
+    private HostShell shellOf(int node) {
+        return namespaceShells.get(node + 1); // after the hub's
+    }
+
     /** One host for each node. Its command runs a program in the node's namespace. */
     public List<Host> hosts() {
         return List.copyOf(hosts);

@@ -186,7 +186,9 @@ final class ForkBlockExchange {
             part.add(block);
             bytes += block.size();
         }
-        if (!part.isEmpty()) {
+        if (part.stream().anyMatch(block -> block.block().body().size() > ForkLimits.MAX_BATCHED_BODY)) {
+            part.forEach(block -> out.send(to, new ForkMessage.Blocks(List.of(block))));
+        } else if (!part.isEmpty()) {
             out.send(to, new ForkMessage.Blocks(part));
         }
     }

@@ -44,6 +44,6 @@ public final class ForkEffects {
     }
 
     void send(NodeId to, ForkMessage message) {
-        sink.accept(new Effect.Send(to, codec.encode(message)));
+        sink.accept(codec.broadcast(message).to(to));
     }
 }

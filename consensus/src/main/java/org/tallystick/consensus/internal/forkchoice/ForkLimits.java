@@ -41,6 +41,9 @@ final class ForkLimits {
     /** The maximum number of blocks per message. */
     static final int MAX_BLOCKS_PER_MESSAGE = 32;
 
+    /** Blocks with a larger body, in bytes, are sent one per message, which the node can make compact. */
+    static final int MAX_BATCHED_BODY = 1 << 10;
+
     /** Size in bytes after which no further block is added to a message. */
     static final int SOFT_MESSAGE_LIMIT = 4 << 20;
 

@@ -6,8 +6,11 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.spi.transport.LinkStatus;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.NetworkContext;
@@ -17,6 +20,7 @@ import org.tallystick.spi.transport.Topic;
 
 /** The network endpoint of one incarnation of a node. */
 final class SimEndpoint implements Network {
+    private static final int MAX_UNANNOUNCED_PUSH = 4 << 10;
     private static final int SEEN_CACHE_SIZE = 20_000;
     private static final long REQUEST_TIMEOUT = 1_000_000_000L;
 
@@ -32,11 +36,12 @@ final class SimEndpoint implements Network {
     private long everSeen;
     private boolean closed;
 
-    /** A received item, which is never requested again, or a requested item, which is requested again on timeout. */
+    /** A received item, which only a repeated announcement brings again, or a requested item, which is requested again on timeout. */
     private static final class Seen {
         private final long number;
         private final BitSet knownBy = new BitSet(); // machines that it came from or was pushed to
         private long until;
+        private int requestedFrom = -1;
         private boolean published;
 
         Seen(long number) {
@@ -88,11 +93,45 @@ final class SimEndpoint implements Network {
 
     @Override
     public boolean send(NodeId to, MessageKind kind, byte[] payload) {
+        return send(to, kind, payload, SimNetwork.Queueing.of(kind));
+    }
+
+    private boolean send(NodeId to, MessageKind kind, byte[] payload, SimNetwork.Queueing queueing) {
         if (payload.length > kind.maxBytes()) {
             throw new IllegalArgumentException(kind + " of " + payload.length + " bytes is above the cap");
         }
         int target = network.slotOf(slot, to);
-        return !dead() && target >= 0 && target != slot && network.sendMessage(this, target, kind, payload);
+        return !dead() && target >= 0 && target != slot && network.sendMessage(this, target, kind, payload, queueing);
+    }
+
+    @Override
+    public boolean sendBlockData(NodeId to, byte[] payload, BooleanSupplier isObsolete) {
+        return send(
+                to,
+                MessageKind.CONSENSUS,
+                payload,
+                new SimNetwork.Queueing(SimUplink.Priority.PROPOSALS, Bytes.wrap(payload), isObsolete));
+    }
+
+    @Override
+    public LinkStatus linkStatus(NodeId peer) {
+        int target = network.slotOf(slot, peer);
+        return target < 0 || connected[target] == null ? LinkStatus.UNKNOWN : network.linkStatus(slot, target);
+    }
+
+    @Override
+    public void reannounce(List<NodeId> to, Topic topic, Hash id, byte[] payload) {
+        requireFits(topic, payload);
+        for (NodeId peer : to) {
+            int target = network.slotOf(slot, peer);
+            if (!dead() && target >= 0 && connected[target] != null && !network.isQueued(slot, target, id)) {
+                network.announce(this, target, topic, id, payload, true);
+            }
+        }
+    }
+
+    boolean isObsolete(Topic topic, Hash id) {
+        return dead() || listener.isObsolete(topic, id);
     }
 
     @Override
@@ -108,7 +147,7 @@ final class SimEndpoint implements Network {
         item.published = true;
         for (int peer = 0; peer < connected.length; peer++) {
             if (connected[peer] != null && !item.knownBy.get(peer)) {
-                network.announce(this, peer, topic, id, payload);
+                network.announce(this, peer, topic, id, payload, false);
             }
         }
     }
@@ -120,6 +159,12 @@ final class SimEndpoint implements Network {
             int target = network.slotOf(slot, peer);
             if (!dead() && target >= 0 && target != slot && connected[target] != null) {
                 see(id, Long.MAX_VALUE).knownBy.set(target);
+                if (payload.length
+                        > Math.max(
+                                MAX_UNANNOUNCED_PUSH,
+                                network.linkStatus(slot, target).sendCapacity())) {
+                    network.announce(this, target, topic, id, payload, false);
+                }
                 network.deliver(this, target, 0, topic, id, payload);
             }
         }
@@ -218,16 +263,23 @@ final class SimEndpoint implements Network {
     }
 
     /** Whether the node requests an announced item. */
-    boolean announced(Topic topic, Hash id) {
+    boolean announced(SimEndpoint from, Topic topic, Hash id, boolean isRepeated) {
         if (dead()) {
             return false;
         }
         Seen known = seen.get(id);
-        if ((known != null && known.until > runtime.now()) || !listener.wants(topic, id)) {
+        if ((known != null && isSuppressed(id, known, isRepeated)) || !listener.wants(topic, id)) {
             return false;
         }
-        see(id, runtime.now() + REQUEST_TIMEOUT);
+        see(id, runtime.now() + REQUEST_TIMEOUT).requestedFrom = from.slot;
         return true;
+    }
+
+    private boolean isSuppressed(Hash id, Seen known, boolean isRepeated) {
+        if (known.until == Long.MAX_VALUE) {
+            return !isRepeated;
+        }
+        return known.until > runtime.now() || network.isQueued(known.requestedFrom, slot, id);
     }
 
     private Seen see(Hash id, long until) {

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
@@ -27,7 +29,9 @@ import org.tallystick.testkit.TokenCalls;
  * and without retries. Each lane of an account has at most one in flight.
  */
 public final class SimFlood {
-    private static final int LANES = 128;
+    static final int LANES = 128;
+    /** Brings a transfer in a batch to about 1,000 bytes. */
+    private static final int MEMO_BYTES = 910;
 
     private final SimCluster cluster;
     private final Hash chainId;
@@ -35,6 +39,7 @@ public final class SimFlood {
     private final Map<Rejection.Reason, Integer> rejected = new EnumMap<>(Rejection.Reason.class);
     private final List<Long> times = new ArrayList<>();
     private int only = -1;
+    private int kilobytes;
     private long tip;
     private int submitted;
     private int inFlight;
@@ -56,12 +61,16 @@ public final class SimFlood {
 
     /** Creates a generator with its own accounts, used round-robin, each with {@value #LANES} lanes. */
     public SimFlood(SimCluster cluster, int firstAccount, int accounts) {
+        this(cluster, firstAccount, accounts, 0);
+    }
+
+    SimFlood(SimCluster cluster, int firstAccount, int accounts, int firstLane) {
         this.cluster = cluster;
         this.chainId = GenesisCodec.chainId(cluster.genesis());
         List<Signer> signers = IntStream.range(firstAccount, firstAccount + accounts)
                 .mapToObj(cluster.crypto()::account)
                 .toList();
-        for (int lane = 0; lane < LANES; lane++) {
+        for (int lane = firstLane; lane < firstLane + LANES; lane++) {
             for (Signer signer : signers) {
                 free.add(new Slot(signer, lane));
             }
@@ -71,6 +80,12 @@ public final class SimFlood {
     /** Offers a per-unit tip, on a ledger with fees. */
     public SimFlood withTip(long perUnit) {
         tip = perUnit;
+        return this;
+    }
+
+    /** Makes each call a batch with so many kilobytes of padding, from 1 to 32. It is ordered, and reverts. */
+    public SimFlood withKilobytes(int padding) {
+        kilobytes = padding;
         return this;
     }
 
@@ -106,7 +121,11 @@ public final class SimFlood {
             throw new IllegalStateException("more transactions are in flight than there are lanes");
         }
         List<SimMachine> running = cluster.running();
-        SimMachine machine = running.get(only < 0 ? submitted % running.size() : only);
+        if (running.isEmpty()) {
+            free.add(slot);
+            return;
+        }
+        SimMachine machine = running.get((only < 0 ? submitted : only) % running.size());
         submitted++;
         inFlight++;
         maxInFlight = Math.max(maxInFlight, inFlight);
@@ -117,14 +136,16 @@ public final class SimFlood {
         life.enter(
                 SimTrace.Kind.SUBMIT,
                 id.hashCode(),
-                () -> machine.ledger()
-                        .submit(transaction)
-                        .thenAccept(result -> ended(slot, machine.number(), startedAt, result)));
+                () -> machine.ledger().submit(transaction).thenAccept(result -> {
+                    if (life.isAlive()) { // a crashed machine does not respond
+                        ended(slot, machine.number(), startedAt, result);
+                    }
+                }));
     }
 
     private SignedTransaction sign(Slot slot) {
         long now = SimClock.EPOCH_MS + cluster.scheduler().now() / 1_000_000;
-        Bytes call = TokenCalls.issue("FLOOD", slot.account, 1);
+        Bytes call = kilobytes > 0 ? largeCall(slot.account) : TokenCalls.issue("FLOOD", slot.account, 1);
         Transaction body = SimFees.offering(
                 cluster.genesis(),
                 tip,
@@ -132,9 +153,16 @@ public final class SimFlood {
                         .laneAndSequence(slot.lane, slot.sequence)
                         .validUntil(Instant.ofEpochMilli(
                                 now + cluster.genesis().parameters().maxTransactionLifetimeMs() / 2))
-                        .call(TokenContract.ID, call)
+                        .call(kilobytes > 0 ? BatchContract.ID : TokenContract.ID, call)
                         .resourceLimit(100_000));
         return TransactionCodec.sign(body, List.of(slot.signer));
+    }
+
+    private Bytes largeCall(AccountId account) {
+        Bytes transfer = TokenCalls.transfer(Hash.ZERO, account, 1, Bytes.wrap(new byte[MEMO_BYTES]));
+        BatchContract.Part part = new BatchContract.Part(TokenContract.ID.name(), transfer);
+        return SimContracts.codec(BatchContract.ID)
+                .encode(new BatchContract.Batch(Collections.nCopies(kilobytes, part)));
     }
 
     private void ended(Slot slot, int machine, long startedAt, SubmitResult result) {

@@ -1,14 +1,17 @@
 package org.tallystick.testkit.sim;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
+import org.tallystick.spi.transport.LinkStatus;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
@@ -24,9 +27,10 @@ public final class SimNetwork {
     private static final long RECONNECT = 1_500_000_000L;
     private static final long FIRST_CONNECT = 20_000_000L;
     private static final long KEEP_ALIVE = 8_000_000_000L;
+    private static final long MIN_OBSOLETE = 1_000_000_000L;
     private static final int BAN_AFTER = 10;
     private static final long BAN = 30_000_000_000L;
-    private static final int OVERHEAD = 90; // TCP, IP and TLS overhead in bytes
+    static final int OVERHEAD = 90; // TCP, IP and TLS overhead in bytes
 
     private final SimScheduler scheduler;
     private final SimTrace trace;
@@ -41,6 +45,7 @@ public final class SimNetwork {
     private final long[] consensusMessages;
     private final long[] uplinkFree;
     private final long[] bulkFree;
+    private final SimUplink[] uplinks;
     private long bytesPerSecond;
     private long messages;
     private long bytes;
@@ -55,6 +60,8 @@ public final class SimNetwork {
         consensusMessages = new long[machines];
         uplinkFree = new long[machines];
         bulkFree = new long[machines];
+        uplinks = new SimUplink[machines];
+        Arrays.setAll(uplinks, machine -> new SimUplink(scheduler, machines));
         links = new SimLink[machines][machines];
         pairs = new Pair[machines][machines];
         endpoints = new SimEndpoint[machines];
@@ -142,6 +149,31 @@ public final class SimNetwork {
         bytesPerSecond = limit;
     }
 
+    /**
+     * Limits a machine's uplink, in bytes per second; 0 for no limit. Unlike {@link #setUplink}, this simulates each segment and
+     * the send queues, which suits links that are slow enough to congest.
+     */
+    public void throttle(int machine, long limit) {
+        uplinks[machine].setRate(limit);
+    }
+
+    /** The bytes that all machines have sent while throttled, including transport overhead. */
+    public long throttledBytes() {
+        return Arrays.stream(uplinks).mapToLong(SimUplink::bytesSent).sum();
+    }
+
+    LinkStatus linkStatus(int machine, int peer) {
+        return new LinkStatus(
+                uplinks[machine].sendCapacity(peer),
+                uplinks[peer].bulkBytesSent(machine),
+                uplinks[peer].isSending(machine));
+    }
+
+    /** Whether a machine's request for an item is still being served, so that it would not ask another peer. */
+    boolean isQueued(int from, int to, Hash id) {
+        return uplinks[from].contains(to, id);
+    }
+
     SimEndpoint open(int slot, SimRuntime runtime, NetworkContext context, NetworkListener listener) {
         SimEndpoint endpoint = new SimEndpoint(this, slot, runtime, context, listener);
         endpoints[slot] = endpoint;
@@ -225,6 +257,8 @@ public final class SimNetwork {
     private void disconnect(Pair pair, String reason) {
         if (pair.up) {
             pair.up = false;
+            uplinks[pair.a].disconnected(pair.b);
+            uplinks[pair.b].disconnected(pair.a);
             pair.generation++;
             for (int slot : new int[] {pair.a, pair.b}) {
                 if (endpoints[slot] != null) {
@@ -259,7 +293,7 @@ public final class SimNetwork {
     }
 
     /** Sends a message. Returns false if there is no connection and, for a consensus message, no relay. */
-    boolean sendMessage(SimEndpoint from, int to, MessageKind kind, byte[] payload) {
+    boolean sendMessage(SimEndpoint from, int to, MessageKind kind, byte[] payload, Queueing queueing) {
         if (kind == MessageKind.CONSENSUS) {
             consensusMessages[from.slot()]++;
             consensusBytes += payload.length;
@@ -270,7 +304,7 @@ public final class SimNetwork {
         boolean lies = kind != MessageKind.CONSENSUS && links[from.slot()][to].corruptsSync();
         byte[] content = lies ? corrupt(payload) : payload;
         long what = trace.digestOf(content);
-        return transmit(kind.ordinal(), 0, content.length, new Packet(from, to) {
+        return transmit(kind.ordinal(), 0, content.length, queueing, new Packet(from, to) {
             @Override
             boolean isSurelyIgnored(long time) {
                 return false;
@@ -293,7 +327,34 @@ public final class SimNetwork {
             int relay = (first + i) % endpoints.length;
             if (!relayDisabled[relay] && pairs[from.slot()][relay].up && pairs[relay][to].up) {
                 long what = trace.digestOf(payload);
-                return transmit(MessageKind.CONSENSUS.ordinal(), 0, payload.length, new Packet(from, relay) {
+                return transmit(
+                        MessageKind.CONSENSUS.ordinal(),
+                        0,
+                        payload.length,
+                        Queueing.of(MessageKind.CONSENSUS),
+                        new Packet(from, relay) {
+                            @Override
+                            boolean isSurelyIgnored(long time) {
+                                return false;
+                            }
+
+                            @Override
+                            void arrive() {
+                                receiver().forward(to, payload, what);
+                            }
+                        });
+            }
+        }
+        return false;
+    }
+
+    void forward(SimEndpoint relay, int to, byte[] payload, long what) {
+        transmit(
+                MessageKind.CONSENSUS.ordinal(),
+                0,
+                payload.length,
+                Queueing.of(MessageKind.SYNC_RESPONSE),
+                new Packet(relay, to) {
                     @Override
                     boolean isSurelyIgnored(long time) {
                         return false;
@@ -301,40 +362,23 @@ public final class SimNetwork {
 
                     @Override
                     void arrive() {
-                        receiver().forward(to, payload, what);
+                        receiver().relayed(relay, payload, what);
                     }
                 });
-            }
-        }
-        return false;
-    }
-
-    void forward(SimEndpoint relay, int to, byte[] payload, long what) {
-        transmit(MessageKind.CONSENSUS.ordinal(), 0, payload.length, new Packet(relay, to) {
-            @Override
-            boolean isSurelyIgnored(long time) {
-                return false;
-            }
-
-            @Override
-            void arrive() {
-                receiver().relayed(relay, payload, what);
-            }
-        });
     }
 
     /** Announces an item to a peer, which may request it. */
-    void announce(SimEndpoint from, int to, Topic topic, Hash id, byte[] payload) {
-        transmit(6, 0, Hash.SIZE, new Packet(from, to) {
+    void announce(SimEndpoint from, int to, Topic topic, Hash id, byte[] payload, boolean isRepeated) {
+        transmit(6, 0, Hash.SIZE, Queueing.of(MessageKind.STATUS), new Packet(from, to) {
             @Override
             boolean isSurelyIgnored(long time) {
-                return receiver().surelyIgnores(id, time);
+                return !isRepeated && receiver().surelyIgnores(id, time);
             }
 
             @Override
             void arrive() {
                 // the request adds a one-way delay, which is simulated only if the peer wants the item
-                if (receiver().announced(topic, id)) {
+                if (receiver().announced(from, topic, id, isRepeated)) {
                     deliver(from, to, 1, topic, id, payload);
                 }
             }
@@ -346,7 +390,12 @@ public final class SimNetwork {
         boolean lies = topic == Topic.BLOCKS && links[from.slot()][to].corruptsSync();
         byte[] content = lies ? corrupt(payload) : payload;
         long what = trace.digestOf(content);
-        transmit(4 + topic.ordinal(), trips, content.length, new Packet(from, to) {
+        SimUplink.Priority priority =
+                topic == Topic.TRANSACTIONS ? SimUplink.Priority.TRANSACTIONS : SimUplink.Priority.BULK;
+        long droppableAt = scheduler.now() + MIN_OBSOLETE;
+        Queueing queueing =
+                new Queueing(priority, id, () -> scheduler.now() > droppableAt && from.isObsolete(topic, id));
+        transmit(4 + topic.ordinal(), trips, content.length, queueing, new Packet(from, to) {
             @Override
             boolean isSurelyIgnored(long time) {
                 return false;
@@ -376,7 +425,7 @@ public final class SimNetwork {
         return free[from];
     }
 
-    private boolean transmit(int lane, int trips, int size, Packet packet) {
+    private boolean transmit(int lane, int trips, int size, Queueing queueing, Packet packet) {
         SimEndpoint from = packet.from;
         int to = packet.to;
         if (!packet.pair.up) {
@@ -389,16 +438,33 @@ public final class SimNetwork {
         }
         messages++;
         bytes += size;
-        long departure = departureTime(from.slot(), from.runtime().now(), lane, size);
+        long ready = from.runtime().now();
+        if (uplinks[from.slot()].isActive()) {
+            Runnable onSent = () -> {
+                if (packet.isConnected()) {
+                    depart(packet, lane, trips, Math.max(ready, scheduler.now()));
+                }
+            };
+            uplinks[from.slot()].add(
+                    to,
+                    new SimUplink.Message(queueing.priority(), size, queueing.key(), queueing.isObsolete(), onSent));
+        } else {
+            depart(packet, lane, trips, departureTime(from.slot(), ready, lane, size));
+        }
+        return true;
+    }
+
+    private void depart(Packet packet, int lane, int trips, long sentAt) {
+        SimLink link = links[packet.from.slot()][packet.to];
+        long departure = sentAt;
         for (int i = 0; i < trips; i++) {
-            departure += links[to][from.slot()].delay(random.nextDouble());
+            departure += links[packet.to][packet.from.slot()].delay(random.nextDouble());
         }
         packet.departure = departure;
         scheduleArrival(packet, link.arrival(departure, lane, random.nextDouble()));
         if (link.duplication() > 0 && random.nextDouble() < link.duplication()) {
             scheduleArrival(packet, link.arrival(departure, lane, 3 * random.nextDouble()));
         }
-        return true;
     }
 
     private void scheduleArrival(Packet packet, long time) {
@@ -431,6 +497,18 @@ public final class SimNetwork {
         endpoints[from].send(to, MessageKind.CONSENSUS, payload);
     }
 
+    /** How a throttled uplink queues a message; see {@link SimUplink.Message}. */
+    record Queueing(SimUplink.Priority priority, Object key, BooleanSupplier isObsolete) {
+        static Queueing of(MessageKind kind) {
+            SimUplink.Priority priority = switch (kind) {
+                case CONSENSUS -> SimUplink.Priority.URGENT;
+                case STATUS, SYNC_REQUEST -> SimUplink.Priority.PROMPT;
+                case SYNC_RESPONSE, ATTACHMENT -> SimUplink.Priority.BULK;
+            };
+            return new Queueing(priority, null, () -> false);
+        }
+    }
+
     /** An in-flight message, delivered only if the connection stays up until it arrives. */
     private abstract class Packet implements Runnable {
         private final SimEndpoint from;
@@ -457,11 +535,13 @@ public final class SimNetwork {
         /** Delivers the message. */
         abstract void arrive();
 
+        boolean isConnected() {
+            return pair.up && pair.generation == generation;
+        }
+
         @Override
         public void run() {
-            if (pair.up
-                    && pair.generation == generation
-                    && departure <= from.runtime().diedAt()) {
+            if (isConnected() && departure <= from.runtime().diedAt()) {
                 arrive();
             }
         }

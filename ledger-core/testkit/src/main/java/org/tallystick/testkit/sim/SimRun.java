@@ -1,6 +1,7 @@
 package org.tallystick.testkit.sim;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -203,7 +204,7 @@ public final class SimRun {
 
     private void run() {
         // Any failed assertion below is a violation; the first one ends the run.
-        if (grow() && recover() && settle() && audit() && nodes.isQuiescentWhenIdle()) {
+        if (grow() && recover() && settle() && survivesBurst() && audit() && nodes.isQuiescentWhenIdle()) {
             idle();
         }
         boolean hasAged = scenario.faults().stream()
@@ -285,6 +286,23 @@ public final class SimRun {
                 || violation("LIVENESS: " + cluster.running().size() + " nodes do not converge: " + heads()
                         + (workload.isIdle() ? "" : ", transactions without an outcome")
                         + (cluster.areGoalsReached() ? "" : ", approved proposals that do not take effect"));
+    }
+
+    /** Repeats a scenario's slow links in isolation, since other faults and Byzantine nodes also cost time and traffic. */
+    private boolean survivesBurst() {
+        Optional<SimFault> slowLinks = scenario.faults().stream()
+                .filter(planned -> planned.fault().name().equals("slow-links"))
+                .findFirst();
+        if (slowLinks.isEmpty() || scenario.shape().faulty() > 0) {
+            return true;
+        }
+        return SimBurst.check(
+                        cluster,
+                        slowLinks.get().machine(),
+                        slowLinks.get().fault().value(),
+                        roundOfTimeouts())
+                .map(this::violation)
+                .orElseGet(this::settle);
     }
 
     private boolean sameHead() {

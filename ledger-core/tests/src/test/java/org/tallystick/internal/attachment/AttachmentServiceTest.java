@@ -130,6 +130,7 @@ class AttachmentServiceTest {
                     service.received(peer, payload);
                     return true;
                 },
+                node -> 0,
                 time.runtime(),
                 link.chainId());
     }

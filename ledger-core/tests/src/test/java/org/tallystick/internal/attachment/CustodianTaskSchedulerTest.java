@@ -47,7 +47,7 @@ class CustodianTaskSchedulerTest {
                 new CustodianLease(link::isRunning, runtime),
                 new TransferLimiter(runtime),
                 store,
-                new CustodianClient(new SealedChannel(link::send, runtime, link.chainId()), runtime));
+                new CustodianClient(new SealedChannel(link::send, node -> 0, runtime, link.chainId()), runtime));
         taskScheduler = new CustodianTaskScheduler(
                 parts, options, new AttachmentCopier(parts), new UnreferencedDeposits(store.files()));
         taskScheduler.start();

@@ -30,6 +30,6 @@ final class ScriptedCustodian {
                 new CustodianLease(link::isRunning, runtime),
                 new TransferLimiter(runtime),
                 store,
-                new CustodianClient(new SealedChannel(link::send, runtime, link.chainId()), runtime));
+                new CustodianClient(new SealedChannel(link::send, node -> 0, runtime, link.chainId()), runtime));
     }
 }

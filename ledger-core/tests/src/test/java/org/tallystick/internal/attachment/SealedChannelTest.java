@@ -30,8 +30,10 @@ class SealedChannelTest {
     private final SealedChannel asker = channelOn(Hash.ZERO);
     private final SealedChannel custodian = channelOn(Hash.ZERO);
 
+    private long bytesReceived;
+
     private SealedChannel channelOn(Hash chainId) {
-        return new SealedChannel((to, payload) -> wire.add(payload), time.runtime(), chainId);
+        return new SealedChannel((to, payload) -> wire.add(payload), node -> bytesReceived, time.runtime(), chainId);
     }
 
     private CompletableFuture<Bytes> ask() {
@@ -118,6 +120,20 @@ class SealedChannelTest {
         assertThat(custodian.received(ASKER, Arrays.copyOf(wire.getLast(), 20))).isEmpty();
         assertThat(asker.received(CUSTODIAN, new byte[0])).isEmpty();
         time.pass(TIMEOUT);
+        assertThat(SimulatedTime.failureOf(answer)).hasMessage("the request timed out");
+    }
+
+    @Test
+    void aRequestDoesNotTimeOutForAMinuteWhileItsPeerIsDelivering() {
+        CompletableFuture<Bytes> answer = ask();
+
+        for (int i = 0; i < 12; i++) {
+            assertThat(answer).isNotDone();
+            bytesReceived += 20_000;
+            time.pass(TIMEOUT);
+        }
+        time.passMoment();
+
         assertThat(SimulatedTime.failureOf(answer)).hasMessage("the request timed out");
     }
 

@@ -121,7 +121,8 @@ class BlockBuilderTest {
                 self.node(),
                 Set.of(self.key()),
                 () -> 0,
-                active -> intervalMillis);
+                active -> intervalMillis,
+                new BlockSizeLimit());
         try (LedgerStore store = new InMemoryStorage().open(chain, 1)) {
             return builder.build(FinalChain.open(store, genesis).head(), now, Bytes.EMPTY, false)
                     .orElseThrow()

@@ -127,7 +127,8 @@ class ExhaustingFloodTest {
                     SELF.node(),
                     Set.of(SELF.key()),
                     () -> 0,
-                    parameters -> 0);
+                    parameters -> 0,
+                    new BlockSizeLimit());
             BlockState block = builder.build(parent, NOW, Bytes.EMPTY, false).orElseThrow();
             List<Receipt> receipts = block.receipts();
 

@@ -36,6 +36,7 @@ class SnapshotDownloaderTest {
     private final List<NodeId> penalized = new ArrayList<>();
     private final Deque<Runnable> rounds = new ArrayDeque<>();
     private int giveUps;
+    private long bytesReceived;
     private SnapshotDownloader downloader;
 
     private final class RecordingPort implements SnapshotDownloader.Port {
@@ -51,6 +52,11 @@ class SnapshotDownloaderTest {
         @Override
         public void penalize(NodeId peer, String reason) {
             penalized.add(peer);
+        }
+
+        @Override
+        public long bulkBytesReceived(NodeId peer) {
+            return bytesReceived;
         }
 
         @Override
@@ -95,7 +101,7 @@ class SnapshotDownloaderTest {
     void itGivesUpOnceAfterTwentyRoundsWithoutAnOffer() {
         while (!rounds.isEmpty()) {
             downloader.onOffer(PEER, OfferMessage.none(requests.get(requests.size() - 1)));
-            rounds.remove().run();
+            nextRound();
         }
         downloader.run();
         assertThat(requests).hasSize(21).doesNotHaveDuplicates();
@@ -106,9 +112,28 @@ class SnapshotDownloaderTest {
     @Test
     void aPeerWhoseOfferCannotBeReadIsReportedAndNotAskedAgain() {
         downloader.onOffer(PEER, nonsense(requests.get(0)));
-        rounds.remove().run();
+        nextRound();
         assertThat(penalized).containsExactly(PEER);
         assertThat(requests).hasSize(1);
+    }
+
+    private void nextRound() {
+        for (int timers = rounds.size(); timers > 0; timers--) {
+            rounds.remove().run();
+        }
+    }
+
+    @Test
+    void anOfferThatIsArrivingIsNotRequestedAgain() {
+        for (int i = 0; i < 15; i++) {
+            bytesReceived += 20_000;
+            nextRound();
+        }
+        assertThat(requests).hasSize(1);
+
+        nextRound();
+
+        assertThat(requests).hasSize(2);
     }
 
     @Test

@@ -53,7 +53,8 @@ public final class FaultCatalogue {
             rules("exhausting-calls", SimOperators::exhaustResources),
             plain("age", Scope.VALIDATORS, new Age()),
             call("nondeterministic-call", "abcdefghijklmnopqrstuvwxyz", "0123456789", "aEbcdEfghijklm"),
-            call("slow-call", "S", "aSbcdefghijklm"));
+            call("slow-call", "S", "aSbcdefghijklm"),
+            new FaultType("slow-links", Scope.CLUSTER, false, 1_000, 1_000, 10_000, SlowLinks::new));
 
     private FaultCatalogue() {}
 
