@@ -72,6 +72,7 @@ case "${1:-} ${2:-}" in
 'lab simplex') flags="-Xms2g -Xmx3g -XX:+UseParallelGC $huge_pages" ;; # 300 nodes wait mostly for memory
 'lab '* | 'mutants '*) flags='-Xmx1500m -XX:+UseParallelGC' ;;
 'soak hostile') flags="-Xms2g -Xmx2g -XX:+UseParallelGC $huge_pages $compiler" ;;
+'soak age') flags="-Xmx1g -Xmn64m -XX:+UseSerialGC $huge_pages" ;;
 'soak '*) flags="-Xmx2g -XX:+UseParallelGC $huge_pages" ;;
 'gateway '* | 'flood '*) flags='-Xms2g -Xmx2g -XX:+UseParallelGC' log_level=error ;;
 'state '*) flags='-Xms300m -Xmx300m -XX:+UseParallelGC' log_level=warn ;;
