@@ -51,6 +51,8 @@ public final class SimGovernors {
     private static final int FIRST_RECOVERY_KEY = 2_000;
     private static final int MAX_SIZE = 16;
     private static final long ROUND = 300_000_000;
+    private static final long LONG_OUTAGE = 300_000_000_000L;
+    private static final long ROUND_IN_OUTAGE = 15_000_000_000L; // an outage may last many hours
     private static final long LIFETIME_MS = 600_000;
 
     /** A governance goal. The calls that it needs depend only on the active configuration. */
@@ -181,7 +183,8 @@ public final class SimGovernors {
             running = false;
             return;
         }
-        cluster.scheduler().after(ROUND + random.nextLong(ROUND), this::round);
+        long delay = cluster.checks().quietFor() > LONG_OUTAGE ? ROUND_IN_OUTAGE : ROUND;
+        cluster.scheduler().after(delay + random.nextLong(ROUND), this::round);
         List<SimMachine> up = cluster.running();
         if (up.isEmpty()) {
             return;
