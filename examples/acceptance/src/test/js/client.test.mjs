@@ -111,8 +111,13 @@ test('no byte of a proof can change', async () => {
   }
 });
 
+/** @param {number} height of a block, which a new client proves without a link to a later one */
+async function proveUnlinked(height) {
+  return (await connect(GATEWAY, { key, acceptRecoveries })).proveBlock(height);
+}
+
 test('no signature can be left out of a proof', async () => {
-  const content = withoutChecksum((await client.proveBlock(1)).file);
+  const content = withoutChecksum((await proveUnlinked(1)).file);
   const headerLengthAt = 16 + 1 + 2; // after the mark, the version and an empty list of steps
   const certificateLengthAt = headerLengthAt + 2 + content.readUInt16BE(headerLengthAt);
   const certificateLength = content.readUInt32BE(certificateLengthAt);
@@ -140,12 +145,12 @@ test('a recovery is followed only when its id is accepted, and is named either w
 test('a checkpoint withdraws the keys of earlier epochs, and old blocks can still be proven', async () => {
   const checkpoint = readFileSync('checkpoint');
   const later = await connect(GATEWAY, { key, checkpoint });
-  const byOldValidators = await client.proveBlock(1);
+  const byOldValidators = await proveUnlinked(1);
   await assert.rejects(verifyProof(client.genesis, byOldValidators.file, { checkpoint }), { reason: 'BAD_PROOF' });
   assert.equal((await later.proveBlock(1)).hash, byOldValidators.hash);
 
   const trusted = readCheckpoint(checkpoint);
-  const whole = await client.proveBlock(trusted.height);
+  const whole = await proveUnlinked(trusted.height);
   assert.equal(toHex(whole.checkpoint), toHex(checkpoint));
   assert.deepEqual((await verifyProof(client.genesis, whole.file, { checkpoint })).recoveries, []);
 
@@ -179,7 +184,8 @@ test('a gateway cannot swap the subject of a proof', async () => {
   const wanted = await give(client, 1);
   const other = await give(client, 2);
   await withLyingGateway(
-    (url, askHonestly) => askHonestly(url.replace(/01$/, '02').replace(/transactions.*/, `transactions/${other.id}`)),
+    (url, askHonestly) =>
+      askHonestly(url.replace(/01(?=\?|$)/, '02').replace(/transactions[^?]*/, `transactions/${other.id}`)),
     async () => {
       await assert.rejects(client.proveRow('grants', 'given', 1), /another key/);
       await assert.rejects(client.proveTransaction(wanted.id), /another transaction/);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { connect } from '#gateway/tallystick.js';
+import { connect, verifyProof } from '#gateway/tallystick.js';
 import * as fakeLedger from './fake-ledger.mjs';
 
 const { CHAIN_ID, FIRST_EPOCH, GENESIS, linkClaim, merkleTree, newBlock, proofContent, withChecksum } = fakeLedger;
@@ -21,16 +21,7 @@ test('a client that requires continuity accepts one branch only, also in concurr
     proofContent(fork.second, { claims: [real.link] }),
     proofContent(real.second, { claims: [real.link] }),
   ];
-  /** @type {string[]} */
-  const queries = [];
-  context.mock.method(globalThis, 'fetch', async (/** @type {string} */ address) => {
-    if (!address.includes('/proofs/')) {
-      return Response.json({ encoded: GENESIS.toString('hex'), contracts: [] });
-    }
-    queries.push(new URL(address).search);
-    return new Response(withChecksum(served[queries.length - 1]));
-  });
-  const client = await connect('http://127.0.0.1:1', { chainId: CHAIN_ID.toString('hex'), requireContinuity: true });
+  const { client, queries } = await clientOf(context, served, { requireContinuity: true });
 
   await Promise.all([
     client.proveBlock(1),
@@ -40,4 +31,71 @@ test('a client that requires continuity accepts one branch only, also in concurr
     client.proveBlock(2),
   ]);
   assert.deepEqual(queries, ['', '?link=1', '?link=1', '?link=1', '?link=1']);
+});
+
+/**
+ * Connects to a gateway that serves the given proofs in order.
+ * @param {import('node:test').TestContext} context
+ * @param {(ReturnType<typeof proofContent> | Response)[]} served
+ * @param {Parameters<typeof connect>[1]} [options]
+ */
+async function clientOf(context, served, options) {
+  /** @type {string[]} */
+  const queries = [];
+  context.mock.method(globalThis, 'fetch', async (/** @type {string} */ address) => {
+    if (!address.includes('/proofs/')) {
+      return Response.json({ encoded: GENESIS.toString('hex'), contracts: [] });
+    }
+    const next = served[queries.push(new URL(address).search) - 1];
+    return next instanceof Response ? next : new Response(withChecksum(next));
+  });
+  return { client: await connect('http://127.0.0.1:1', { chainId: CHAIN_ID.toString('hex'), ...options }), queries };
+}
+
+const pruned = () =>
+  Response.json(
+    { reason: 'PRUNED', detail: 'not stored' },
+    { status: 410, headers: { 'content-type': 'application/problem+json' } },
+  );
+
+test('by default, each proof must continue the previous one', async (context) => {
+  const [real, fork] = [branch(1), branch(2)];
+  const { client } = await clientOf(context, [
+    proofContent(real.first),
+    proofContent(fork.first),
+    proofContent(fork.second),
+    proofContent(fork.second, { claims: [fork.link] }),
+    pruned(),
+    proofContent(real.second, { claims: [real.link] }),
+  ]);
+
+  await client.proveBlock(1);
+  await assert.rejects(client.proveBlock(1), /another branch/);
+  await assert.rejects(client.proveBlock(2), /no link to block 1/);
+  await assert.rejects(client.proveBlock(2), /another branch/);
+  await assert.rejects(client.proveBlock(2), { reason: 'PRUNED' });
+  await client.proveBlock(2);
+  assert.equal(client.trust.checkpoint, undefined);
+});
+
+test('concurrent proofs cannot come from two branches', async (context) => {
+  const [real, fork] = [proofContent(branch(1).first), proofContent(branch(2).second)];
+  const { client, queries } = await clientOf(context, [real, fork, pruned()]);
+
+  const results = await Promise.allSettled([client.proveBlock(1), client.proveBlock(2)]);
+
+  assert.deepEqual(results.map(({ status }) => status).sort(), ['fulfilled', 'rejected']);
+  assert.match(queries[2], /link=/);
+});
+
+test('a new checkpoint selects the branch, and is linked if the gateway can', async (context) => {
+  const [real, fork] = [branch(1), branch(2)];
+  const served = [proofContent(fork.second), pruned(), proofContent(real.second)];
+  const { client, queries } = await clientOf(context, served);
+  await client.proveBlock(2);
+
+  client.trust.checkpoint = (await verifyProof(client.genesis, withChecksum(proofContent(real.first)))).checkpoint;
+
+  await client.proveBlock(2);
+  assert.deepEqual(queries, ['', '?link=1', '']);
 });

@@ -42,7 +42,11 @@ import org.tallystick.spi.consensus.FinalityVerifier;
  * configuration. It follows only {@linkplain #acceptingRecoveries explicitly accepted} recoveries, and lists them in the
  * result.
  *
- * <p>Immutable and thread-safe. To advance, call {@link #movedTo} with a result's {@link Verified#checkpoint() checkpoint}. An
+ * <p>It remembers the last 4,096 blocks that it has verified, and rejects a proof with another block at one of their heights.
+ * Copies share this memory, except those that may select another branch: {@link #acceptingRecoveries}, and {@link #movedTo} a
+ * block that it has not verified. Branches at different heights are excluded by {@link #requiringContinuity}.
+ *
+ * <p>Thread-safe. To advance, call {@link #movedTo} with a result's {@link Verified#checkpoint() checkpoint}. An
  * attacker with a quorum of an old epoch's keys can forge a branch (a long-range attack), so a rarely used client should start
  * from a recent checkpoint.
  *
@@ -59,6 +63,7 @@ public final class LightClient {
     private final Set<Hash> accepted;
     private final InstantSource clock;
     private final boolean requiresContinuity;
+    private final VerifiedBlocks verifiedBlocks;
 
     private LightClient(
             Checkpoint trusted,
@@ -66,7 +71,8 @@ public final class LightClient {
             SignatureVerifier signatures,
             Set<Hash> accepted,
             InstantSource clock,
-            boolean requiresContinuity) {
+            boolean requiresContinuity, VerifiedBlocks verifiedBlocks) {
+        this.verifiedBlocks = verifiedBlocks;
         this.requiresContinuity = requiresContinuity;
         this.clock = Objects.requireNonNull(clock, "clock");
         this.accepted = Set.copyOf(accepted);
@@ -87,7 +93,7 @@ public final class LightClient {
 
     /** Creates a client that trusts a checkpoint; otherwise like {@link #of}. */
     public static LightClient at(Checkpoint checkpoint, Function<Parameters, FinalityVerifier> finality) {
-        return new LightClient(checkpoint, finality, new Ed25519Verifier(), Set.of(), SystemRuntime.CLOCK, false);
+        return new LightClient(checkpoint, finality, new Ed25519Verifier(), Set.of(), SystemRuntime.CLOCK, false, new VerifiedBlocks());
     }
 
     /**
@@ -97,12 +103,13 @@ public final class LightClient {
     public LightClient acceptingRecoveries(Collection<Hash> ids) {
         Set<Hash> all = new HashSet<>(accepted);
         all.addAll(ids);
-        return new LightClient(trusted, finality, signatures, all, clock, requiresContinuity);
+        return new LightClient(trusted, finality, signatures, all, clock, requiresContinuity, new VerifiedBlocks());
     }
 
     /** Returns a copy that trusts the given checkpoint instead. */
     public LightClient movedTo(Checkpoint checkpoint) {
-        return new LightClient(checkpoint, finality, signatures, accepted, clock, requiresContinuity);
+        boolean advances = checkpoint.equals(trusted) || verifiedBlocks.contains(checkpoint);
+        return new LightClient(checkpoint, finality, signatures, accepted, clock, requiresContinuity, advances ? verifiedBlocks : new VerifiedBlocks());
     }
 
     /**
@@ -110,17 +117,17 @@ public final class LightClient {
      * {@code ProofRequest.continuing}. A client that also moves to each result's checkpoint never accepts two branches of a fork.
      */
     public LightClient requiringContinuity() {
-        return new LightClient(trusted, finality, signatures, accepted, clock, true);
+        return new LightClient(trusted, finality, signatures, accepted, clock, true, verifiedBlocks);
     }
 
     /** Returns a copy that uses the given signature verifier. */
     public LightClient with(SignatureVerifier verifier) {
-        return new LightClient(trusted, finality, verifier, accepted, clock, requiresContinuity);
+        return new LightClient(trusted, finality, verifier, accepted, clock, requiresContinuity, verifiedBlocks);
     }
 
     /** Returns a copy that uses the given clock. The clock is read only if the checkpoint has a trusting period. */
     public LightClient with(InstantSource time) {
-        return new LightClient(trusted, finality, signatures, accepted, time, requiresContinuity);
+        return new LightClient(trusted, finality, signatures, accepted, time, requiresContinuity, verifiedBlocks);
     }
 
     /** Returns a copy with a fixed clock, such as the time of the block in which a contract verifies a proof. */
@@ -257,6 +264,7 @@ public final class LightClient {
                             + "; former governors can also sign a recovery, so accept it only if the current governors"
                             + " confirm its id");
         }
+        verifiedBlocks.add(proof, hash, subject);
         return new Verified(
                 proof,
                 hash,

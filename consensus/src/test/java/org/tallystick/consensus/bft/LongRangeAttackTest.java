@@ -157,8 +157,8 @@ class LongRangeAttackTest {
 
     @Test
     void withoutATrustingPeriodBothForgeriesVerify() {
-        LightClient naive = fromGenesis.movedTo(new Checkpoint(CHAIN, 0, Hash.ZERO, FOUNDERS));
-        assertThat(List.of(naive.verify(NEVER_LEFT), naive.verify(BACKDATED))).hasOnlyElementsOfType(Verified.class);
+        Checkpoint unlimited = new Checkpoint(CHAIN, 0, Hash.ZERO, FOUNDERS);
+        assertThat(List.of(NEVER_LEFT, BACKDATED)).map(forgery -> fromGenesis.movedTo(unlimited).verify(forgery)).hasOnlyElementsOfType(Verified.class);
     }
 
     @Test

@@ -143,7 +143,8 @@ class LongRangeAttackIT {
         Bytes forged = fetchProof(hostile, 1);
         LightClient asleep = LightClient.of(genesis, new BftEngine()::finalityVerifier);
         Instant end = asleep.trusted().expiry().orElseThrow();
-        assertThat(asleep.at(end.minusMillis(1)).verify(forged))
+        LightClient misled = LightClient.of(genesis, new BftEngine()::finalityVerifier);
+        assertThat(misled.at(end.minusMillis(1)).verify(forged))
                 .as("only the period and the checkpoint speak against it")
                 .isInstanceOf(VerificationResult.Verified.class);
         Checkpoint recent =

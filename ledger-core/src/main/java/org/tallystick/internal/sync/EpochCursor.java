@@ -49,6 +49,7 @@ record EpochCursor(LightClient client, Hash staged, int window) {
                 recoveries.add(certificate.statement().id(client.trusted().chainId()));
             }
         }
+        // This copy remembers no blocks, so one peer's forged branch cannot invalidate another peer's offer.
         VerificationResult verdict = client.acceptingRecoveries(recoveries).verify(proof);
         if (!(verdict instanceof Verified verified) || proof.ancestor().isPresent()) {
             throw new MalformedException(verdict.toString());

@@ -159,6 +159,26 @@ class ProveTest {
         }
     }
 
+    @Test
+    void aClientNeverVerifiesTwoBlocksOfOneHeight() throws Exception {
+        try (Ledger fork = new SoloLedger().open()) {
+            for (int i = 1; i <= 5; i++) {
+                issue(i);
+                fork.account(alice).call(TokenContract.ID, TokenCalls.issue("USD", aliceId, i)).join().receiptOrThrow();
+            }
+            Proof other = fork.prove(ProofRequest.block(4)).join().resultOrThrow();
+            Proof uncertified = new Proof(List.of(), other.attested(), Bytes.EMPTY, Optional.empty(), List.of());
+            assertThat(reasonOf(client, uncertified)).isEqualTo(VerificationResult.Reason.BAD_CERTIFICATE);
+            proven(ProofRequest.block(4));
+
+            assertThat(reasonOf(client, other)).isEqualTo(VerificationResult.Reason.CONTRADICTION);
+            LightClient advanced = client.movedTo(proven(ProofRequest.block(5)).checkpoint());
+            assertThat(reasonOf(advanced, other)).isEqualTo(VerificationResult.Reason.CONTRADICTION);
+            assertThat(client.movedTo(fork.governance().checkpoint()).verify(other))
+                    .isInstanceOf(VerificationResult.Verified.class);
+        }
+    }
+
     private static VerificationResult.Reason reasonOf(LightClient verifier, Proof proof) {
         return ((VerificationResult.Rejected) verifier.verify(proof)).reason();
     }

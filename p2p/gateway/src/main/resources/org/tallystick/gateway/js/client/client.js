@@ -8,7 +8,8 @@ import { readGenesis, trustAnchor } from './genesis.js';
 import { requireCrypto } from './keys.js';
 import { bindMethods, copyOptions, deepFreeze, snapshot } from './objects.js';
 import { readSteps } from './orders.js';
-import { basisOf, fetchProof, renewingTrust } from './proofs.js';
+import { fetchProof } from './proof-requests.js';
+import { basisOf, renewingTrust } from './proofs.js';
 import { BATCH, decodeParts, decodeRecord, provenSchema, rowKey, rowValue } from './records.js';
 import { ResumingStream } from './streams.js';
 import { Lanes, signAndSubmit, submitUntilFinal } from './submission.js';
@@ -36,7 +37,8 @@ import { encodeCall } from './values.js';
  * @property {boolean} [takesGatewayTime] adopts the gateway's clock if a token is rejected for clock skew. The gateway can
  *   then get signatures that are valid much later, so this is for pages that it has served itself.
  * @property {Uint8Array} [checkpoint] as `verifyProof` takes it, for all proofs of this client
- * @property {boolean} [requireContinuity] accepts only proofs that continue the checkpoint, which each proof then moves
+ * @property {boolean} [requireContinuity] by default, each fetched proof must continue the earlier ones. With true it must
+ *   continue the checkpoint, which it then moves; false requires neither
  * @property {number} [trustingPeriodMs] as `verifyProof` takes it
  * @property {readonly string[]} [acceptRecoveries] as `verifyProof` takes them, for all proofs of this client
  * @property {string} [authorities] as `verifyProof` takes them, for all proofs of this client
@@ -131,9 +133,6 @@ export class Client {
 
   /** @type {Map<string, {schema: Schema, basis: string}>} by name; each is safe to sign with while its basis is trusted */
   #trustedSchemas = new Map();
-
-  /** @type {Promise<Proof> | undefined} */
-  #lastProof;
 
   /**
    * @param {Caller} caller
@@ -398,15 +397,12 @@ export class Client {
   }
 
   /**
-   * With `requireContinuity`, each proof waits for the previous one, whose checkpoint it must continue.
    * @param {string} path below `/v1/proofs`
    * @param {QueryParameters} [parameters]
    * @returns {Promise<Proof>}
    */
   #prove(path, parameters = {}) {
-    const request = () => fetchProof(this, path, parameters);
-    this.#lastProof = (this.trust.requireContinuity && this.#lastProof?.then(request, request)) || request();
-    return this.#lastProof;
+    return fetchProof(this, path, parameters);
   }
 
   /**

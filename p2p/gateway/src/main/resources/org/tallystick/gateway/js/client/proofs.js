@@ -2,7 +2,6 @@
 import { checkAnchor, historyIn, keepsAllOf, splitAnchor } from './anchors.js';
 import { ByteReader, HASH_SIZE, U16, U32, ZERO_HASH, join, sha256, tag, toHex } from './bytes.js';
 import { checkClaims, checkIncluded } from './claims.js';
-import { queryString } from './connection.js';
 import { isSameBytes } from './der.js';
 import { LedgerError, check, checkProven } from './errors.js';
 import { checkCertificate, checkRecovery, isRecovery, readHeader } from './finality.js';
@@ -22,7 +21,8 @@ import { readPem } from './x509.js';
  * @property {Uint8Array} [checkpoint] trusted in place of the genesis; no key of an earlier epoch counts then
  * @property {readonly string[]} [acceptRecoveries] ids of the recoveries to follow, as the present governors confirm them
  * @property {string} [authorities] the root certificates of the time-stamping authorities to trust, in PEM
- * @property {boolean} [requireContinuity] rejects a proof that is not linked to the checkpoint's block, and renews after each proof
+ * @property {boolean} [requireContinuity] true rejects a proof that is not linked to the checkpoint's block, and renews after each
+ *   proof. By default, only the proofs that one client fetches must continue one another; false disables that too
  * @property {number} [trustingPeriodMs] in place of that of the checkpoint or the genesis
  * @property {(checkpoint: Uint8Array) => void} [renew] gets the checkpoint of a valid proof once half of the trusting period is over,
  *   unless `checkpoint` was replaced while the proof was verified
@@ -35,6 +35,7 @@ import { readPem } from './x509.js';
  * @property {string} hash of that block
  * @property {string} time of that block
  * @property {string} historyRoot over the blocks before it
+ * @property {{height: number, hash: string}} attested the block that the validators signed: that one, or a descendant
  * @property {string[]} signers the names of the validators that signed for it, or for a later block
  * @property {number} validators how many validators their epoch has
  * @property {Recovery[]} recoveries those that the proof depends on; show them to the user
@@ -135,7 +136,7 @@ async function checkAncestor(input, attested, trusted) {
  * @param {Uint8Array} file
  * @returns {Promise<ByteReader>} for the fields between them
  */
-async function openProof(file) {
+export async function openProof(file) {
   const content = file.subarray(0, -HASH_SIZE);
   const checksum = toHex(file.subarray(-HASH_SIZE));
   checkProven((await sha256(content)) === checksum, 'the file is corrupt');
@@ -200,6 +201,7 @@ async function checkProof(trusted, file, { now, requireContinuity }) {
     hash: subject.hash,
     time: instantText(subject.timestamp),
     historyRoot: subject.historyRoot,
+    attested: { height: attested.height, hash: attested.hash },
     signers,
     validators: config.validators.length,
     recoveries,
@@ -288,66 +290,6 @@ export function renewingTrust(options) {
     trust.checkpoint = next;
   };
   return trust;
-}
-
-/**
- * Returns the epochs in which a proof's steps claim to start and end; 0 if there is no step.
- * @param {Uint8Array} file
- */
-async function epochsOf(file) {
-  const input = await openProof(file);
-  const steps = input.uint(U16);
-  if (steps === 0) {
-    return { first: 0, last: 0 };
-  }
-  input.bytes(U16); // header
-  input.bytes(U32); // certificate
-  const first = readConfig(input).epoch - 1;
-  return { first, last: first + steps };
-}
-
-/**
- * If a proof starts after the trusted epoch, renews the client's checkpoint with epoch proofs up to the proof's end.
- * @param {Client} client
- * @param {Uint8Array} file
- */
-async function closeGap(client, file) {
-  const trustedEpoch = () => trustAnchor(client.genesis, client.trust.checkpoint).config.epoch;
-  const { first, last } = await epochsOf(file).catch(() => ({ first: 0, last: 0 })); // `verifyProof` reports why
-  const target = first > trustedEpoch() ? last : 0;
-  for (let epoch = trustedEpoch(); epoch < target; epoch = trustedEpoch()) {
-    const basis = basisOf(client.trust);
-    const { checkpoint } = await fetchProof(client, 'epochs', {});
-    if (basis === basisOf(client.trust)) {
-      client.trust.renew?.(checkpoint);
-    }
-    checkProven(epoch !== trustedEpoch(), `the gateway proves no epoch after ${epoch}`);
-  }
-}
-
-/**
- * Fetches and verifies a proof. Uses the trust settings at arrival time, because a gateway could delay a proof until
- * its signers are no longer trusted.
- * @param {Client} client
- * @param {string} path below `/v1/proofs`
- * @param {Parameters<typeof queryString>[0]} parameters
- * @returns {Promise<Proof>}
- */
-export async function fetchProof(client, path, parameters) {
-  const currentQuery = () => {
-    const { config, height } = trustAnchor(client.genesis, client.trust.checkpoint);
-    const link = client.trust.requireContinuity && height > 0 ? height : undefined;
-    return queryString({ ...parameters, since: config.epoch > 0 ? config.epoch : undefined, link });
-  };
-  const query = currentQuery();
-  const file = await client.bytes(`/v1/proofs/${path}${query === '?' ? '' : query}`);
-  if (path !== 'epochs') {
-    await closeGap(client, file);
-  }
-  if (query !== currentQuery()) {
-    return fetchProof(client, path, parameters);
-  }
-  return verifyProof(client.genesis, file, client.trust);
 }
 
 /**
