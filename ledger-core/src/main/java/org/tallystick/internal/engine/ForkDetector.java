@@ -204,11 +204,7 @@ public final class ForkDetector {
                     .filter(proof -> !proof.subject().equals(theirs))
                     .map(proof -> new ForkEvidence(epoch, proof, probe.last()))
                     .ifPresent(fork -> {
-                        send(
-                                peer,
-                                new Report(
-                                        fork)); // the peer needs it even if this node's operator has acknowledged the
-                        // fork
+                        send(peer, new Report(fork)); // even if it is acknowledged here
                         onEvidence(peer, fork);
                     });
         }

@@ -104,6 +104,26 @@ class ClientRulesTest extends BridgeFixture {
     }
 
     @Test
+    void blocksThatARecoveryDroppedCannotFreezeTheNewRegistration() throws Exception {
+        ForeignLedger dropped = delft.fork();
+        for (int i = 0; i < 5; i++) {
+            dropped.addBlock();
+        }
+        update(dropped);
+        report(0, dropped.fork().emit(letter(1)).proof(), dropped.emit(letter(2)).proof());
+        delft.recover();
+
+        delft.register();
+
+        harness.skip(60);
+        Bytes first = dropped.fork().emit(letter(3)).proof();
+        Bytes second = dropped.emit(letter(4)).proof();
+        assertRejected(Fault.OTHER_EPOCH, () -> report(0, first, second));
+        assertRejected(Fault.OTHER_EPOCH, () -> report(1, first, second));
+        receive(delft.emit(letter(5)));
+    }
+
+    @Test
     void aBlockFromTheFutureIsRejected() throws Exception {
         ContractTestHarness ahead = new ContractTestHarness();
         ahead.advance(Duration.ofHours(1));

@@ -19,16 +19,18 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.RecoveryCertificate;
+import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
@@ -53,6 +55,7 @@ import org.tallystick.testkit.store.InMemoryStorage;
 @Timeout(60)
 class ForkDetectorTest {
     private static final MockSigner GOVERNOR = MockSigner.numbered(100);
+    private static final MockSigner RECOVERY_KEY = MockSigner.numbered(101);
 
     private final List<Node> nodes = new ArrayList<>();
 
@@ -71,7 +74,7 @@ class ForkDetectorTest {
                         List.of(new Governor(
                                 "chair",
                                 AccountCodec.idOf(GOVERNOR.publicKey()),
-                                PrivateKey.fromSeed(new byte[32]).publicKey())),
+                                RECOVERY_KEY.publicKey())),
                         1,
                         1));
         private final Set<NodeId> informed = ConcurrentHashMap.newKeySet();
@@ -139,6 +142,18 @@ class ForkDetectorTest {
                         .receiptOrThrow();
             }
             return this;
+        }
+
+        void recover() {
+            BlockRef head = ledger.head();
+            RecoveryStatement statement = new RecoveryStatement(
+                    head.height(), head.hash(), head.timestamp().toEpochMilli() + 1,
+                    ledger.config().next(ledger.config().validators().validators()));
+            ledger.governance()
+                    .recover(RecoveryCertificate.of(
+                            statement, List.of(RecoveryCertificate.sign(statement, ledger.chainId(), RECOVERY_KEY))))
+                    .join()
+                    .resultOrThrow();
         }
 
         void connect(Node other) {
@@ -244,5 +259,30 @@ class ForkDetectorTest {
         node.grow(1, 0, 2);
 
         assertThat(node.awaitFork().height()).isOne();
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource({"true", "false"})
+    void oneAcknowledgementCoversWhateverReplacedValidatorsSignLater(boolean byRecovery) {
+        Node node = new Node().start().grow(1, 0, 1);
+        Node replaced = node.copy().grow(2, 0, 2);
+        if (byRecovery) {
+            node.recover();
+        }
+        node.grow(3, byRecovery ? 0 : 2, 2).connect(replaced);
+        assertThat(node.awaitFork().epoch()).isZero();
+        assertThat(replaced.awaitFork().epoch()).isZero();
+
+        node.ledger.operations().acknowledgeFork().join();
+
+        Node restarted = node.copy();
+        int above = (int) restarted.ledger.head().height() + 1;
+        Proof first = replaced.grow(2, 0, above).prove(above);
+        Proof second = new Node().start().grow(4, 0, above).prove(above);
+        restarted.receive(new ForkDetectorMessage.Report(replaced.ledger.operations().forkEvidence().orElseThrow()));
+        restarted.receive(new ForkDetectorMessage.Report(new ForkEvidence(0, first, second)));
+        restarted.receive(new ForkDetectorMessage.Probe(0, 0, 0, replaced.prove(2)));
+        assertThat(restarted.grow(3, 0, 1).ledger.health().fork()).isEmpty();
     }
 }
