@@ -459,8 +459,8 @@ public sealed interface Health {
         record SnapshotUnavailable(String reason) implements StallReport {
             @Override
             public String suggestion() {
-                return "This node cannot join: " + reason + ". Connect a peer that is in sync, or restart with a recent"
-                        + " checkpoint from a member that you trust.";
+                return "This node cannot join: " + reason + ". Connect a peer that is in sync and has the history,"
+                        + " or restart with a recent checkpoint from a member that you trust.";
             }
         }
 

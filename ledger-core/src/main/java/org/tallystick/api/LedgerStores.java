@@ -20,7 +20,8 @@ public final class LedgerStores {
      * caught up with its {@linkplain LedgerBuilder#watermarks(Path) signing watermark}. Blocks on disk I/O.
      *
      * <p>The file is not trusted: its headers must be certified from the genesis on, and its blocks, indexes and states must match
-     * them. After a failure the storage has no data, and opens only after a successful restore.
+     * them. After a failure the storage has no data, and opens only after a successful restore. The operator's consent to
+     * code is not restored.
      *
      * @param engine the ledger's engine, which verifies the certificates
      * @throws LedgerException if the file is unreadable, corrupt, modified or from another ledger, or the storage is not empty
@@ -29,7 +30,7 @@ public final class LedgerStores {
         restore(file, storage, genesis, engine, HostEnvironment.open(() -> Checkpoint.of(genesis)));
     }
 
-    /** Restores a backup, and also rejects one that reaches a trusted checkpoint's height on another branch. */
+    /** Restores a backup, and also rejects one that conflicts with a trusted checkpoint, or ends before its epoch. */
     public static void restore(
             Path file, Storage storage, Genesis genesis, ConsensusEngine engine, Checkpoint trusted) {
         HostEnvironment.open(() ->

@@ -71,7 +71,8 @@ public final class LightClient {
             SignatureVerifier signatures,
             Set<Hash> accepted,
             InstantSource clock,
-            boolean requiresContinuity, VerifiedBlocks verifiedBlocks) {
+            boolean requiresContinuity,
+            VerifiedBlocks verifiedBlocks) {
         this.verifiedBlocks = verifiedBlocks;
         this.requiresContinuity = requiresContinuity;
         this.clock = Objects.requireNonNull(clock, "clock");
@@ -93,7 +94,14 @@ public final class LightClient {
 
     /** Creates a client that trusts a checkpoint; otherwise like {@link #of}. */
     public static LightClient at(Checkpoint checkpoint, Function<Parameters, FinalityVerifier> finality) {
-        return new LightClient(checkpoint, finality, new Ed25519Verifier(), Set.of(), SystemRuntime.CLOCK, false, new VerifiedBlocks());
+        return new LightClient(
+                checkpoint,
+                finality,
+                new Ed25519Verifier(),
+                Set.of(),
+                SystemRuntime.CLOCK,
+                false,
+                new VerifiedBlocks());
     }
 
     /**
@@ -109,7 +117,14 @@ public final class LightClient {
     /** Returns a copy that trusts the given checkpoint instead. */
     public LightClient movedTo(Checkpoint checkpoint) {
         boolean advances = checkpoint.equals(trusted) || verifiedBlocks.contains(checkpoint);
-        return new LightClient(checkpoint, finality, signatures, accepted, clock, requiresContinuity, advances ? verifiedBlocks : new VerifiedBlocks());
+        return new LightClient(
+                checkpoint,
+                finality,
+                signatures,
+                accepted,
+                clock,
+                requiresContinuity,
+                advances ? verifiedBlocks : new VerifiedBlocks());
     }
 
     /**

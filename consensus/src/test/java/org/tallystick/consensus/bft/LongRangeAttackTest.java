@@ -158,7 +158,9 @@ class LongRangeAttackTest {
     @Test
     void withoutATrustingPeriodBothForgeriesVerify() {
         Checkpoint unlimited = new Checkpoint(CHAIN, 0, Hash.ZERO, FOUNDERS);
-        assertThat(List.of(NEVER_LEFT, BACKDATED)).map(forgery -> fromGenesis.movedTo(unlimited).verify(forgery)).hasOnlyElementsOfType(Verified.class);
+        assertThat(List.of(NEVER_LEFT, BACKDATED))
+                .map(forgery -> fromGenesis.movedTo(unlimited).verify(forgery))
+                .hasOnlyElementsOfType(Verified.class);
     }
 
     @Test

@@ -40,6 +40,9 @@ public final class Backup {
     /** The META key of the fork that a node reports. It is never restored. */
     public static final Bytes FORK_REPORT = Bytes.utf8("fork");
 
+    /** The prefix of the META keys of the operator's consent to code. They are never restored. */
+    public static final Bytes CODE_CONSENT = Bytes.utf8("consent");
+
     private static final byte[] MAGIC = Bytes.utf8("tallystick/saved").toArray();
     private static final int VERSION = 1;
     private static final int RECORD = 1;
@@ -216,13 +219,14 @@ public final class Backup {
         }
     }
 
-    /** Excludes a node's work in progress and its caches, to which no header commits. */
+    /** Excludes a node's work in progress, its caches and its operator's decisions, to which no header commits. */
     private static boolean isRestored(ColumnFamily column, byte[] key) {
         return switch (column) {
             case SNAPSHOT, CHANGES -> false;
             case META ->
                 !List.of(USED_BY_CUSTODIAN, FORK_REPORT, Bytes.wrap(Columns.INSTALLING))
-                        .contains(Bytes.wrap(key));
+                                .contains(Bytes.wrap(key))
+                        && !CODE_CONSENT.equals(Bytes.wrap(Arrays.copyOf(key, CODE_CONSENT.size())));
             default -> true;
         };
     }

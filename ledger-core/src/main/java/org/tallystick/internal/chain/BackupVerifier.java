@@ -32,7 +32,7 @@ import org.tallystick.spi.storage.StorageException;
  * state match the headers. This class adds that the headers are certified from the genesis on, and that no other record is
  * served. Blocks on disk I/O.
  *
- * @param checkpoint a block and configuration that the backup must have if it reaches that height
+ * @param checkpoint a block and configuration that the backup must have; a shorter backup must end in its epoch
  */
 public record BackupVerifier(
         Genesis genesis, ConsensusEngine engine, SignatureVerifier signatures, Checkpoint checkpoint) {
@@ -48,7 +48,7 @@ public record BackupVerifier(
     /** Throws CORRUPT at the first record that fails. Removes harmless records that cannot be verified. */
     void verify(LedgerStore store) {
         try {
-            StoreReport report = StoreVerifier.exceptHistoryTree(store, genesis);
+            StoreReport report = StoreVerifier.full(store, genesis);
             if (!report.clean()) {
                 throw invalid(report.findings().get(0).toString(), null);
             }
@@ -194,7 +194,18 @@ public record BackupVerifier(
         /** Without the checkpoint's own block, the validators of its epoch must have certified a later one. */
         private void checkCheckpoint() {
             Checkpoint trusted = verifier.checkpoint();
-            if (trusted.height() > 0 && trusted.height() <= head) {
+            if (trusted.height() > head) {
+                BlockHeader last = reader.header(head).orElseThrow();
+                boolean isCertified =
+                        !RecoveryBlock.isRecovery(last) && last.configHash().equals(ConfigCodec.hash(trusted.config()));
+                if (head > 0 && !isCertified) {
+                    throw new StorageException(
+                            StorageException.Kind.CORRUPT,
+                            "the backup ends below the checkpoint and in another epoch, so former validators could"
+                                    + " have forged it; use a checkpoint from the time of the backup, or start with"
+                                    + " an empty store");
+                }
+            } else if (trusted.height() > 0) {
                 long epoch = trusted.config().epoch();
                 boolean hasEpoch = configOf(epoch).equals(Optional.of(trusted.config()))
                         && EpochTransitionStore.firstHeight(store, epoch).orElseThrow() <= head;

@@ -146,7 +146,7 @@ public record ChainReader(StoreReader store) {
         return confirmingHeader.isPresent() ? own : Optional.empty();
     }
 
-    private boolean mayBeUnconfirmedTransition(BlockHeader header) {
+    boolean mayBeUnconfirmedTransition(BlockHeader header) {
         return !header.configHash().equals(header.nextConfigHash())
                 && store.get(ColumnFamily.HISTORY, HistoryTree.leafKey(header.height())) == null;
     }

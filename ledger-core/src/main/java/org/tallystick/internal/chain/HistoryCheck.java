@@ -43,13 +43,23 @@ public final class HistoryCheck {
             Optional<BlockHeader> header =
                     StorageException.unlessCorrupt(() -> new ChainReader(store).header(tree.size()));
             // the rebuilt root must match the header's history root, or the headers are not from this chain
-            finished = header.isEmpty() || !header.get().historyRoot().equals(tree.root());
+            finished = header.isEmpty()
+                    || !header.get().historyRoot().equals(tree.root())
+                    || isFromEpochProof(header.get());
             if (!finished) {
                 compare(header.get(), changes);
                 finished = header.get().height() == last.height();
             }
         }
         return changes;
+    }
+
+    /** A snapshot leaves the last header of each skipped epoch, without proof that it is an ancestor. */
+    private boolean isFromEpochProof(BlockHeader header) {
+        return StorageException.unlessCorrupt(() -> Optional.of(new ChainReader(store)
+                                .mayBeUnconfirmedTransition(header)
+                        && header.height() < Columns.Retained.read(store).from()))
+                .orElse(false);
     }
 
     private void compare(BlockHeader header, WriteBatch changes) {

@@ -95,7 +95,7 @@ record HistoryTree(StoreReader store) {
         for (int level = 62; level >= 0; level--) {
             if ((size >>> level & 1) == 1) {
                 byte[] stored = store.get(ColumnFamily.HISTORY, key(level, from >>> level));
-                if (stored == null) {
+                if (stored == null || stored.length != Hash.SIZE) {
                     return Optional.empty();
                 }
                 out.raw(Bytes.wrap(stored));
@@ -105,12 +105,16 @@ record HistoryTree(StoreReader store) {
         return Optional.of(out.toBytes());
     }
 
-    /** Returns the frontier that includes a block; empty unless the stored subtrees below it have its history root. */
-    Optional<MerkleFrontier> frontierAfter(BlockHeader header) {
+    /** Returns the frontier below a block; empty unless the stored subtrees have its history root. */
+    Optional<MerkleFrontier> frontierBefore(BlockHeader header) {
         return frontier(header.height())
                 .map(MerkleFrontier::decode)
-                .filter(below -> below.root().equals(header.historyRoot()))
-                .map(below -> below.append(BlockState.historyLeaf(HeaderCodec.hash(header))));
+                .filter(below -> below.root().equals(header.historyRoot()));
+    }
+
+    /** Like {@link #frontierBefore}, but includes the block. */
+    Optional<MerkleFrontier> frontierAfter(BlockHeader header) {
+        return frontierBefore(header).map(below -> below.append(BlockState.historyLeaf(HeaderCodec.hash(header))));
     }
 
     /**

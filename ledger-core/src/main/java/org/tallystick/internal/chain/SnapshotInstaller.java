@@ -2,7 +2,9 @@ package org.tallystick.internal.chain;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.tallystick.codec.HeaderCodec;
+import org.tallystick.internal.crypto.MerkleFrontier;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.state.StateRows;
 import org.tallystick.internal.trie.BucketTrie;
@@ -141,6 +143,21 @@ final class SnapshotInstaller {
         EpochTransitionStore.put(batch, step.last(), step.next());
     }
 
+    /** If the snapshot's headers reach down to the stored history tree, adds them to it, so that it has no gap. */
+    private void extendHistory(WriteBatch batch, List<BlockHeader> below) {
+        HistoryTree history = new HistoryTree(store);
+        Optional<MerkleFrontier> frontier = Optional.empty();
+        for (int i = below.size() - 1; i >= 0; i--) {
+            BlockHeader header = below.get(i);
+            frontier = frontier.or(() -> StorageException.unlessCorrupt(() -> history.frontierBefore(header)));
+            if (frontier.isPresent()) {
+                Hash leaf = BlockState.historyLeaf(HeaderCodec.hash(header));
+                HistoryTree.append(batch, frontier.get(), leaf);
+                frontier = Optional.of(frontier.get().append(leaf));
+            }
+        }
+    }
+
     /** Makes the snapshot's block the head of the chain. */
     private void finish(Snapshot snapshot) {
         Hash leaf = BlockState.historyLeaf(snapshot.hash());
@@ -152,6 +169,7 @@ final class SnapshotInstaller {
                 ColumnFamily.CERTIFICATES,
                 Columns.height(snapshot.header().height()),
                 snapshot.certificate().toArray());
+        extendHistory(batch, snapshot.below());
         HistoryTree.initialize(batch, snapshot.history());
         HistoryTree.append(batch, snapshot.history(), leaf);
         FinalChain.putHead(batch, snapshot.header().height(), snapshot.history().append(leaf));

@@ -21,11 +21,9 @@ import org.tallystick.spi.storage.StoreReader;
 public final class StoreVerifier {
 
     private final StoreReader store;
-    private final boolean checksHistoryTree;
     private final StoreFindings findings = new StoreFindings();
 
-    private StoreVerifier(StoreReader store, boolean checksHistoryTree) {
-        this.checksHistoryTree = checksHistoryTree;
+    private StoreVerifier(StoreReader store) {
         this.store = store;
     }
 
@@ -34,17 +32,12 @@ public final class StoreVerifier {
      * the store.
      */
     public static StoreReport quick(StoreReader store, Genesis genesis) {
-        return new StoreVerifier(store, true).run(genesis, false);
+        return new StoreVerifier(store).run(genesis, false);
     }
 
     /** Checks every record, with a few thousand in memory at a time. */
     public static StoreReport full(StoreReader store, Genesis genesis) {
-        return new StoreVerifier(store, true).run(genesis, true);
-    }
-
-    /** Like {@link #full}, but accepts the gaps in the history tree that a snapshot leaves until a repair. */
-    static StoreReport exceptHistoryTree(StoreReader store, Genesis genesis) {
-        return new StoreVerifier(store, false).run(genesis, true);
+        return new StoreVerifier(store).run(genesis, true);
     }
 
     /** Checks every state record, and adds errors to the findings. */
@@ -80,9 +73,7 @@ public final class StoreVerifier {
             if (full) {
                 checkChain(genesis, head);
                 oldState(store, head.height(), findings);
-                if (checksHistoryTree) {
-                    last.ifPresent(this::checkHistory);
-                }
+                last.ifPresent(this::checkHistory);
             }
         } catch (StorageException e) {
             findings.head(unreadable("the chain metadata", e));

@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.Contract;
+import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.execution.CodeConsent;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -26,7 +26,6 @@ import org.tallystick.spi.storage.WriteBatch;
  */
 final class OperatorConsent {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorConsent.class);
-    private static final Bytes KEY_PREFIX = Bytes.utf8("consent");
 
     private final CodePolicy policy;
     private final NodeId self;
@@ -77,7 +76,7 @@ final class OperatorConsent {
     /** The key includes the node id, so that copying another operator's store does not copy its consent. */
     private byte[] key(Hash code) {
         return new CanonicalWriter(80)
-                .raw(KEY_PREFIX)
+                .raw(Backup.CODE_CONSENT)
                 .publicKey(self.key())
                 .hash(code)
                 .toArray();

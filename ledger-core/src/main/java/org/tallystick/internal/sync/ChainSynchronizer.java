@@ -313,12 +313,15 @@ public final class ChainSynchronizer {
         maySnapshotSync = false;
         maySnapshotResync = false;
         snapshotDownloader =
-                new SnapshotDownloader(trust.fromHead(), trust::rejection, dependencies.stage(), new DownloaderPort());
+                new SnapshotDownloader(trust.fromHead(), trust, dependencies.stage(), new DownloaderPort());
         snapshotDownloader.run();
     }
 
     private void endSnapshotSync() {
-        lastSnapshotProblem = snapshotDownloader.problem().filter(problem -> isBelowCheckpoint());
+        lastSnapshotProblem = snapshotDownloader
+                .problem()
+                .filter(problem ->
+                        isBelowCheckpoint() || (blocksRemoved && problem.equals(SnapshotTrust.UNPROVEN_HISTORY)));
         snapshotDownloader = null;
         outstanding.clear();
         later(SNAPSHOT_RETRY_DELAY, () -> {
@@ -338,7 +341,7 @@ public final class ChainSynchronizer {
     public Optional<String> snapshotProblem() {
         SnapshotDownloader now = snapshotDownloader;
         return now == null
-                ? Optional.empty()
+                ? lastSnapshotProblem.filter(problem -> blocksRemoved)
                 : now.problem()
                         .or(() -> lastSnapshotProblem.filter(
                                 problem -> now.progress().height() == 0));

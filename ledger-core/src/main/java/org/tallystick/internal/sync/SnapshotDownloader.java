@@ -78,6 +78,11 @@ final class SnapshotDownloader {
     interface TrustPolicy {
         /** Returns the reason for a rejection; empty to accept. */
         Optional<String> rejection(Verified proof, boolean isEpochProof);
+
+        /** Returns the height to which an offer must have a link; 0 for none. */
+        default long checkpointHeight() {
+            return 0;
+        }
     }
 
     /** The environment of the downloader. */
@@ -214,7 +219,11 @@ final class SnapshotDownloader {
         port.send(
                 peer,
                 SyncCodec.snapshotRequest(
-                        server.id, from.epoch(), trust.trusted().height() + 1, from.window()));
+                        server.id,
+                        from.epoch(),
+                        trust.trusted().height() + 1,
+                        from.window(),
+                        policy.checkpointHeight()));
     }
 
     private Server newServer() {

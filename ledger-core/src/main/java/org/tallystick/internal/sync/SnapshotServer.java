@@ -175,7 +175,7 @@ public final class SnapshotServer {
         }
         RetainedView offered = retained.getFirst();
         use(offered, party, now);
-        ProofResult proof = prove(offered.view, request.sinceEpoch(), request.ownBlocks());
+        ProofResult proof = prove(offered.view, request);
         Optional<Bytes> history = ProofGenerator.historyBelow(offered.view);
         List<Bytes> headers = new ChainReader(offered.view.snapshot())
                 .headersBelow(offered.view.head().height(), Snapshot.HEADERS_BELOW);
@@ -196,19 +196,22 @@ public final class SnapshotServer {
         }
     }
 
-    /** Proves a view's block and, if that history is retained, the root that the peer checks its own blocks against. */
-    private static ProofResult prove(ChainView view, long sinceEpoch, long blocksOfPeer) {
-        if (blocksOfPeer > 1) {
-            ProofRequest withHistory = ProofRequest.history(blocksOfPeer).since(sinceEpoch);
-            Optional<ProofResult> made = StorageException.unlessCorrupt(
-                            () -> Optional.of(ProofGenerator.generate(view, ContractSet.NONE, withHistory)))
+    /** Proves a view's block and, as far as that history is stored, its descent from the peer's blocks and checkpoint. */
+    private static ProofResult prove(ChainView view, SyncCodec.SnapshotMessage request) {
+        ProofRequest block = ProofRequest.block(view.head().height()).since(request.sinceEpoch());
+        long[] links = request.checkpointHeight() > 0 ? new long[] {request.checkpointHeight()} : new long[0];
+        List<ProofRequest> preferred = request.ownBlocks() > 1
+                ? List.of(ProofRequest.history(request.ownBlocks()).since(request.sinceEpoch()), block)
+                : List.of(block);
+        for (ProofRequest candidate : preferred) {
+            Optional<ProofResult> made = StorageException.unlessCorrupt(() ->
+                            Optional.of(ProofGenerator.generate(view, ContractSet.NONE, candidate.linking(links))))
                     .filter(ProofResult.Created.class::isInstance);
             if (made.isPresent()) {
                 return made.get();
             }
         }
-        return ProofGenerator.generate(
-                view, ContractSet.NONE, ProofRequest.block(view.head().height()).since(sinceEpoch));
+        return ProofGenerator.generate(view, ContractSet.NONE, block);
     }
 
     /** Returns the part of a snapshot under a trie prefix; on the thread. */

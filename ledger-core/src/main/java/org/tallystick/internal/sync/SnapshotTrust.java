@@ -14,7 +14,14 @@ import org.tallystick.proof.VerificationResult;
 import org.tallystick.proof.VerificationResult.Verified;
 
 /** The trust roots for snapshot sync: the node's last block, the operator's checkpoint, and accepted recoveries. */
-record SnapshotTrust(ChainSynchronizer.Dependencies tools) {
+record SnapshotTrust(ChainSynchronizer.Dependencies tools) implements SnapshotDownloader.TrustPolicy {
+    static final String UNPROVEN_HISTORY = "no peer proves that its snapshot continues this node's blocks";
+
+    @Override
+    public long checkpointHeight() {
+        return checkpointAhead().map(Checkpoint::height).orElse(0L);
+    }
+
     /** The operator's checkpoint, while the node is below it. Until then, former validators could forge its next blocks. */
     Optional<Checkpoint> checkpointAhead() {
         return tools.limits()
@@ -32,22 +39,29 @@ record SnapshotTrust(ChainSynchronizer.Dependencies tools) {
     }
 
     /** Returns why the node rejects a proof, if so. Fails the node if a trusted one shows that its own blocks are on another branch. */
-    Optional<String> rejection(Verified offer, boolean isEpochProof) {
+    @Override
+    public Optional<String> rejection(Verified offer, boolean isEpochProof) {
         Optional<String> distrust = distrust(offer, isEpochProof);
         if (distrust.isPresent() || isEpochProof) {
             return distrust;
+        }
+        Optional<Checkpoint> ahead = checkpointAhead();
+        if (ahead.isPresent() && !offer.proof().blockAt(ahead.get().height()).equals(ahead.map(Checkpoint::block))) {
+            return Optional.of("no peer proves that its snapshot continues the checkpoint's block");
         }
         BlockState head = tools.chain().head();
         Hash own = head.history().root();
         for (Claim claim : offer.proof().claims()) {
             if (claim instanceof Claim.Continues history
-                    && history.size() == head.history().size()
-                    && !history.root().equals(own)) {
+                    && history.size() == head.history().size()) {
+                if (history.root().equals(own)) {
+                    return Optional.empty();
+                }
                 tools.importer().onFork(new Failure.Diverged(head.height(), "history", history.root(), own));
                 return Optional.of("the stored blocks are on another branch");
             }
         }
-        return Optional.empty();
+        return head.height() == 0 || ahead.isPresent() ? Optional.empty() : Optional.of(UNPROVEN_HISTORY);
     }
 
     /**

@@ -41,7 +41,8 @@ final class SyncCodec {
 
     record RequestMessage(long id, long from, int maxBlocks, boolean receipts) implements Request {}
 
-    record SnapshotMessage(long id, long sinceEpoch, long ownBlocks, int maxEpochs) implements Request {}
+    record SnapshotMessage(long id, long sinceEpoch, long ownBlocks, int maxEpochs, long checkpointHeight)
+            implements Request {}
 
     record StateMessage(long id, Hash root, TriePrefix place) implements Request {}
 
@@ -125,12 +126,13 @@ final class SyncCodec {
                 .toByteArray();
     }
 
-    static byte[] snapshotRequest(long id, long sinceEpoch, long ownBlocks, int maxEpochs) {
+    static byte[] snapshotRequest(long id, long sinceEpoch, long ownBlocks, int maxEpochs, long checkpointHeight) {
         return SyncRequest.newBuilder()
                 .setSnapshot(SnapshotRequest.newBuilder()
                         .setId(id)
                         .setSinceEpoch(sinceEpoch)
                         .setOwnBlocks(ownBlocks)
+                        .setCheckpointHeight(checkpointHeight)
                         .setMaxEpochs(maxEpochs))
                 .build()
                 .toByteArray();
@@ -164,7 +166,8 @@ final class SyncCodec {
                             request.getSnapshot().getOwnBlocks(),
                             Math.min(
                                     ProofRequest.Subject.Epochs.MAX_STEPS,
-                                    request.getSnapshot().getMaxEpochs()));
+                                    request.getSnapshot().getMaxEpochs()),
+                            request.getSnapshot().getCheckpointHeight());
                 }
                 case STATE -> readStateRequest(request.getState());
                 case WHAT_NOT_SET -> throw new MalformedException("an empty request");

@@ -110,7 +110,10 @@ class ClientRulesTest extends BridgeFixture {
             dropped.addBlock();
         }
         update(dropped);
-        report(0, dropped.fork().emit(letter(1)).proof(), dropped.emit(letter(2)).proof());
+        report(
+                0,
+                dropped.fork().emit(letter(1)).proof(),
+                dropped.emit(letter(2)).proof());
         delft.recover();
 
         delft.register();

@@ -326,6 +326,7 @@ public class BackupVerifierTest {
                 .put(ColumnFamily.SNAPSHOT, junk, junk)
                 .put(ColumnFamily.EVIDENCE, junk, junk)
                 .put(ColumnFamily.META, Columns.INSTALLING, junk)
+                .put(ColumnFamily.META, Arrays.copyOf(Backup.CODE_CONSENT.toArray(), 72), junk)
                 .put(ColumnFamily.META, Backup.FORK_REPORT.toArray(), junk)));
 
         assertThat(rowsOf(target, ColumnFamily.values())).hasSameSizeAs(rowsOf(original, ColumnFamily.values()));
@@ -342,5 +343,21 @@ public class BackupVerifierTest {
             }
             assertRestorable(chain, workload);
         }
+    }
+
+    @Test
+    void aBackupBelowTheCheckpointMustBeCertifiedByItsValidators() {
+        grow(false);
+        Checkpoint contained = checkpoint;
+        Hash chainId = contained.chainId();
+        checkpoint = new Checkpoint(
+                chainId,
+                100,
+                chainId,
+                contained.config().next(genesis.validators().validators()));
+        assertRejected("former validators", "ends below the checkpoint", store -> {});
+
+        checkpoint = new Checkpoint(chainId, 100, chainId, contained.config());
+        restoreEdited(store -> {});
     }
 }

@@ -72,9 +72,7 @@ class ForkDetectorTest {
                 .contract(new RegistryContract())
                 .governance(new Governance(
                         List.of(new Governor(
-                                "chair",
-                                AccountCodec.idOf(GOVERNOR.publicKey()),
-                                RECOVERY_KEY.publicKey())),
+                                "chair", AccountCodec.idOf(GOVERNOR.publicKey()), RECOVERY_KEY.publicKey())),
                         1,
                         1));
         private final Set<NodeId> informed = ConcurrentHashMap.newKeySet();
@@ -147,7 +145,9 @@ class ForkDetectorTest {
         void recover() {
             BlockRef head = ledger.head();
             RecoveryStatement statement = new RecoveryStatement(
-                    head.height(), head.hash(), head.timestamp().toEpochMilli() + 1,
+                    head.height(),
+                    head.hash(),
+                    head.timestamp().toEpochMilli() + 1,
                     ledger.config().next(ledger.config().validators().validators()));
             ledger.governance()
                     .recover(RecoveryCertificate.of(
@@ -280,7 +280,8 @@ class ForkDetectorTest {
         int above = (int) restarted.ledger.head().height() + 1;
         Proof first = replaced.grow(2, 0, above).prove(above);
         Proof second = new Node().start().grow(4, 0, above).prove(above);
-        restarted.receive(new ForkDetectorMessage.Report(replaced.ledger.operations().forkEvidence().orElseThrow()));
+        restarted.receive(new ForkDetectorMessage.Report(
+                replaced.ledger.operations().forkEvidence().orElseThrow()));
         restarted.receive(new ForkDetectorMessage.Report(new ForkEvidence(0, first, second)));
         restarted.receive(new ForkDetectorMessage.Probe(0, 0, 0, replaced.prove(2)));
         assertThat(restarted.grow(3, 0, 1).ledger.health().fork()).isEmpty();

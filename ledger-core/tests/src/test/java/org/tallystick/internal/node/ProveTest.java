@@ -164,7 +164,10 @@ class ProveTest {
         try (Ledger fork = new SoloLedger().open()) {
             for (int i = 1; i <= 5; i++) {
                 issue(i);
-                fork.account(alice).call(TokenContract.ID, TokenCalls.issue("USD", aliceId, i)).join().receiptOrThrow();
+                fork.account(alice)
+                        .call(TokenContract.ID, TokenCalls.issue("USD", aliceId, i))
+                        .join()
+                        .receiptOrThrow();
             }
             Proof other = fork.prove(ProofRequest.block(4)).join().resultOrThrow();
             Proof uncertified = new Proof(List.of(), other.attested(), Bytes.EMPTY, Optional.empty(), List.of());

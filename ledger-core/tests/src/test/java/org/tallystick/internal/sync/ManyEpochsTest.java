@@ -23,12 +23,14 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.governance.ScheduledChange;
+import org.tallystick.internal.chain.BackupVerifierTest;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.ProofGenerator;
 import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.chain.SnapshotStagingArea;
+import org.tallystick.internal.chain.StoreVerifier;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.state.HashedKey;
@@ -138,13 +140,19 @@ class ManyEpochsTest {
 
     /** A synchronizer whose peers are block servers. */
     private final class Joiner implements ChainSynchronizer.Sender, BlockImporter {
-        private final LedgerStore store = new InMemoryStorage().open(CHAIN_ID, 1);
-        private final FinalChain chain = FinalChain.open(store, GENESIS);
+        private final LedgerStore store;
+        private final FinalChain chain;
         private final Map<NodeId, BlockServer> servers = new HashMap<>();
         private final LongSummaryStatistics responseBytes = new LongSummaryStatistics();
         private final ChainSynchronizer synchronizer;
 
         Joiner(Optional<Checkpoint> checkpoint) {
+            this(checkpoint, new InMemoryStorage().open(CHAIN_ID, 1));
+        }
+
+        Joiner(Optional<Checkpoint> checkpoint, LedgerStore store) {
+            this.store = store;
+            this.chain = FinalChain.open(store, GENESIS);
             synchronizer = new ChainSynchronizer(new ChainSynchronizer.Dependencies(
                     runtime,
                     chain,
@@ -272,5 +280,58 @@ class ManyEpochsTest {
         assertThat(fromGenesis().verify(file, epoch -> prove(aged, ProofRequest.block(2))))
                 .as("a source that stops advancing")
                 .isInstanceOf(VerificationResult.Rejected.class);
+    }
+
+    private static void assertVerifiesAndRestores(FinalChain chain) {
+        try (ChainView view = chain.view()) {
+            assertThat(StoreVerifier.full(view.snapshot(), GENESIS).findings()).isEmpty();
+        }
+        BackupVerifierTest.assertRestorable(chain, GENESIS);
+    }
+
+    @Test
+    void prunedAndJoinedStoresVerifyAndRestore() {
+        assertVerifiesAndRestores(aged);
+        for (int epochs : new int[] {20, 300}) {
+            Joiner joiner = new Joiner(checkpoint(epochs));
+            grow(joiner.chain, 3, GENESIS.parameters());
+            joiner.join(grow(newChain(), epochs, GENESIS.parameters()));
+            assertVerifiesAndRestores(joiner.chain);
+            assertVerifiesAndRestores(grow(joiner.chain, 2, GENESIS.parameters()));
+        }
+    }
+
+    @Test
+    void aNodeWithBlocksNeedsAHistoryProofOrACheckpoint() {
+        Joiner late = new Joiner(checkpoint(300));
+        late.join(grow(newChain(), 300, GENESIS.parameters()));
+        List<Joiner> absent = List.of(new Joiner(Optional.empty()), new Joiner(Optional.empty()));
+        for (Joiner node : absent) {
+            grow(node.chain, 3, GENESIS.parameters());
+            node.connect(late.chain);
+            scheduler.run(Duration.ofSeconds(30).toNanos());
+            assertThat(node.chain.head().height()).isEqualTo(3);
+            assertThat(node.synchronizer.snapshotProblem().orElseThrow()).contains("continues this node's blocks");
+        }
+
+        absent.get(0).servers.keySet().forEach(absent.get(0).synchronizer::disconnected);
+        new Joiner(checkpoint(300), absent.get(0).store).join(late.chain);
+
+        absent.get(1).connect(aged);
+        scheduler.run(Duration.ofMinutes(3).toNanos());
+        assertThat(absent.get(1).chain.head().hash()).isEqualTo(aged.head().hash());
+        assertThat(absent.get(1).synchronizer.snapshotProblem()).isEmpty();
+    }
+
+    @Test
+    void aSnapshotMustContainTheCheckpointsBlockAndNotOnlyItsValidators() {
+        LedgerConfig validators = checkpoint(5).orElseThrow().config();
+        Joiner joiner = new Joiner(Optional.of(new Checkpoint(CHAIN_ID, 5, CHAIN_ID, validators)));
+
+        joiner.connect(grow(newChain(), 40, GENESIS.parameters()));
+        scheduler.run(Duration.ofSeconds(30).toNanos());
+
+        assertThat(joiner.chain.head().height()).isZero();
+        assertThat(joiner.synchronizer.snapshotProblem().orElseThrow()).contains("checkpoint");
     }
 }

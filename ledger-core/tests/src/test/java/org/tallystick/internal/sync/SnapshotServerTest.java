@@ -43,7 +43,7 @@ class SnapshotServerTest {
     private Hash nextSnapshot(String party) {
         chain.extend(ChainWorkload.next(chain.head()), Bytes.utf8("proof"));
         scheduler.run(Duration.ofSeconds(2).toNanos());
-        server.offer(party, new SyncCodec.SnapshotMessage(1, 0, 1, 8));
+        server.offer(party, new SyncCodec.SnapshotMessage(1, 0, 1, 8, 0));
         return chain.head().header().stateRoot();
     }
 
@@ -90,7 +90,8 @@ class SnapshotServerTest {
         BlockServer blocks = new BlockServer(
                 runtime, chain, (peer, response) -> sizes.add(response.length), (peer, reason) -> {}, height -> {});
 
-        blocks.request(new NodeId(MockSigner.numbered(3).publicKey()), HOSTILE, SyncCodec.snapshotRequest(1, 0, 0, 8));
+        blocks.request(
+                new NodeId(MockSigner.numbered(3).publicKey()), HOSTILE, SyncCodec.snapshotRequest(1, 0, 0, 8, 0));
         scheduler.run(Duration.ofSeconds(1).toNanos());
 
         assertThat(sizes).hasSize(1);

@@ -80,7 +80,8 @@ class SnapshotTrustTest {
                     .until(() -> misled.health() instanceof Health.Failed
                             || misled.head().equals(honest.head()));
 
-            assertThat(misled.health().describe()).contains("its history at block 1");
+            assertThat(misled.health().fork()).contains(new Health.Forked(0, 1));
+            assertThat(misled.health()).isInstanceOf(Health.Failed.class);
         }
     }
 }
