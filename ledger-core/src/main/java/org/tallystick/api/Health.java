@@ -520,13 +520,28 @@ public sealed interface Health {
         /** Describes the cause and the suggested fix, for operators. */
         String suggestion();
 
-        /** Executing a certified block produced a different result from the one that the validators agreed on. */
-        record Diverged(long height, String what, Hash certified, Hash computed) implements Failure {
+        /**
+         * Executing a certified block produced a different result from the one that the validators agreed on.
+         *
+         * @param height the block height
+         * @param what the value that differs, such as the state root
+         * @param certified the value that the validators agreed on
+         * @param computed this node's value
+         * @param suspects names the transactions and contracts that may be the cause; empty if there are none
+         */
+        record Diverged(long height, String what, Hash certified, Hash computed, Optional<String> suspects) implements Failure {
+            /** Creates a failure that no transaction explains. */
+            public Diverged(long height, String what, Hash certified, Hash computed) {
+                this(height, what, certified, computed, Optional.empty());
+            }
+
             @Override
             public String suggestion() {
                 return "This node has diverged: its " + what + " at block " + height + " is not the one that the ledger"
                         + " agreed on. Install the version of the application and its contracts that the others run, then"
-                        + " restore a backup or start with an empty store.";
+                        + suspects.map(named -> " restart with the same store and a new checkpoint from another node, which"
+                                        + " skips the block. Suspected: " + named + ".")
+                                .orElse(" restore a backup or start with an empty store.");
             }
         }
 

@@ -33,6 +33,8 @@ public enum SigningDomain {
     CANDIDACY("tallystick/stake"),
     /** A sponsor's consent to pay for a transaction: followed by its id. */
     SPONSOR("tallystick/spons"),
+    /** A validator's notice, by its node key, that it has quarantined a transaction. */
+    QUARANTINE("tallystick/quara"),
     /** Node authentication on a link between two ports. The link's channel binding replaces the chain id, and nothing follows. */
     LINK("tallystick/link1");
 

@@ -136,6 +136,8 @@ final class EpochProtocol {
             core.blocks().checked(checked.block(), checked.result());
         } else if (event instanceof EngineEvent.BlockRejected rejected) {
             pacemaker.blockRejected(rejected.block());
+        } else if (event instanceof EngineEvent.ResultsDisputed) {
+            proposer.resultsDisputed();
         } else if (event instanceof EngineEvent.Built built) {
             proposer.built(built);
         } else if (event instanceof EngineEvent.TimerFired fired) {

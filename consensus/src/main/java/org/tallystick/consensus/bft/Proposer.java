@@ -17,6 +17,7 @@ final class Proposer {
     private final ParentRule parents;
     private final Voter voter;
     private final LongSupplier requests;
+    private long disputedAfter = -1; // the decided view when results were last disputed
     private long building = NONE;
     private NotarizedBlock parent;
     private long workStamp;
@@ -68,6 +69,15 @@ final class Proposer {
                 && !slot.certified();
     }
 
+    void resultsDisputed() {
+        disputedAfter = core.views().decided();
+    }
+
+    /** Rule: The last block. While results are disputed, an empty block after a failed view resets the view timeout. */
+    private boolean needsTimeoutReset() {
+        return disputedAfter == core.views().decided() && core.views().nullifiedSinceDecided() > 0;
+    }
+
     /** Requests a block build when needed; at most one build runs at a time. */
     void advance() {
         if (building != NONE || !shouldPropose()) {
@@ -75,7 +85,7 @@ final class Proposer {
         }
         long view = core.views().current();
         boolean empty =
-                (emptyDueView == view && core.views().hasUnfinal()) || parents.isHeartbeatDue() || core.isEpochEnding();
+                (emptyDueView == view && core.views().hasUnfinal()) || parents.isHeartbeatDue() || core.isEpochEnding() || needsTimeoutReset();
         if (core.readyTransactions() == 0 && !empty) {
             endGathering();
             return;
@@ -171,7 +181,8 @@ final class Proposer {
         boolean needless = block.header().transactionCount() == 0
                 && parents.isKnownFinal(block.header().parent())
                 && !core.blocks().leadsToBoundary(block.header().parent())
-                && !parents.isHeartbeatDue(block.header());
+                && !parents.isHeartbeatDue(block.header())
+ && !needsTimeoutReset();
         if (needless) {
             return; // the pending block was finalized in the meantime
         }

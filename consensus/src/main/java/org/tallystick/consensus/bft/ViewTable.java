@@ -173,6 +173,11 @@ final class ViewTable {
         return 0;
     }
 
+    /** Whether a view has ended without a decision since the last decided one. */
+    boolean hasUndecidedView() {
+        return current > decided + 1;
+    }
+
     /** The number of nullified views above the last decided view, except rejected ones; the view timeout grows with it. */
     int nullifiedSinceDecided() {
         int count = 0;

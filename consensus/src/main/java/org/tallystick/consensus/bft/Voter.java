@@ -147,9 +147,9 @@ final class Voter {
                 && slot.own(VoteKind.NULLIFY) == null;
     }
 
-    /** Rule: The last block. An empty block on a parent known final is rejected, unless a heartbeat or an epoch's end is due. */
+    /** Rule: The last block. An empty block on a parent known final needs a failed view, a heartbeat or an epoch's end. */
     private boolean isNeedlesslyEmpty(BlockHeader header) {
-        boolean wanted = core.blocks().leadsToBoundary(header.parent());
+        boolean wanted = core.blocks().leadsToBoundary(header.parent()) || core.views().hasUndecidedView();
         if (header.transactionCount() > 0 || wanted || !parents.isKnownFinal(header.parent())) {
             return false;
         }

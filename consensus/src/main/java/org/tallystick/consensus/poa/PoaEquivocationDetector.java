@@ -41,13 +41,9 @@ final class PoaEquivocationDetector {
             return;
         }
         List<SealedBlock> others = seals.computeIfAbsent(height, at -> new ArrayList<>());
-        if (isOnAbandonedBranch(block)) {
-            return;
-        }
-
         int count = 0;
         for (SealedBlock other : others) {
-            if (other.header().proposer().equals(block.header().proposer()) && !isOnAbandonedBranch(other)) {
+            if (other.header().proposer().equals(block.header().proposer())) {
                 count++;
                 if (other.hash().equals(block.hash())) {
                     return;
@@ -76,16 +72,6 @@ final class PoaEquivocationDetector {
                 report("seal-out-of-turn", below, block);
             }
         }
-    }
-
-    /** An authority may seal a height again if its first block there was abandoned. */
-    private boolean isOnAbandonedBranch(SealedBlock block) {
-        Hash parent = block.header().parent();
-        return core.tree().isAbandoned(block.hash())
-                || core.tree().isAbandoned(parent)
-                || (!core.tree().knows(parent)
-                        && seals.getOrDefault(block.height() - 1, List.of()).stream()
-                                .anyMatch(below -> below.hash().equals(parent) && isOnAbandonedBranch(below)));
     }
 
     private void report(String kind, SealedBlock first, SealedBlock second) {

@@ -1,6 +1,7 @@
 package org.tallystick.consensus.poa;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
+import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus.Role;
@@ -22,13 +24,14 @@ import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.storage.SigningPosition;
 
 /**
- * Seals blocks, immediately when in-turn and after a delay otherwise. Never has two live blocks at one height, and does not seal
- * while peers may still
- * report unknown blocks.
+ * Seals blocks, immediately when in-turn and after a delay otherwise. Never seals a height twice, and does not seal while peers
+ * may still report unknown blocks. Since a seal is irrevocable, a majority must first reproduce the block's result.
  */
 final class Sealer implements Producer {
     private static final int SEAL = ForkTimers.FIRST_ENGINE_TIMER;
     private static final int SETTLE = ForkTimers.FIRST_ENGINE_TIMER + 1;
+    private static final int PROPOSAL = ForkTimers.FIRST_ENGINE_TIMER + 2;
+    private static final int MAX_DOUBLINGS = 20;
 
     /** The head that a peer reports. */
     private record ReportedHead(Hash head, long height) {}
@@ -53,6 +56,9 @@ final class Sealer implements Producer {
     private Hash buildingOn; // null when nothing is being built
     private boolean hasNewWork; // since then
     private long request;
+    private ProposedBlock proposal; // built and not sealed yet, or null
+    private final BitSet acknowledgements = new BitSet(); // of the proposal, by authority
+    private int timeouts; // of proposals on the current head
 
     Sealer(ForkContext core, PoaRules rules, PoaSettings settings) {
         this.core = core;
@@ -116,6 +122,7 @@ final class Sealer implements Producer {
         settling = true;
         fixedSettling |= fixed;
         core.out().timer(SETTLE, settings.backupMs());
+        discardProposal();
         disarm();
     }
 
@@ -172,6 +179,8 @@ final class Sealer implements Producer {
 
     @Override
     public void headChanged(boolean extended) {
+        timeouts = 0;
+        discardProposal();
         if (!extended) {
             settleAgain(true);
         }
@@ -234,16 +243,14 @@ final class Sealer implements Producer {
                 .orElse(-1);
         if (rank < 0
                 || buildingOn != null
+                || proposal != null
                 || settling
                 || tree.headHeight() + 1 <= core.own().highest()
                 || !isWanted(turn.get())) {
             disarm();
         } else if (!armedFor.equals(tree.headHash())) {
             armedFor = tree.headHash();
-            // A second seal is the last resort: it looks like equivocation to a node that missed the rejection of the
-            // first.
-            boolean isSecondSeal = core.own().hasWithdrawn(tree.headHeight() + 1);
-            armedRank = isSecondSeal ? (long) rank + core.validators().size() : rank;
+            armedRank = rank;
             core.out().timer(SEAL, settings.periodMs() + armedRank * settings.backupMs());
         }
     }
@@ -274,6 +281,9 @@ final class Sealer implements Producer {
         } else if (timer == SEAL) {
             armedFor = Hash.ZERO;
             build();
+        } else if (timer == PROPOSAL) {
+            timeouts = Math.min(MAX_DOUBLINGS, timeouts + 1);
+            discardProposal();
         } else {
             throw new IllegalArgumentException("timer " + timer + " was never set");
         }
@@ -305,15 +315,70 @@ final class Sealer implements Producer {
             idleHead = hasNewWork ? Hash.ZERO : parent;
             return;
         }
-        ProposedBlock block = built.block().get();
-        boolean late = !parent.equals(tree.headHash())
+        proposal = built.block().get();
+        acknowledgements.clear();
+        acknowledgements.set(core.self());
+        if (isLate(proposal)) {
+            discardProposal();
+        } else if (proposal.header().transactionCount() == 0 || isAcknowledged()) {
+            sealProposal();
+        } else {
+            core.propose(proposal);
+            Parameters parameters = core.node().parameters();
+            core.out().timer(PROPOSAL, Math.min(parameters.maxViewTimeoutMs(), (long) parameters.viewTimeoutMs() << timeouts));
+        }
+    }
+
+    private boolean isLate(ProposedBlock block) {
+        return !block.header().parent().equals(tree.headHash())
                 || settling
                 || block.header().height() <= core.own().highest();
-        if (late) {
-            core.out().emit(new Effect.DiscardBlock(block.hash()));
+    }
+
+    private boolean isAcknowledged() {
+        return acknowledgements.cardinality() >= PoaHeaderFields.span(core.validators().size());
+    }
+
+    @Override
+    public void acknowledged(NodeId peer, Hash block) {
+        if (proposal == null || !proposal.hash().equals(block)) {
             return;
         }
-        SealedBlock sealed = seal(block);
+        core.validators().indexOf(peer).ifPresent(acknowledgements::set);
+        if (isLate(proposal)) {
+            discardProposal();
+        } else if (isAcknowledged()) {
+            sealProposal();
+        }
+    }
+
+    @Override
+    public void rejected(Hash block) {
+        if (proposal != null && proposal.hash().equals(block)) {
+            discardProposal();
+        }
+    }
+
+    @Override
+    public void disputed() {
+        timeouts = 0; // more time does not help
+    }
+
+    private void discardProposal() {
+        if (proposal != null) {
+            core.out().emit(new Effect.DiscardBlock(takeProposal().hash()));
+        }
+    }
+
+    private ProposedBlock takeProposal() {
+        ProposedBlock block = proposal;
+        proposal = null;
+        core.out().cancel(PROPOSAL);
+        return block;
+    }
+
+    private void sealProposal() {
+        SealedBlock sealed = seal(takeProposal());
         equivocationDetector.seen(sealed);
         raiseWatermark(sealed.height());
         core.publish(sealed);

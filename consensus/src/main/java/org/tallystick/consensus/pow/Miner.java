@@ -102,6 +102,12 @@ final class Miner implements Producer {
     }
 
     @Override
+    public void rejected(Hash block) {
+        core.abandon(block);
+        workChanged();
+    }
+
+    @Override
     public void built(EngineEvent.Built built) {
         if (buildingOn == null || built.request() != request) {
             return;

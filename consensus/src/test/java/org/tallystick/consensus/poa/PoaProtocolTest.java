@@ -245,13 +245,31 @@ class PoaProtocolTest {
         SealedBlock own = sealed(probe);
         assertThat(probe.emitted(Effect.Broadcast.class))
                 .filteredOn(broadcast -> broadcast.block().isPresent())
-                .singleElement()
-                .satisfies(broadcast -> {
+                .hasSize(2) // the proposal, and the sealed block
+                .allSatisfy(broadcast -> {
                     Effect.BlockBodyRange place = broadcast.block().orElseThrow();
                     assertThat(place.block()).isEqualTo(own.block().hash());
                     assertThat(broadcast.message().slice(place.from(), place.length()))
                             .isEqualTo(own.block().body());
                 });
+    }
+
+    @Test
+    void aSealNeedsAcknowledgementsFromAMajorityAndIsNeverWithdrawn() {
+        ForkProbe probe = ready(1);
+        probe.acknowledges = false;
+        probe.handle(new EngineEvent.PendingTransactions(1));
+        probe.fire(SEAL);
+        Hash block = probe.emitted(Effect.Broadcast.class).stream().flatMap(broadcast -> broadcast.block().stream()).findFirst().orElseThrow().block();
+        List.of(0, 0, 500).forEach(peer -> probe.handle(ForkProbe.acknowledgement(ForkProbe.node(peer), block)));
+        probe.handle(ForkProbe.acknowledgement(ForkProbe.node(2), Hash.ZERO));
+        assertThat(probe.published()).isEmpty();
+        assertThat(probe.emitted(Effect.RaiseWatermark.class)).isEmpty();
+
+        probe.handle(ForkProbe.acknowledgement(ForkProbe.node(2), block));
+        probe.handle(new EngineEvent.BlockRejected(block));
+        assertThat(probe.published()).extracting(SealedBlock::hash).containsExactly(block);
+        assertThat(probe.timers).doesNotContainKey(SEAL);
     }
 
     @Test

@@ -19,6 +19,8 @@ import org.tallystick.testkit.sim.fault.FaultType;
  */
 public final class PoaSimEngine implements SimEngine {
     private static final Set<String> BEARABLE = Set.of(
+            "nondeterministic-call",
+            "slow-call",
             "crash",
             "crash-in-sync",
             "crash-in-commit",

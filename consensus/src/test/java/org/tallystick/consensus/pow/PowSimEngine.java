@@ -29,6 +29,8 @@ public final class PowSimEngine implements SimEngine {
 
     private static final PowMining RATE = new PowMining(2, 10);
     private static final Set<String> BEARABLE = Set.of(
+            "nondeterministic-call",
+            "slow-call",
             "crash",
             "crash-in-sync",
             "crash-in-commit",

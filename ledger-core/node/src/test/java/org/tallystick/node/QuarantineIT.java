@@ -11,6 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +26,12 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
+import org.tallystick.contract.Signed;
+import org.tallystick.contract.Statement;
 import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.DeviceRecords;
+import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
@@ -44,6 +50,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Transaction;
@@ -62,6 +69,8 @@ class QuarantineIT {
     private final Signer sender = key(101);
     private final List<Ledger> ledgers = new ArrayList<>();
     private final CompletableFuture<Void> endOfTest = new CompletableFuture<>();
+    private final List<InetSocketAddress> addresses = new ArrayList<>();
+    private Genesis genesis;
     private int lanes;
 
     @TempDir
@@ -80,6 +89,7 @@ class QuarantineIT {
         Genesis.Builder builder = Genesis.builder("quarantine", "bft", Instant.EPOCH)
                 .governance(new Governance(List.of(new Governor("v0", idOf(governor), key(102).publicKey())), 1, 1))
                 .closedNetwork()
+                .contract(ApprovalsContract.ID, 1)
                 .contract(UncheckedContract.ID, 1);
         List.of(governor, sender)
                 .forEach(key -> builder.account(idOf(key), new AccountRecord(List.of(key.publicKey()), 1, List.of())));
@@ -87,9 +97,14 @@ class QuarantineIT {
             builder.validator(new Validator(
                     "v" + i, key(i).publicKey(), new NodeId(key(10 + i).publicKey())));
         }
-        Genesis genesis = builder.build();
-        List<InetSocketAddress> addresses = new ArrayList<>();
+        genesis = builder.build();
         for (int i = 0; i < 4; i++) {
+            ledgers.add(start(i));
+        }
+        ledgers.forEach(ledger -> ledger.ready().join());
+    }
+
+    private Ledger start(int i) {
             List<Contract<?>> contracts = new ArrayList<>(BuiltInContracts.with(new GovernanceContract()));
             contracts.removeIf(contract -> !genesis.lists(contract.id()));
             contracts.add(new UncheckedContract(i, endOfTest::join)); // ignores interrupts
@@ -106,12 +121,11 @@ class QuarantineIT {
                     new SyncLimits(Long.MAX_VALUE),
                     SystemRuntime::new,
                     CodePolicy.DEFAULT);
-            ledgers.add(SoloLedger.open(config, Retention.ARCHIVE));
-            String address = ledgers.get(i).operations().listenAddress();
+            Ledger ledger = SoloLedger.open(config, Retention.ARCHIVE);
+            String address = ledger.operations().listenAddress();
             addresses.add(new InetSocketAddress(
                     "127.0.0.1", Integer.parseInt(address.substring(address.lastIndexOf(':') + 1))));
-        }
-        ledgers.forEach(ledger -> ledger.ready().join());
+        return ledger;
     }
 
     @AfterEach
@@ -154,13 +168,64 @@ class QuarantineIT {
         }
 
         CompletableFuture<SubmitResult> pending = submit("abcd");
-        Instant tomorrow = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(1));
-        decide(new AccessContract.Stop(
-                new AccessContract.Veto("unchecked", ""), new AccessContract.Halt("", "bug", tomorrow)));
+        pause();
         assertThat(pending).succeedsWithin(PATIENCE);
         assertThat(submit("S").get().receiptOrThrow().outcome()).isInstanceOf(Outcome.Reverted.class);
 
         decide(new MembersContract.RemoveAccount("", idOf(sender)));
         assertThat(submit("abcd").get()).isInstanceOf(SubmitResult.Rejected.class);
+    }
+
+    private static Instant tomorrow() {
+        return Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(1));
+    }
+
+    private void pause() throws Exception {
+        decide(new AccessContract.Stop(new AccessContract.Veto("unchecked", ""), new AccessContract.Halt("", "bug", tomorrow())));
+    }
+
+    @Test
+    void aPauseAndARestartEndASuspension() throws Exception {
+        while (!ledgers.get(0).health().describe().contains("is suspended")) {
+            assertThat(submit("S").get()).isInstanceOf(SubmitResult.Indeterminate.class);
+        }
+        pause();
+        ledgers.get(0).close();
+        ledgers.set(0, start(0));
+        ledgers.get(0).ready().get();
+        assertThat(ledgers.get(0).health().describe()).doesNotContain("is suspended");
+        assertThat(submit("S").get().receiptOrThrow().outcome()).isInstanceOf(Outcome.Reverted.class);
+    }
+
+    @Test
+    void theContractIsNamedInsideAnOrder() throws Exception {
+        ApprovalsContract.Office office = new ApprovalsContract.Office("clerk", "town", "head");
+        grant(ApprovalsContract.REGISTRAR, GovernanceContract.ACCOUNT);
+        grant(office.role(), idOf(key(103)));
+        grant(office.approverRole(), idOf(key(104)));
+        for (AccountId person : List.of(idOf(key(103)), idOf(key(104)))) {
+            decide(new ApprovalsContract.Enrol("town", person, person.hash()));
+            decide(new DeviceRecords.AppointDevice("town", person));
+        }
+        List<ApprovalsContract.Step> steps = List.of(new ApprovalsContract.Step(List.of(new BatchContract.Part("unchecked", Bytes.utf8("aabb")))));
+        Hash hash = ApprovalsContract.hashOf(steps);
+        Instant end = tomorrow().minus(Duration.ofHours(23));
+        var order = new ApprovalsContract.PrepareOrder(office, "test", hash, 1, end, 0, end, Optional.empty());
+        Hash id = order.id(ledgers.get(0).chainId(), idOf(key(103)));
+        var approval = new ApprovalsContract.ApproveOrder(office, id, hash, 0, end, Optional.empty());
+        var relay = ledgers.get(0).account(sender);
+        relay.call(new ApprovalsContract.Prepare(sign(order, key(103)))).get().resultOrThrow();
+        relay.call(new ApprovalsContract.Approve(sign(approval, key(104)))).get().resultOrThrow();
+
+        assertThat(relay.call(ApprovalsContract.runsOf(id, steps).get(0)).get().toString()).contains("contract unchecked", "quarantined");
+        pause();
+    }
+
+    private void grant(String role, AccountId account) throws Exception {
+        decide(new AccessContract.GrantToGuest(new AccessContract.Holder(role, account, "town"), AccessContract.Terms.UNLIMITED));
+    }
+
+    private <T extends Statement> Signed<T> sign(T statement, Signer signer) {
+        return new ApprovalsContract().codec().sign(ledgers.get(0).chainId(), statement, idOf(signer), signer);
     }
 }

@@ -127,6 +127,7 @@ public record BlockBuilder(
                 parent,
                 timestamp,
                 byPayer,
+                disputes.filtersFor(parent, evenIfEmpty, id -> mempool.find(id).isPresent()),
                 (attempt, candidates) -> selectTransactions(
                         attempt,
                         config.parameters(),
@@ -169,9 +170,10 @@ public record BlockBuilder(
             BlockState parent,
             long timestamp,
             List<List<EncodedTransaction>> byPayer,
+            List<BlockFilter> allFilters,
             BiConsumer<Draft, List<List<EncodedTransaction>>> select) {
         Set<AccountId> demoted = disputes.quarantine().demotedSenders();
-        Deque<BlockFilter> filters = new ArrayDeque<>(disputes.filtersFor(parent));
+        Deque<BlockFilter> filters = new ArrayDeque<>(allFilters);
         BiPredicate<EncodedTransaction, ContractId> timely = (transaction, contract) -> true;
         boolean hasTimedOut = false;
         while (true) {

@@ -24,13 +24,14 @@ record BlockFilter(Predicate<EncodedTransaction> transactions, Predicate<Contrac
     static final BlockFilter NONE = new BlockFilter(transaction -> true, contract -> true, 0);
 
     /**
-     * Returns the filters to try in order, until one yields a transaction. The last admits every transaction, so false reports
-     * can only change the order of calls.
+     * Returns the filters to try in order, until one yields a transaction. They apply to one parent only, so false reports
+     * can only delay calls.
      *
      * @param located the failed proposals with suspect transactions
      * @param unexplained the number of other proposals that failed in execution
+     * @param mayBeEmpty whether the engine accepts an empty block, which is then preferred to untried calls of a suspect contract
      */
-    static List<BlockFilter> after(List<ResultComparison> located, int unexplained) {
+    static List<BlockFilter> after(List<ResultComparison> located, int unexplained, boolean mayBeEmpty) {
         int failures = located.size() + unexplained;
         if (failures == 0) {
             return List.of(NONE);
@@ -53,14 +54,24 @@ record BlockFilter(Predicate<EncodedTransaction> transactions, Predicate<Contrac
         if (failures >= 3 || unexplained > 0) {
             filters.add(new BlockFilter(unrelated, contract -> false, 0));
         }
+        BlockFilter otherContracts = new BlockFilter(unrelated, contract -> !suspectContracts.contains(contract), unexplained);
         if (located.size() >= 2) {
-            filters.add(new BlockFilter(unrelated, contract -> !suspectContracts.contains(contract), unexplained));
+            filters.add(otherContracts);
         }
         filters.add(new BlockFilter(
                 unsuspected.and(transaction -> agreed.contains(transaction.id())), NONE.contracts, unexplained));
-        filters.add(new BlockFilter(unsuspected, NONE.contracts, unexplained));
-        filters.add(NONE);
+        if (mayBeEmpty) {
+            filters.add(otherContracts);
+        } else {
+            filters.add(new BlockFilter(unsuspected, NONE.contracts, unexplained));
+            filters.add(NONE);
+        }
         return filters;
+    }
+
+    /** Returns a filter that also excludes the given transactions. */
+    BlockFilter without(Set<Hash> ids) {
+        return ids.isEmpty() ? this : new BlockFilter(transactions.and(transaction -> !ids.contains(transaction.id())), contracts, halvings);
     }
 
     /**

@@ -90,7 +90,7 @@ public final class BlockProcessor {
 
     /** Returns the last proposed block whose local execution result differed, if any. It may be from an earlier height. */
     public Optional<DivergedResults> diverged() {
-        Optional<DivergedResults> disputed = disputes().dispute();
+        Optional<DivergedResults> disputed = disputes().openDisputes().stream().findFirst();
         return disputed.filter(last ->
                         last.height() >= diverged.map(DivergedResults::height).orElse(0L))
                 .or(() -> diverged);
@@ -103,11 +103,7 @@ public final class BlockProcessor {
     /** Returns the health warnings about quarantined and disputed transactions, and suspended contracts. */
     public List<Health.Warning> warnings() {
         List<Health.Warning> warnings = new ArrayList<>(disputes().quarantine().warnings());
-        disputes()
-                .dispute()
-                .flatMap(DivergedResults::dispute)
-                .map(Health.Notice::new)
-                .ifPresent(warnings::add);
+        disputes().openDisputes().forEach(open -> open.dispute().map(Health.Notice::new).ifPresent(warnings::add));
         for (ContractId contract : builder.watchdog().suspended()) {
             warnings.add(
                     new Health.Notice("Contract " + contract + " is suspended on this node until its abandoned calls"
@@ -306,11 +302,12 @@ public final class BlockProcessor {
         if (verdict instanceof Verdict.Valid good) {
             tree.add(good.state());
             done.accept(checkTimestamp(good.state(), certified));
+        } else if (verdict instanceof Verdict.ResultMismatch other && certified) {
+            disputes().diagnose(block.hash(), trace, suspects -> onLedgerThread(() -> {
+                lifecycle.fail(new Failure.Diverged(block.header().height(), other.what(), other.stated(), other.computed(), suspects));
+                done.accept(new CheckResult.Invalid("this node has diverged"));
+            }));
         } else if (verdict instanceof Verdict.ResultMismatch other) {
-            if (certified) {
-                lifecycle.fail(
-                        new Failure.Diverged(block.header().height(), other.what(), other.stated(), other.computed()));
-            }
             ValidatorSet validators = parent.get().epochInfo().config().validators();
             validators
                     .indexOf(block.header().proposer())

@@ -1,11 +1,10 @@
 package org.tallystick.internal.block;
 
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -14,11 +13,13 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.Health.QuarantinedCall;
-import org.tallystick.crypto.Sha256;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.crypto.Signer;
 import org.tallystick.internal.block.DisputeMessage.QuarantineNotice;
+import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.model.AccountId;
-import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.ValidatorSet;
@@ -41,27 +42,32 @@ public final class CallQuarantine {
 
     private record Finding(QuarantinedCall call, long since) {}
 
+    private final Hash chainId;
+    private final Signer nodeKey;
+    private final SignatureVerifier verifier = new Ed25519Verifier();
     private final BiConsumer<Hash, Violation> onExcluded;
     private final Consumer<byte[]> broadcast;
     private final LongSupplier nanoTime;
     private final AtomicLong counter;
     private final Map<Hash, Finding> findings = new LinkedHashMap<>(); // guarded by this
-    private final Map<NodeId, Map<Hash, Hash>> notices = new HashMap<>(); // guarded by this; digests by transaction
+    private final Map<NodeId, Map<Hash, QuarantineNotice>> notices = new LinkedHashMap<>(); // guarded by this
     private volatile List<Finding> latest = List.of();
 
     /**
      * Creates an empty quarantine.
      *
      * @param onExcluded drops a transaction and notifies its sender
-     * @param broadcast sends a message to all peers, if this node is a validator
+     * @param broadcast sends a message to all peers
      * @param counter counts the quarantined transactions
      */
     public CallQuarantine(
+Hash chainId, Signer nodeKey,
             BiConsumer<Hash, Violation> onExcluded,
             Consumer<byte[]> broadcast,
             LongSupplier nanoTime,
             AtomicLong counter) {
-
+this.chainId = chainId;
+this.nodeKey = nodeKey;
         this.onExcluded = onExcluded;
         this.broadcast = broadcast;
         this.nanoTime = nanoTime;
@@ -73,11 +79,18 @@ public final class CallQuarantine {
         onExcluded.accept(id, violation);
     }
 
-    /** Quarantines a transaction, and tells its sender the reason. Idempotent. */
+    /** Quarantines a transaction on this node's own finding, and tells its sender the reason. Idempotent. */
     void add(QuarantinedCall call, String reason) {
+        if (!contains(call.transaction())) {
+            store(QuarantineNotice.sign(chainId, call, nodeKey));
+            stored(call.transaction()).forEach(notice -> broadcast.accept(notice.encode()));
+        }
+        drop(call, reason);
+    }
+
+    private void drop(QuarantinedCall call, String reason) {
         if (remember(new Finding(call, nanoTime.getAsLong()))) {
             counter.incrementAndGet();
-            broadcast.accept(noticeOf(call));
         }
         String message = reason
                 + "; the transaction is quarantined, and its lane continues when another one uses its sequence number";
@@ -101,30 +114,52 @@ public final class CallQuarantine {
         }
     }
 
-    static byte[] noticeOf(QuarantinedCall call) {
-        return new QuarantineNotice(call).encode();
+    synchronized boolean contains(Hash id) {
+        return findings.containsKey(id);
     }
 
-    /** Returns the encoded notice for a transaction, if it is quarantined. */
-    synchronized Optional<byte[]> noticeFor(Hash id) {
-        return Optional.ofNullable(findings.get(id)).map(finding -> noticeOf(finding.call()));
+    /** Returns the encoded notices for a transaction, if it is quarantined. */
+    synchronized List<byte[]> noticesFor(Hash id) {
+        return contains(id) ? stored(id).stream().map(QuarantineNotice::encode).toList() : List.of();
     }
 
-    /** Counts a validator's notice. The causes may differ, since a call can time out on one node and differ on another. */
-    void onNotice(NodeId from, QuarantinedCall call, ValidatorSet validators) {
-        if (count(from, call, validators) > validators.maxFaulty()) {
-            add(call, call.reason());
+    /** Counts a notice from any peer. Once there are enough, forwards them, and ignores further ones. Returns whether it counted. */
+    boolean onNotice(QuarantineNotice notice, ValidatorSet validators) throws MalformedException {
+        QuarantinedCall call = notice.call();
+        if (validators.indexOf(notice.validator()).isEmpty()
+                || stored(call.transaction()).stream().anyMatch(known -> known.validator().equals(notice.validator()))
+                || isConfirmed(call, validators)) {
+            return false;
         }
+        if (!verifier.verify(notice.validator().key(), QuarantineNotice.message(chainId, call), notice.signature())) {
+            throw new MalformedException("a quarantine notice has a bad signature");
+        }
+        store(notice);
+        if (isConfirmed(call, validators)) {
+            drop(call, call.reason());
+            noticesFor(call.transaction()).forEach(broadcast);
+        }
+        return true;
     }
 
-    /** Returns the power of the validators that have named the same transaction, sender and contracts. */
-    private synchronized long count(NodeId from, QuarantinedCall call, ValidatorSet validators) {
-        Hash named = Sha256.hash(Bytes.utf8(call.sender() + " " + call.contracts()));
+    private synchronized void store(QuarantineNotice notice) {
+        Map<Hash, QuarantineNotice> ofValidator = notices.computeIfAbsent(notice.validator(), node -> new LinkedHashMap<>());
+        ofValidator.put(notice.call().transaction(), notice);
+        trim(ofValidator);
+    }
+
+    private synchronized List<QuarantineNotice> stored(Hash id) {
+        return notices.values().stream().map(ofValidator -> ofValidator.get(id)).filter(Objects::nonNull).toList();
+    }
+
+    /** Whether more than f name the same sender and contracts. A call can time out on one node and differ on another. */
+    private synchronized boolean isConfirmed(QuarantinedCall call, ValidatorSet validators) {
         notices.keySet().removeIf(node -> validators.indexOf(node).isEmpty());
-        notices.computeIfAbsent(from, node -> new LinkedHashMap<>()).put(call.transaction(), named);
-        trim(notices.get(from));
-        return validators.powerOf(i -> named.equals(
-                notices.getOrDefault(validators.get(i).node(), Map.of()).get(call.transaction())));
+        Set<NodeId> signers = stored(call.transaction()).stream()
+                .filter(notice -> notice.call().sender().equals(call.sender()) && notice.call().contracts().equals(call.contracts()))
+                .map(QuarantineNotice::validator)
+                .collect(Collectors.toSet());
+        return validators.powerOf(i -> signers.contains(validators.get(i).node())) > validators.maxFaulty();
     }
 
     /** Returns the senders of recently quarantined transactions. */

@@ -3,15 +3,22 @@ package org.tallystick.internal.block;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.api.Health.QuarantinedCall;
 import org.tallystick.api.Health.StallReport.DivergedResults;
 import org.tallystick.codec.MalformedException;
@@ -20,6 +27,7 @@ import org.tallystick.internal.block.DisputeMessage.ResultReport;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.ExecutionTrace;
 import org.tallystick.model.BlockHeader;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
@@ -46,6 +54,16 @@ public final class DisputeResolver {
     private static final long FINAL_RETENTION_NANOS = 2_000_000_000L;
     private static final long RETENTION_NANOS = 600_000_000_000L;
 
+    /** View timeouts per validator for which a leader defers a transaction. If all leaders retry it, half of the time remains. */
+    private static final int DEFERRAL_TIMEOUTS = 2;
+
+    /** How long a diverged validator waits for the reports that identify the transaction. */
+    private static final long DIAGNOSIS_NANOS = 2_000_000_000L;
+
+    private static final int MAX_NAMED = 8;
+
+    private record Diagnosis(ResultComparison comparison, Consumer<Optional<String>> done, long since) {}
+
     private record Dissent(Hash transaction, DivergedResults report, long since) {}
 
     private final NodeId self;
@@ -57,7 +75,9 @@ public final class DisputeResolver {
     private final LongSupplier nanoTime;
     private final Map<Hash, ResultComparison> comparisons = new LinkedHashMap<>(); // guarded by this
     private final Map<NodeId, Deque<ResultReport>> earlyReports = new LinkedHashMap<>(); // guarded by this
-    private volatile Optional<Dissent> lastDissent = Optional.empty();
+    private final Map<Hash, Long> deferredSince = new HashMap<>(); // guarded by this; accused in own proposals
+    private Diagnosis diagnosis; // guarded by this; null unless this node has diverged
+    private volatile List<Dissent> dissents = List.of(); // the latest of each validator, newest first
 
     /**
      * Creates a resolver.
@@ -124,15 +144,18 @@ public final class DisputeResolver {
         return comparisons.containsKey(block) && comparisons.get(block).isRejectedHere;
     }
 
-    /** Handles a message from a directly connected peer. Ignores peers that are not validators. */
+    /** Handles a message from a directly connected peer. Ignores reports from peers that are not validators. */
     public void received(NodeId from, byte[] payload) throws MalformedException {
         LedgerConfig config = head.get().epochInfo().config();
-        if (config.validators().indexOf(from).isEmpty()) {
+        if (payload[0] == DisputeMessage.REPORT && config.validators().indexOf(from).isEmpty()) {
             return;
         }
         DisputeMessage message = DisputeMessage.decode(payload);
         if (message instanceof QuarantineNotice notice) {
-            quarantine.onNotice(from, notice.call(), config.validators());
+            ValidatorSet validators = config.validators();
+            if (quarantine.onNotice(notice, validators) && !quarantine.contains(notice.call().transaction())) {
+                recordDissent(validators, validators.indexOf(notice.validator()).orElseThrow(), notice.call(), head.get().height() + 1);
+            }
         } else if (message instanceof ResultReport report
                 && report.fingerprints().size() <= config.parameters().maxBlockTransactions()) {
             onReport(from, report, config.validators());
@@ -163,7 +186,12 @@ public final class DisputeResolver {
         }
         boolean couldBecomeFinal = canBecomeFinal(comparison);
         List<Integer> accused = comparison.add(validator, report);
+        // Only own proposals count, so faulty validators cannot renew a deferral without giving the transaction a chance.
+        boolean isOwn = comparison.isProposer(comparison.validators.indexOf(self).orElseThrow());
         for (int index : accused) {
+            if (isOwn) {
+                deferredSince.put(comparison.trace.transaction(index).id(), comparison.executedAt);
+            }
             if (comparison.isNondeterministic(index)) {
                 QuarantinedCall call = comparison.trace.describe(index, QuarantinedCall.Cause.NONDETERMINISTIC);
                 quarantine.add(call, call.reason());
@@ -171,16 +199,23 @@ public final class DisputeResolver {
         }
         if (!accused.isEmpty()) {
             QuarantinedCall first = comparison.trace.describe(accused.get(0), QuarantinedCall.Cause.NONDETERMINISTIC);
-            String name = comparison.validators.get(validator).name();
-            String text = "Validator " + name + " disputes transaction " + first.transaction()
-                    + ": according to its report, " + first.reason() + ".";
-            DivergedResults diverged =
-                    new DivergedResults(comparison.header.height(), name, "result", Optional.of(text));
-            lastDissent = Optional.of(new Dissent(first.transaction(), diverged, nanoTime.getAsLong()));
+            recordDissent(comparison.validators, validator, first, comparison.header.height());
         }
         if (couldBecomeFinal && !canBecomeFinal(comparison)) {
             engine.accept(new EngineEvent.BlockRejected(comparison.block));
         }
+    }
+
+    private synchronized void recordDissent(ValidatorSet validators, int validator, QuarantinedCall call, long height) {
+        String name = validators.get(validator).name();
+        String text = "Validator " + name + " disputes transaction " + call.transaction() + ": according to its report, " + call.reason() + ".";
+        DivergedResults diverged = new DivergedResults(height, name, "result", Optional.of(text));
+        dissents = Stream.concat(
+                        Stream.of(new Dissent(call.transaction(), diverged, nanoTime.getAsLong())),
+                        dissents.stream().filter(other -> !other.report().validator().equals(name)))
+                .limit(validators.size())
+                .toList();
+        engine.accept(new EngineEvent.ResultsDisputed());
     }
 
     /** An engine that can proceed without a majority would fork if it kept a block that half of the validators reject. */
@@ -192,8 +227,20 @@ public final class DisputeResolver {
         return validators.totalPower() - comparison.rejectingPower() >= needed;
     }
 
-    /** Returns the filters for a new child of a block. An engine requests one only when the earlier children have failed. */
-    synchronized List<BlockFilter> filtersFor(BlockState parent) {
+    private long deferralNanos() {
+        LedgerConfig config = head.get().epochInfo().config();
+        return 1_000_000L * DEFERRAL_TIMEOUTS * config.validators().size() * config.parameters().viewTimeoutMs();
+    }
+
+    /**
+     * Returns the filters for a new child of a block. An engine requests one only when the earlier children have failed.
+     *
+     * @param isPending whether a transaction is in the mempool
+     */
+    synchronized List<BlockFilter> filtersFor(BlockState parent, boolean mayBeEmpty, Predicate<Hash> isPending) {
+        deferredSince.keySet().removeIf(isPending.negate());
+        deferredSince.values().removeIf(since -> nanoTime.getAsLong() - since > deferralNanos());
+        Set<Hash> deferred = Set.copyOf(deferredSince.keySet());
         List<ResultComparison> located = new ArrayList<>();
         List<PublicKey> proposers = new ArrayList<>(); // of the blocks that failed without a suspect
         for (ResultComparison comparison : comparisons.values()) {
@@ -207,12 +254,12 @@ public final class DisputeResolver {
         ValidatorSet validators = parent.epochInfo().config().validators();
         boolean hasHonestProposer =
                 validators.powerOf(i -> proposers.contains(validators.get(i).key())) > validators.maxFaulty();
-        return BlockFilter.after(located, hasHonestProposer ? proposers.size() : 0);
+        return BlockFilter.after(located, hasHonestProposer ? proposers.size() : 0, mayBeEmpty).stream().map(filter -> filter.without(deferred)).toList();
     }
 
     /** Repeats the notices and reports that a peer may have missed or lost in a restart. */
     public synchronized void onConnected(NodeId peer) {
-        quarantine.warnings().forEach(call -> sender.accept(peer, CallQuarantine.noticeOf(call)));
+        quarantine.warnings().forEach(call -> onGossip(peer, call.transaction()));
         for (ResultComparison comparison : comparisons.values()) {
             if (comparison.rejectingPower() > 0
                     && comparison.validators.indexOf(peer).isPresent()) {
@@ -221,13 +268,63 @@ public final class DisputeResolver {
         }
     }
 
-    /** Responds with a notice if a peer still gossips a quarantined transaction. */
+    /** Responds with the notices if a peer still gossips a quarantined transaction. */
     public void onGossip(NodeId peer, Hash transaction) {
-        quarantine.noticeFor(transaction).ifPresent(notice -> sender.accept(peer, notice));
+        quarantine.noticesFor(transaction).forEach(notice -> sender.accept(peer, notice));
     }
 
-    /** Releases obsolete executions. Called periodically. */
-    public synchronized void expire() {
+    /** Releases obsolete executions, reminds the engine of a recent dispute, and completes a diagnosis. Called periodically. */
+    public void maintain() {
+        expire();
+        if (recentDissents(2 * deferralNanos()).findAny().isPresent()) {
+            engine.accept(new EngineEvent.ResultsDisputed());
+        }
+        completedDiagnosis().ifPresent(Runnable::run);
+    }
+
+    /**
+     * Names the transactions of a certified block that may have made this node diverge. If there are several, a validator first
+     * waits briefly for the others' reports.
+     */
+    void diagnose(Hash block, ExecutionTrace trace, Consumer<Optional<String>> done) {
+        if (trace.size() < 2 || !startDiagnosis(block, done)) {
+            done.accept(name(trace, index -> true));
+        }
+    }
+
+    private synchronized boolean startDiagnosis(Hash block, Consumer<Optional<String>> done) {
+        if (diagnosis == null && comparisons.containsKey(block)) {
+            diagnosis = new Diagnosis(comparisons.get(block), done, nanoTime.getAsLong());
+        }
+        return diagnosis != null;
+    }
+
+    private synchronized Optional<Runnable> completedDiagnosis() {
+        Diagnosis pending = diagnosis;
+        if (pending == null) {
+            return Optional.empty();
+        }
+        ExecutionTrace trace = pending.comparison().trace;
+        Optional<String> located = name(trace, pending.comparison()::isNondeterministic);
+        if (located.isEmpty() && nanoTime.getAsLong() - pending.since() < DIAGNOSIS_NANOS) {
+            return Optional.empty();
+        }
+        diagnosis = null;
+        return Optional.of(() -> pending.done().accept(located.or(() -> name(trace, index -> true))));
+    }
+
+    private static Optional<String> name(ExecutionTrace trace, IntPredicate isSuspect) {
+        int[] suspects = IntStream.range(0, trace.size()).filter(isSuspect).toArray();
+        String more = suspects.length > MAX_NAMED ? ", and " + (suspects.length - MAX_NAMED) + " more" : "";
+        return IntStream.of(suspects)
+                .limit(MAX_NAMED)
+                .mapToObj(index -> "transaction " + trace.transaction(index).id() + " in contract "
+                        + trace.contracts(index).stream().map(ContractId::name).collect(Collectors.joining(" or ")))
+                .reduce((first, second) -> first + ", " + second)
+                .map(named -> named + more);
+    }
+
+    private synchronized void expire() {
         comparisons.values().removeIf(comparison -> {
             long depth = head.get().height() - comparison.header.height();
             long age = nanoTime.getAsLong() - comparison.executedAt;
@@ -235,11 +332,14 @@ public final class DisputeResolver {
         });
     }
 
-    /** Describes the latest disputed transaction, unless it is quarantined. */
-    Optional<DivergedResults> dispute() {
-        return lastDissent
-                .filter(dissent -> nanoTime.getAsLong() - dissent.since() < CallQuarantine.WARNING_NANOS)
-                .filter(dissent -> quarantine.noticeFor(dissent.transaction()).isEmpty())
-                .map(Dissent::report);
+    private Stream<Dissent> recentDissents(long nanos) {
+        return dissents.stream().filter(dissent -> nanoTime.getAsLong() - dissent.since() < nanos);
+    }
+
+    /** Describes the transaction that each validator disputed last, unless it is quarantined; newest first. */
+    List<DivergedResults> openDisputes() {
+        return recentDissents(CallQuarantine.WARNING_NANOS)
+                .filter(dissent -> !quarantine.contains(dissent.transaction()))
+                .map(Dissent::report).toList();
     }
 }

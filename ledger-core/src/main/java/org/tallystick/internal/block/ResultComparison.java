@@ -64,7 +64,7 @@ final class ResultComparison {
         reporters.set(validator);
         rejecters.set(validator, report.isRejected());
         // A proposer can always make its own block fail, so its report alone must not restrict the next block.
-        boolean isProposer = validators.get(validator).key().equals(header.proposer());
+        boolean isProposer = isProposer(validator);
         int common = Math.min(trace.size(), report.fingerprints().size());
         compared = isProposer ? compared : Math.min(compared, common);
         List<Integer> accused = new ArrayList<>();
@@ -82,6 +82,10 @@ final class ResultComparison {
             }
         }
         return accused;
+    }
+
+    boolean isProposer(int validator) {
+        return validators.get(validator).key().equals(header.proposer());
     }
 
     /** Whether so many validators accuse a transaction that one of them is honest. */

@@ -30,8 +30,11 @@ public final class CallWatchdog {
 
     private static final int PROBATION_DIVISOR = 5;
 
-    /** Leaves room for a call at the step limit on a cold JVM, however short the view timeout is. */
+    /** Leaves room for a call at the step limit on a slow machine, however short the view timeout is. */
     private static final long MIN_LIMIT_MS = 1_000;
+
+    /** Extra time for class loading and interpreted code, which a contract has until its first timeout. */
+    private static final long WARM_UP_NANOS = 2_000_000_000L;
 
     private static final int VOTER_CALL_FACTOR = 2;
     private static final int BLOCK_FACTOR = 3;
@@ -69,7 +72,11 @@ public final class CallWatchdog {
     private CallTimer timer(ToLongFunction<ContractId> callLimits, long limit) {
         List<ContractId> suspended = suspended();
         return new CallTimer(
-                contract -> suspended.contains(contract) ? 0 : callLimits.applyAsLong(contract), BLOCK_FACTOR * limit);
+                contract -> suspended.contains(contract) ? 0 : callLimits.applyAsLong(contract) + warmUpNanos(contract), BLOCK_FACTOR * limit + WARM_UP_NANOS);
+    }
+
+    private long warmUpNanos(ContractId contract) {
+        return probationSince.containsKey(contract) ? 0 : WARM_UP_NANOS;
     }
 
     private static long limitNanos(Parameters parameters) {

@@ -68,10 +68,16 @@ final class FeeFilter {
                 return rejection.isEmpty();
             }
         }
+        onUnpaid(from, transaction);
+        return false;
+    }
+
+    /** Charges a peer for a transaction that will never pay a fee. */
+    void onUnpaid(NodeId from, EncodedTransaction transaction) {
+        BlockState head = chain.head();
         if (!isValidator(from) && !isCandidate(from, head)) { // a race staged by an attacker must not mute these
             peerLimiter.recordUnpaid(from, transaction.size(), clock.monotonicMillis());
         }
-        return false;
     }
 
     /** Any sender can make an honest peer relay these at no cost. */

@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.tallystick.api.Rejection;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.TransactionDecoder;
+import org.tallystick.model.Hash;
 
 /**
  * Queues transactions for batch signature verification on worker threads. A free worker takes its share of the queue as one
@@ -33,10 +35,13 @@ final class SignatureBatcher {
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicInteger activeWorkers = new AtomicInteger();
 
-    /** A queued transaction. Its methods are called once each, in this order, on a worker thread. */
+    /** A queued transaction. Its methods are called at most once each, in this order, on a worker thread. */
     interface Entry {
         /** Runs the cheap checks; empty if they settle the outcome. The decoder is valid only during this call. */
         Optional<EncodedTransaction> open(TransactionDecoder decoder);
+
+        /** The contract cannot decode the call, so the signatures are not verified. */
+        default void onBadCall(EncodedTransaction transaction, Rejection rejection) {}
 
         /** Receives the result of signature verification. */
         void onVerified(EncodedTransaction transaction, boolean valid);
@@ -164,6 +169,13 @@ final class SignatureBatcher {
                     opened.add(entry);
                     transactions.add(transaction);
                 });
+            }
+            Map<Hash, Rejection> rejections = validator.checkApplicationCalls(transactions);
+            for (int i = transactions.size() - 1; i >= 0; i--) {
+                Rejection rejection = rejections.get(transactions.get(i).id());
+                if (rejection != null) {
+                    opened.remove(i).onBadCall(transactions.remove(i), rejection);
+                }
             }
             boolean[] valid = validator.verifySignatures(transactions);
             for (int i = 0; i < valid.length; i++) {

@@ -146,7 +146,7 @@ public final class TransactionAdmission {
             return busy(source, "the node is overloaded: too many pending transactions; retry later");
         }
         EncodedTransaction transaction = EncodedTransaction.of(signed);
-        Optional<Rejection> bad = validator.checkStructure(transaction);
+        Optional<Rejection> bad = validator.checkEnvelope(transaction);
         if (bad.isPresent()) {
             rejections.count(bad.get().reason());
             return rejected(bad.get());
@@ -317,11 +317,11 @@ public final class TransactionAdmission {
     private boolean isWorthVerifying(NodeId from, EncodedTransaction transaction) {
         if (feeFilter != null) {
             return feeFilter.passes(
-                    from, transaction, () -> precheck(transaction).or(() -> validator.checkStructure(transaction)));
+                    from, transaction, () -> precheck(transaction).or(() -> validator.checkEnvelope(transaction)));
         }
         return (!payers.hasMembers()
                         || mempool.wouldAdd(transaction, chain::head, clock.now(), clock.monotonicMillis()))
-                && validator.checkStructure(transaction).isEmpty();
+                && validator.checkEnvelope(transaction).isEmpty();
     }
 
     Optional<Rejection> precheck(EncodedTransaction transaction) {
@@ -342,6 +342,11 @@ public final class TransactionAdmission {
                 Optional<Rejection> objection = feeFilter == null ? Optional.empty() : precheck(transaction);
                 objection.ifPresent(rejection -> rejectLocal(transaction, payer, source, future, rejection));
                 return objection.isEmpty() ? Optional.of(transaction) : Optional.empty();
+            }
+
+            @Override
+            public void onBadCall(EncodedTransaction same, Rejection rejection) {
+                completeRejected(transaction, future, rejection);
             }
 
             @Override
@@ -379,6 +384,13 @@ public final class TransactionAdmission {
                 }
                 first = transaction.get().leaf();
                 return transaction;
+            }
+
+            @Override
+            public void onBadCall(EncodedTransaction transaction, Rejection rejection) {
+                if (feeFilter != null) {
+                    feeFilter.onUnpaid(from, transaction);
+                }
             }
 
             @Override

@@ -1,8 +1,12 @@
 package org.tallystick.internal.mempool;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Supplier;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
@@ -72,6 +76,14 @@ public final class TransactionValidator {
 
     /** Checks everything except the signatures, cheapest first; empty if all checks pass. */
     public Optional<Rejection> checkStructure(EncodedTransaction transaction) {
+        Optional<Rejection> rejection = checkEnvelope(transaction);
+        return rejection.isPresent() || !runsApplicationCode(transaction.transaction().body())
+                ? rejection
+                : Optional.ofNullable(checkApplicationCalls(List.of(transaction)).get(transaction.id()));
+    }
+
+    /** The part of {@link #checkStructure} that runs no application code. */
+    Optional<Rejection> checkEnvelope(EncodedTransaction transaction) {
         Transaction body = transaction.transaction().body();
         if (!body.chainId().equals(chainId)) {
             return reject(
@@ -83,14 +95,39 @@ public final class TransactionValidator {
                     Reason.TOO_LARGE,
                     "the transaction has " + transaction.bytes().size() + " bytes, at most " + maxBytes);
         }
+        return runsApplicationCode(body) ? Optional.empty() : checkCalls(body);
+    }
+
+    private boolean runsApplicationCode(Transaction body) {
         Contract<?> called = contracts.get().byId().get(body.contract());
-        if (called == null || BuiltInContracts.runsOnlyOwnCode(called)) {
-            return checkCalls(body);
+        return called != null && !BuiltInContracts.runsOnlyOwnCode(called);
+    }
+
+    /**
+     * The rest of {@link #checkStructure}, for a whole batch in one supervised task. Returns the rejections by transaction id.
+     */
+    Map<Hash, Rejection> checkApplicationCalls(List<EncodedTransaction> transactions) {
+        Queue<EncodedTransaction> remaining = new ArrayDeque<>(transactions);
+        remaining.removeIf(transaction -> !runsApplicationCode(transaction.transaction().body()));
+        Map<Hash, Rejection> rejections = new HashMap<>();
+        while (!remaining.isEmpty()) {
+            CallTimer timer = watchdog.leaderTimer(settings.get());
+            Optional<Map<Hash, Rejection>> completed = watchdog.run(contracts.get(), timer, () -> {
+                while (!remaining.isEmpty()) {
+                    timer.startCall(contract -> true);
+                    Optional<Rejection> rejection = checkCalls(remaining.element().transaction().body());
+                    timer.requireNotExpired(); // an abandoned thread must not change the collections
+                    Hash id = remaining.remove().id();
+                    rejection.ifPresent(found -> rejections.put(id, found));
+                }
+                return rejections;
+            });
+            if (completed.isEmpty() && timer.isStoppedBy(CallTimer.Stop.CALL_TIMEOUT)) {
+                String message = "contract " + timer.contracts().get(0) + " took too long to read the call";
+                rejections.put(remaining.remove().id(), new Rejection(Reason.BAD_CALL, message));
+            }
         }
-        CallTimer timer = watchdog.leaderTimer(settings.get());
-        return watchdog.run(contracts.get(), timer, () -> checkCalls(body))
-                .orElseGet(() -> reject(
-                        Reason.BAD_CALL, "contract " + timer.contracts().get(0) + " took too long to read the call"));
+        return rejections;
     }
 
     private Optional<Rejection> checkCalls(Transaction body) {

@@ -269,13 +269,9 @@ public final class NodeFactory {
 
     private DisputeResolver newDisputeResolver() {
         BiConsumer<NodeId, byte[]> sender = (peer, message) -> peers.send(peer, MessageKind.CONSENSUS, message);
-        Consumer<byte[]> broadcast = message -> {
-            if (chain.head().epochInfo().config().validators().indexOf(self).isPresent()) {
-                peers.peers().forEach(peer -> sender.accept(peer.id(), message));
-            }
-        };
+        Consumer<byte[]> broadcast = message -> peers.peers().forEach(peer -> sender.accept(peer.id(), message));
         CallQuarantine quarantine =
-                new CallQuarantine(admission::exclude, broadcast, runtime::nanoTime, supervisor.meters().quarantined);
+                new CallQuarantine(chainId, config.nodeKey(), admission::exclude, broadcast, runtime::nanoTime, supervisor.meters().quarantined);
         return new DisputeResolver(
                 self,
                 chain::head,

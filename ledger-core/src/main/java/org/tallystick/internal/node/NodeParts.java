@@ -93,7 +93,7 @@ record NodeParts(
             submissions.expire(now);
         }
         health.round(isIdle);
-        processor.disputes().expire();
+        processor.disputes().maintain();
         ValidatorSet validators = chain.head().epochInfo().config().validators();
         if (mempool.size() == 0) {
             admission.rebroadcastIfDue(List.of()); // the common case, which needs no validator lookup

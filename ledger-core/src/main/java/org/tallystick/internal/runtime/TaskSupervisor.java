@@ -1,6 +1,7 @@
 package org.tallystick.internal.runtime;
 
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,6 +20,16 @@ import java.util.stream.Stream;
 final class TaskSupervisor {
     private static final long SAMPLE_NANOS = 10_000_000;
     private static final int MAX_IDLE = 8;
+
+    /** A thread's state; its CPU time is -1 if the JVM does not measure it. */
+    private record Sample(long threadId, long cpuNanos, boolean isRunnable) {
+        long nanosSince(Sample before) {
+            if (!isRunnable || cpuNanos < 0) {
+                return SAMPLE_NANOS;
+            }
+            return before == null || before.threadId != threadId || before.cpuNanos < 0 ? 0 : cpuNanos - before.cpuNanos;
+        }
+    }
 
     private final Supplier<TaskQueue> queueFactory;
     private final Deque<TaskQueue> idle = new ArrayDeque<>(); // guarded by this, like the following fields
@@ -40,15 +51,14 @@ final class TaskSupervisor {
         TaskQueue queue = acquire();
         try {
             queue.execute(future);
-            long cpuBefore = -1;
+            Sample before = null;
             while (!awaitBriefly(future)) {
                 Thread thread = runner.get();
                 if (thread != null) {
-                    long cpu = cpuNanos(thread);
-                    boolean isComputing = cpu >= 0 && thread.getState() == Thread.State.RUNNABLE;
-                    long computed = cpuBefore < 0 ? 0 : cpu - cpuBefore;
-                    cpuBefore = cpu;
-                    if (shouldAbandon.test(isComputing ? computed : SAMPLE_NANOS)) {
+                    Sample sample = sample(thread);
+                    long nanos = sample.nanosSince(before);
+                    before = sample;
+                    if (shouldAbandon.test(nanos)) {
                         future.cancel(true);
                         return;
                     }
@@ -61,10 +71,17 @@ final class TaskSupervisor {
         }
     }
 
-    /** Returns -1 if the JVM does not measure it. */
-    private static long cpuNanos(Thread thread) {
+    /** Samples a thread, or the owner of the lock that it waits for: that one may be loading a class, and waiting for a CPU. */
+    private static Sample sample(Thread thread) {
         ThreadMXBean bean = ManagementFactory.getThreadMXBean();
-        return bean.isThreadCpuTimeSupported() ? bean.getThreadCpuTime(thread.getId()) : -1;
+        ThreadInfo info = bean.getThreadInfo(thread.getId());
+        if (info != null && info.getLockOwnerId() >= 0) {
+            info = bean.getThreadInfo(info.getLockOwnerId());
+        }
+        if (info == null || !bean.isThreadCpuTimeSupported()) {
+            return new Sample(thread.getId(), -1, false);
+        }
+        return new Sample(info.getThreadId(), bean.getThreadCpuTime(info.getThreadId()), info.getThreadState() == Thread.State.RUNNABLE);
     }
 
     /** Returns whether the task has ended, and rethrows its exception. Preserves the interrupt flag. */

@@ -90,6 +90,13 @@ public sealed interface EngineEvent {
      */
     record BlockRejected(Hash block) implements EngineEvent {}
 
+    /**
+     * A validator has recently reported a different result for a transaction, so proposals may fail however long the engine waits.
+     * The engine should keep its timeouts from growing, for example by finalizing an empty block. Repeated about twice per second
+     * while the dispute lasts. The report may be false.
+     */
+    record ResultsDisputed() implements EngineEvent {}
+
     /** The result of {@link Effect.Compute}. */
     record Computed(long request, Bytes result) implements EngineEvent {}
 

@@ -19,6 +19,8 @@ public final class ForkCodec {
     private static final int BLOCKS = 1;
     private static final int HEAD = 2;
     private static final int REQUEST = 3;
+    private static final int PROPOSAL = 4;
+    private static final int ACKNOWLEDGEMENT = 5;
 
     private final Hash chainId;
     private final long epoch;
@@ -32,13 +34,16 @@ public final class ForkCodec {
     /** Encodes a broadcast. For a single block it includes the offset, since nodes that lack it will request it. */
     Effect.Broadcast broadcast(ForkMessage message) {
         Bytes encoded = encode(message);
-        Optional<Effect.BlockBodyRange> place = Optional.empty();
+        Optional<ProposedBlock> single = Optional.empty();
         if (message instanceof ForkMessage.Blocks sent && sent.blocks().size() == 1) {
-            ProposedBlock block = sent.blocks().get(0).block();
-            int length = block.body().size();
-            place = Optional.of(new Effect.BlockBodyRange(block.hash(), encoded.size() - length, length));
+            single = Optional.of(sent.blocks().get(0).block());
+        } else if (message instanceof ForkMessage.Proposal proposal) {
+            single = Optional.of(proposal.block());
         }
-        return new Effect.Broadcast(encoded, place);
+        return new Effect.Broadcast(encoded, single.map(block -> {
+            int length = block.body().size();
+            return new Effect.BlockBodyRange(block.hash(), encoded.size() - length, length);
+        }));
     }
 
     Bytes encode(ForkMessage message) {
@@ -55,6 +60,10 @@ public final class ForkCodec {
                     .u64(head.nonce());
         } else if (message instanceof ForkMessage.Request request) {
             out.u8(REQUEST).hash(request.hash()).u64(request.above());
+        } else if (message instanceof ForkMessage.Proposal proposal) {
+            write(new SealedBlock(proposal.block(), Bytes.EMPTY), out.u8(PROPOSAL));
+        } else if (message instanceof ForkMessage.Acknowledgement acknowledgement) {
+            out.u8(ACKNOWLEDGEMENT).hash(acknowledgement.block());
         }
         return out.toBytes();
     }
@@ -95,6 +104,12 @@ public final class ForkCodec {
                 }
                 case REQUEST -> {
                     return new ForkMessage.Request(in.hash("block"), in.u64("above"));
+                }
+                case PROPOSAL -> {
+                    return new ForkMessage.Proposal(readBlock(in).block());
+                }
+                case ACKNOWLEDGEMENT -> {
+                    return new ForkMessage.Acknowledgement(in.hash("block"));
                 }
                 default -> throw new MalformedException("unknown message kind " + kind);
             }

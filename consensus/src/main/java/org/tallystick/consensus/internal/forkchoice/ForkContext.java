@@ -3,6 +3,7 @@ package org.tallystick.consensus.internal.forkchoice;
 import org.tallystick.model.Hash;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.ProposedBlock;
 
 /** The shared state of a protocol instance. Not thread-safe. */
 public final class ForkContext {
@@ -79,6 +80,17 @@ public final class ForkContext {
     public void publish(SealedBlock block) {
         own.add(block);
         exchange.publish(block);
+    }
+
+    /** Asks the other validators to execute and acknowledge a block that is not sealed yet. */
+    public void propose(ProposedBlock block) {
+        out.broadcast(new ForkMessage.Proposal(block));
+    }
+
+    /** Abandons a branch that too few nodes can execute, which would otherwise split them permanently. */
+    public void abandon(Hash block) {
+        tree.abandon(block);
+        own.forget(tree::isAbandoned);
     }
 
     /** Adds a locally produced block to the tree, to be validated like any other. */

@@ -2,10 +2,8 @@ package org.tallystick.consensus.internal.forkchoice;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
@@ -33,10 +31,8 @@ public final class ForkJournal {
     private final List<SealedBlock> unfinal = new ArrayList<>();
     private final List<SealedBlock> replayed = new ArrayList<>(); // all blocks, in write order
     private final Map<Hash, Long> recorded = new HashMap<>(); // with their heights
-    private final Set<Long> withdrawn = new HashSet<>(); // the non-final heights of own abandoned blocks
     private boolean empty = true;
     private long highest;
-    private long raised; // the part of highest that no recorded block explains
 
     ForkJournal(long epoch, ForkEffects out) {
         this.epoch = epoch;
@@ -98,25 +94,11 @@ public final class ForkJournal {
     /** Records that peers know a block produced by this node at up to this height. */
     public void raise(long height) {
         highest = Math.max(highest, height);
-        raised = Math.max(raised, height);
     }
 
-    /** Whether this node produced a block at the given height that was then abandoned. */
-    public boolean hasWithdrawn(long height) {
-        return withdrawn.contains(height);
-    }
-
-    /** Frees the heights from {@code height} upwards if this node has used them only for abandoned blocks. */
-    void withdraw(Predicate<Hash> isAbandoned, long height) {
-        boolean freesHighest =
-                unfinal.stream().anyMatch(block -> block.height() == highest && isAbandoned.test(block.hash()));
-        unfinal.stream()
-                .filter(block -> isAbandoned.test(block.hash()))
-                .forEach(block -> withdrawn.add(block.height()));
+    /** Stops resending abandoned blocks. Their heights remain used. */
+    void forget(Predicate<Hash> isAbandoned) {
         unfinal.removeIf(block -> isAbandoned.test(block.hash()));
-        if (freesHighest) {
-            highest = unfinal.stream().mapToLong(SealedBlock::height).reduce(Math.max(raised, height - 1), Math::max);
-        }
     }
 
     /** The recorded blocks that are not known to be final. */
@@ -158,7 +140,6 @@ public final class ForkJournal {
     }
 
     void prune(long finalHeight) {
-        withdrawn.removeIf(height -> height <= finalHeight);
         unfinal.removeIf(block -> block.height() <= finalHeight);
         if (recorded.values().removeIf(height -> height <= finalHeight)) {
             out.emit(new Effect.Discard(finalHeight + 1));

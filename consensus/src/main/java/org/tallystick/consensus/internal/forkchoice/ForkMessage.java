@@ -2,6 +2,7 @@ package org.tallystick.consensus.internal.forkchoice;
 
 import java.util.List;
 import org.tallystick.model.Hash;
+import org.tallystick.spi.consensus.ProposedBlock;
 
 /** Messages about non-final blocks. Only the blocks' seals are authenticated. */
 sealed interface ForkMessage {
@@ -38,4 +39,10 @@ sealed interface ForkMessage {
 
     /** Requests a block and its ancestors above a height. */
     record Request(Hash hash, long above) implements ForkMessage {}
+
+    /** A block that the sender seals once enough validators have reproduced its result. */
+    record Proposal(ProposedBlock block) implements ForkMessage {}
+
+    /** The sender has reproduced the result of a proposal. It may acknowledge any number of them. */
+    record Acknowledgement(Hash block) implements ForkMessage {}
 }

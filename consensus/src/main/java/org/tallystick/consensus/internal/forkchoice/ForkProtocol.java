@@ -24,6 +24,7 @@ public final class ForkProtocol implements ConsensusProtocol {
     private final ForkBlockExchange exchange;
     private final SealVerifier sealVerifier;
     private final OrphanPool orphans = new OrphanPool();
+    private final ProposalChecker proposalChecker;
     private final Producer producer;
     private Hash head = Hash.ZERO;
     private Hash requestedFinal = Hash.ZERO;
@@ -35,6 +36,7 @@ public final class ForkProtocol implements ConsensusProtocol {
         this.out = core.out();
         this.exchange = core.exchange();
         this.sealVerifier = new SealVerifier(core.rules(), out);
+        this.proposalChecker = new ProposalChecker(core);
         this.producer = producer;
     }
 
@@ -51,9 +53,12 @@ public final class ForkProtocol implements ConsensusProtocol {
         } else if (event instanceof EngineEvent.Verified verified) {
             sealVerifier.onResult(verified.request(), verified.allGood());
         } else if (event instanceof EngineEvent.Checked checked) {
+            proposalChecker.checked(checked.block(), checked.result());
             tree.checked(checked.block(), checked.result());
         } else if (event instanceof EngineEvent.BlockRejected rejected) {
-            abandon(rejected.block());
+            producer.rejected(rejected.block());
+        } else if (event instanceof EngineEvent.ResultsDisputed) {
+            producer.disputed();
         } else if (event instanceof EngineEvent.Built built) {
             producer.built(built);
         } else if (event instanceof EngineEvent.Computed computed) {
@@ -101,21 +106,13 @@ public final class ForkProtocol implements ConsensusProtocol {
             requestedFinal = path.get(0).hash();
             out.emit(new Effect.Finalize(requestedFinal, HeaderPath.of(path).encode()));
         }
+        proposalChecker.update();
         producer.update();
         exchange.update(isUnfinished(), producer.isQuerying());
     }
 
     private boolean isUnfinished() {
         return core.readyTransactions() > 0 || tree.hasUnfinalWork();
-    }
-
-    /** Abandons a branch that too few nodes can execute, which would otherwise split them permanently. */
-    private void abandon(Hash block) {
-        long height =
-                tree.find(block).map(SealedBlock::height).orElse(core.own().highest());
-        tree.abandon(block);
-        core.own().withdraw(tree::isAbandoned, height);
-        producer.workChanged();
     }
 
     /** Never throws on network input; undecodable messages are ignored. */
@@ -137,6 +134,10 @@ public final class ForkProtocol implements ConsensusProtocol {
             exchange.head(peerHead, from);
         } else if (decoded instanceof ForkMessage.Request request) {
             exchange.request(request, from);
+        } else if (decoded instanceof ForkMessage.Proposal proposal) {
+            proposalChecker.received(from, proposal.block());
+        } else if (decoded instanceof ForkMessage.Acknowledgement acknowledgement) {
+            producer.acknowledged(from, acknowledgement.block());
         }
     }
 

@@ -130,7 +130,7 @@ public final class ForkTree {
     }
 
     /** Whether a block was recently abandoned, or was in the tree above such a block. */
-    public boolean isAbandoned(Hash hash) {
+    boolean isAbandoned(Hash hash) {
         return abandoned.contains(hash);
     }
 

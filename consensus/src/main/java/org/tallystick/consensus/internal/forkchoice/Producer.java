@@ -21,6 +21,15 @@ public interface Producer {
     /** Handles the result of a build request. */
     void built(EngineEvent.Built built);
 
+    /** Too many validators could not reproduce the result of a block. */
+    void rejected(Hash block);
+
+    /** Validators have recently disagreed on a result. */
+    default void disputed() {}
+
+    /** A peer has reproduced the result of a proposal. */
+    default void acknowledged(NodeId peer, Hash block) {}
+
     /** Handles the result of a compute request. */
     default void computed(long request, Bytes result) {}
 

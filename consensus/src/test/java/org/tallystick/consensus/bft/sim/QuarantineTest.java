@@ -4,10 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToLongBiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,13 +34,16 @@ import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
+import org.tallystick.crypto.SigningDomain;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
 import org.tallystick.spi.consensus.EngineEvent;
+import org.tallystick.testkit.RawContract;
 import org.tallystick.testkit.UncheckedContract;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.SimClock;
@@ -56,12 +66,24 @@ class QuarantineTest {
 
     private record Submission(Hash id, CompletableFuture<SubmitResult> result) {}
 
+    private void open(String engine) {
+        open(engine.equals("poa") ? new PoaSimEngine() : new BftSimEngine());
+    }
+
     private void open(SimEngine engine) {
+        open(engine, 1, List.of());
+    }
+
+    private void open(SimEngine engine, int observers, List<String> byzantine) {
+        open(engine, observers, byzantine, new LedgerNodes(engine));
+    }
+
+    private void open(SimEngine engine, int observers, List<String> byzantine, LedgerNodes nodes) {
         Parameters parameters = Parameters.DEFAULT.toBuilder()
                 .engineSettings(engine.settingsUnderFaults())
                 .build();
-        SimCluster.Shape shape = new SimCluster.Shape(4, 1, 0, List.of(), parameters, engine.name());
-        cluster = SimCluster.withUncheckedContract(shape, SimCrypto.MOCK, new LedgerNodes(engine), 5, 0);
+        SimCluster.Shape shape = new SimCluster.Shape(4, observers, 0, byzantine, parameters, engine.name());
+        cluster = SimCluster.withUncheckedContract(shape, SimCrypto.MOCK, nodes, 5, 0);
         cluster.startAll();
         cluster.run(3 * SECOND);
         assertFinal(List.of(submit("a")), 3 * TEN_TIMEOUTS);
@@ -190,17 +212,155 @@ class QuarantineTest {
                 .contains("took too long");
     }
 
-    @Test
-    void aSingleDivergingValidatorIsOutvotedAndTheNextDisagreementStopsNothing() {
-        open(new BftSimEngine());
-        Submission outvoted = submit("aaab");
-        assertFinal(List.of(outvoted), TEN_TIMEOUTS);
-        await(() -> ledger(3).health() instanceof Health.Failed && names(0, outvoted), TEN_TIMEOUTS);
+    @ParameterizedTest
+    @ValueSource(strings = {"bft", "poa"})
+    void anOutvotedValidatorNamesTheCallAndRejoinsAHaltedLedgerFromACheckpoint(String engine) {
+        open(engine);
+        List<Submission> calls = Stream.of("a", "a", "a", "aaab", "a").map(this::submit).toList();
+        assertFinal(calls, TEN_TIMEOUTS);
+        await(() -> ledger(3).health() instanceof Health.Failed, TEN_TIMEOUTS);
+        assertThat(calls).filteredOn(call -> names(3, call)).containsExactly(calls.get(3));
+        assertThat(ledger(3).health().describe()).contains("same store and a new checkpoint");
+        cluster.crash(3);
 
-        submit("aab");
-        for (int i = 0; i < 6; i++) {
+        submit("aabb"); // cannot become final, so it fails no second validator
+        assertStaysLive();
+
+        cluster.crash(2);
+        cluster.machine(3).setCheckpoint(Optional.of(ledger(0).governance().checkpoint()));
+        cluster.start(3);
+        assertFinal(List.of(submit("a")), 3 * TEN_TIMEOUTS);
+    }
+
+    /** Submits calls after idle periods of many lengths, in which timeouts could grow. */
+    private void assertStaysLive() {
+        for (int pause : new int[] {0, 1, 3, 7, 20, 33, 41}) {
+            cluster.run(pause * SECOND);
+            assertFinal(List.of(submit("a"), submit("1")), TEN_TIMEOUTS);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bft,aabb", "bft,2112", "bft,aEaE", "bft,aaSS", "poa,aabb", "poa,2112", "poa,aEaE"})
+    void aSplitWithOneValidatorDownIsNamedAndDelaysNoCallForLong(String engine, String call) {
+        open(engine);
+        cluster.crash(3);
+        Submission offender = submit(call);
+        await(() -> IntStream.range(0, 3).allMatch(machine -> names(machine, offender)), TEN_TIMEOUTS);
+        assertStaysLive();
+        cluster.start(3);
+        cluster.run(TEN_TIMEOUTS);
+        assertQuarantined(offender);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bft", "poa"})
+    void aStreamOfSplitsWithOneValidatorDownDelaysNoCallForLong(String engine) {
+        open(engine);
+        cluster.crash(3);
+        for (int i = 0; i < 240; i++) {
+            cluster.scheduler().after(i * SECOND / 2, () -> submit("aab"));
+        }
+        assertStaysLive();
+    }
+
+    /** Validator 0 never votes. It reports nothing, or accuses the first call of each block. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSplitWithOneByzantineValidatorDelaysNoCallForLong(boolean accuses) {
+        open(new BftSimEngine(), 1, List.of("silent"));
+        cluster.setProbe(new SimProbe() {
+            @Override
+            public void event(int machine, long now, EngineEvent event) {
+                if (accuses && event instanceof EngineEvent.Built built) {
+                    built.block().ifPresent(block -> lie(new CanonicalWriter(64).u8(24).hash(block.hash()).u8(1).u32(1).i64(0)));
+                }
+            }
+        });
+        IntStream.range(1, 4).forEach(cluster::crash);
+        cluster.startAll(); // with the probe
+        cluster.run(3 * SECOND);
+        cluster.machine(0).pause(100 * TEN_TIMEOUTS);
+        Submission first = submit("a");
+        Submission offender = submit("aaab");
+        assertFinal(List.of(first), TEN_TIMEOUTS);
+        assertStaysLive();
+        assertThat(IntStream.range(1, 4)).allMatch(machine -> names(machine, offender));
+    }
+
+    /** Validator 0 completes a certificate with a vote that it never sends, so there are two faults. */
+    @Test
+    void aValidatorThatAByzantineVoteOutvotesRejoinsFromACheckpoint() {
+        open(new BftSimEngine(), 1, List.of("silent"));
+        Submission offender = submit("aaab");
+        await(() -> ledger(3).health() instanceof Health.Failed && names(3, offender), TEN_TIMEOUTS);
+        cluster.crash(3);
+        assertFinal(List.of(offender), TEN_TIMEOUTS);
+        cluster.machine(3).setCheckpoint(Optional.of(ledger(OBSERVER).governance().checkpoint()));
+        cluster.start(3);
+        assertFinal(List.of(submit("a")), 3 * TEN_TIMEOUTS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 15, 30, 1_020, 5_000})
+    void anAuthorityThatIsRolledBackAroundARejectedBlockSealsNoHeightTwice(int millis) {
+        open("poa");
+        cluster.crash(3); // only one authority may seal each height
+        assertFinal(List.of(submit("a")), TEN_TIMEOUTS);
+        for (int machine = 0; machine < 3; machine++) {
+            cluster.run(3 * SECOND);
+            SimCluster.StoreCopy copy = cluster.copyStore(machine);
+            submit("abc");
+            cluster.run(millis * 1_000_000L);
+            cluster.replaceStore(copy);
+            cluster.start(machine);
             assertFinal(List.of(submit("a")), TEN_TIMEOUTS);
         }
+        assertThat(cluster.checks().evidenceCount()).isZero();
+    }
+
+    @Test
+    void anObserverBehindAnObserverWithOneValidatorGetsAResult() {
+        open(new BftSimEngine(), 2, List.of());
+        for (int validator = 0; validator < 4; validator++) {
+            for (int observer : validator == 0 ? List.of(OBSERVER) : List.of(OBSERVER, OBSERVER + 1)) {
+                cluster.network().link(validator, observer).setBlocked(true);
+                cluster.network().link(observer, validator).setBlocked(true);
+            }
+        }
+        cluster.network().linksChanged(true);
+        cluster.run(3 * SECOND);
+        Submission offender = submit("aabb");
+        await(offender.result()::isDone, TEN_TIMEOUTS);
+        assertThat(offender.result().join()).isInstanceOf(SubmitResult.Indeterminate.class).asString().contains("contract unchecked", "quarantined");
+    }
+
+    /** Opens a ledger whose token contract only computes, for as many nanoseconds as given by machine and block time. */
+    private void openWithCost(ToLongBiFunction<Integer, Instant> cost) {
+        SimEngine engine = new BftSimEngine();
+        open(engine, 1, List.of(), new LedgerNodes(engine, machine -> new RawContract(TokenContract.ID, (call, context) -> {
+            cluster.machine(machine).runtime().compute(cost.applyAsLong(machine, context.timestamp()));
+            return Bytes.EMPTY;
+        })));
+    }
+
+    private Submission submitCostly() {
+        return submit(OBSERVER, newAccount(), 0, new EncodedCall(TokenContract.ID.name(), Bytes.EMPTY));
+    }
+
+    @Test
+    void callsThatAreOnlyTooSlowTogetherBecomeFinalByBisection() {
+        Map<Instant, Integer> leaders = new HashMap<>();
+        openWithCost((machine, time) -> machine.equals(leaders.computeIfAbsent(time, first -> machine)) ? 0 : SECOND / 2);
+        assertFinal(Stream.generate(this::submitCostly).limit(24).toList(), 30 * TEN_TIMEOUTS);
+        assertThat(quarantined(0)).isZero();
+    }
+
+    @Test
+    void aFirstCallThatIsSlowOnEveryColdNodeIsNotQuarantined() {
+        Set<Integer> warm = new HashSet<>();
+        openWithCost((machine, time) -> warm.add(machine) ? 5 * SECOND / 2 : SECOND / 10);
+        assertFinal(List.of(submitCostly()), 2 * TEN_TIMEOUTS);
         assertThat(quarantined(0)).isZero();
     }
 
@@ -328,13 +488,7 @@ class QuarantineTest {
             Submission honest = submit("a");
             if (isPartitioned) {
                 cluster.run(2 * SECOND);
-                lie(new CanonicalWriter(64)
-                        .u8(25)
-                        .hash(honest.id())
-                        .hash(Hash.ZERO)
-                        .text("TIMEOUT")
-                        .u8(1)
-                        .text("token"));
+                lie(notice(honest, 0));
                 cluster.run(SECOND);
                 cluster.healNetwork();
             }
@@ -344,6 +498,24 @@ class QuarantineTest {
         assertThat(cluster.network().penalties()).isEmpty();
         IntStream.rangeClosed(0, OBSERVER)
                 .forEach(machine -> assertThat(quarantined(machine)).isZero());
+    }
+
+    /** A notice in a validator's name, signed by validator 0. */
+    private CanonicalWriter notice(Submission call, int validator) {
+        CanonicalWriter content = new CanonicalWriter(64).u8(25).hash(call.id()).hash(Hash.ZERO).text("TIMEOUT").u32(1).text("token");
+        Bytes signature = SimCrypto.nodeKey(0).sign(SigningDomain.QUARANTINE.message(ledger(0).chainId(), content.toArray()));
+        return content.publicKey(cluster.nodeOf(validator).key()).bytes16(signature);
+    }
+
+    @Test
+    void aForgedNoticeIsPenalized() {
+        open("bft");
+        Submission honest = submit("a");
+        lie(notice(honest, 0));
+        lie(notice(honest, 1));
+        assertFinal(List.of(honest), TEN_TIMEOUTS);
+        assertThat(quarantined(OBSERVER)).isZero();
+        assertThat(cluster.network().penalties()).anyMatch(penalty -> penalty.contains("bad signature"));
     }
 
     private void lie(CanonicalWriter message) {

@@ -51,6 +51,7 @@ public final class ForkProbe {
     public final TreeMap<Integer, Long> timers = new TreeMap<>();
     public Function<Effect.Check, CheckResult> checks = check -> new CheckResult.Valid(EPOCH_INFO);
     public boolean finalizes = true;
+    public boolean acknowledges = true;
     public int buildsTransactions = 1;
     public EngineEvent meanwhile; // comes once while the next block is being built; or null
     public long now = START_TIME;
@@ -150,6 +151,8 @@ public final class ForkProbe {
             if (result != null) {
                 responses.add(new EngineEvent.Checked(check.block().hash(), result));
             }
+        } else if (effect instanceof Effect.Broadcast broadcast && acknowledges) {
+            broadcast.block().ifPresent(place -> validators.validators().forEach(peer -> responses.add(acknowledgement(peer.node(), place.block()))));
         } else if (effect instanceof Effect.RaiseWatermark raise) {
             watermark = watermark.raisedTo(raise.position());
         } else if (effect instanceof Effect.Persist persist) {
@@ -170,6 +173,10 @@ public final class ForkProbe {
             meanwhile = null;
             responses.add(new EngineEvent.Built(build.request(), built, built.map(block -> EPOCH_INFO)));
         }
+    }
+
+    public static EngineEvent acknowledgement(NodeId from, Hash block) {
+        return new EngineEvent.Received(from, new ForkCodec(CHAIN, 0).encode(new ForkMessage.Acknowledgement(block)));
     }
 
     private Optional<ProposedBlock> build(Effect.Build build) {

@@ -30,7 +30,7 @@ public record SimCrypto(Function<byte[], Signer> signers, SignatureVerifier veri
     private static final AtomicReferenceArray<PrivateKey> NODE_KEYS = new AtomicReferenceArray<>(MACHINES);
 
     /** The key that identifies a machine's node on the network; the same in all simulations. */
-    static PrivateKey nodeKey(int machine) {
+    public static PrivateKey nodeKey(int machine) {
         PrivateKey key = NODE_KEYS.get(machine);
         if (key == null) {
             key = PrivateKey.fromSeed(seed('n', machine));

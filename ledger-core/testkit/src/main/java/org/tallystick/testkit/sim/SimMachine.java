@@ -57,7 +57,8 @@ public final class SimMachine {
         return retention;
     }
 
-    void setCheckpoint(Optional<Checkpoint> trusted) {
+    /** Sets the checkpoint that the node trusts from its next start. */
+    public void setCheckpoint(Optional<Checkpoint> trusted) {
         checkpoint = trusted;
     }
 
@@ -76,7 +77,7 @@ public final class SimMachine {
     }
 
     /** The node's runtime, or null when it is down. */
-    SimRuntime runtime() {
+    public SimRuntime runtime() {
         return runtime;
     }
 

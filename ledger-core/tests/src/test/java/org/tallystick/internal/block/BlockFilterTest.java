@@ -33,7 +33,7 @@ class BlockFilterTest {
     }
 
     private List<EncodedTransaction> readmitted(int failures, long salt) {
-        return BlockFilter.after(List.of(), failures).stream()
+        return BlockFilter.after(List.of(), failures, false).stream()
                 .filter(filter -> filter.contracts().test(UncheckedContract.ID))
                 .flatMap(filter -> filter.apply(List.of(pending), Set.of(), salt).stream())
                 .findFirst()
@@ -42,7 +42,7 @@ class BlockFilterTest {
 
     @Test
     void builtInContractsAreTriedFirst() {
-        BlockFilter first = BlockFilter.after(List.of(), 2).get(0);
+        BlockFilter first = BlockFilter.after(List.of(), 2, false).get(0);
         assertThat(first.contracts()).rejects(UncheckedContract.ID);
         assertThat(first.apply(List.of(pending), Set.of(), 0)).containsExactly(pending);
     }

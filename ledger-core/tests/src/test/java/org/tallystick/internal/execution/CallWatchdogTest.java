@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -72,5 +77,30 @@ class CallWatchdogTest {
             release.complete("late");
         }
         await().until(() -> watchdog.suspended().isEmpty());
+    }
+
+    @Test
+    void waitingForALockWhoseOwnerGetsNoCpuIsNotCharged() throws Exception {
+        Object lock = new Object();
+        Pipe pipe = Pipe.open();
+        CompletableFuture<Void> locked = new CompletableFuture<>();
+        FutureTask<Integer> owner = new FutureTask<>(() -> {
+            synchronized (lock) {
+                locked.complete(null);
+                return pipe.source().read(ByteBuffer.allocate(1)); // runnable, without using a CPU
+            }
+        });
+        new Thread(owner).start();
+        locked.get();
+        List<Long> charges = new ArrayList<>();
+        runtime.supervise(() -> {
+            synchronized (lock) {
+                lock.notifyAll();
+            }
+        }, nanos -> charges.add(nanos) && (Collections.frequency(charges, 0L) == 5 || charges.size() == 500));
+        pipe.sink().close();
+        assertThat(owner.get()).isEqualTo(-1);
+        pipe.source().close();
+        assertThat(Collections.frequency(charges, 0L)).isEqualTo(5);
     }
 }

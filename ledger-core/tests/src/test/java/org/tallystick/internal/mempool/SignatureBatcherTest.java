@@ -20,6 +20,7 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.TransactionDecoder;
 import org.tallystick.internal.crypto.Ed25519Verifier;
+import org.tallystick.internal.execution.CallWatchdog;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -29,6 +30,7 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.testkit.LongRun;
+import org.tallystick.testkit.RawContract;
 import org.tallystick.testkit.RunLength;
 
 /** What waits is checked together, and nothing twice. */
@@ -73,6 +75,26 @@ class SignatureBatcherTest {
         assertThat(log).hasSize(32);
         queue.addRemote("peer", new Waiting(transaction(16, true)));
         assertThat(workers).as("one that comes later is not forgotten").hasSize(1);
+    }
+
+    @Test
+    void aBatchOfApplicationCallsIsDecodedInOneSupervisedTask() {
+        List<Runnable> tasks = new ArrayList<>();
+        CallWatchdog watchdog = new CallWatchdog((task, shouldAbandon) -> {
+            tasks.add(task);
+            task.run();
+        }, () -> 0);
+        ContractSet contracts = ContractSet.of(List.of(new RawContract(TokenContract.ID, (call, context) -> call)), new Counting());
+        TransactionValidator validator = new TransactionValidator(CHAIN, () -> Parameters.DEFAULT, () -> contracts, new Counting(), 1, watchdog);
+        SignatureBatcher batcher = new SignatureBatcher(workers::add, 1, validator);
+        for (int i = 0; i < 64; i++) {
+            EncodedTransaction transaction = transaction(i, true);
+            assertThat(validator.checkEnvelope(transaction)).isEmpty();
+            batcher.addRemote("peer", new Waiting(transaction));
+        }
+        run(100);
+        assertThat(batches).containsExactly(64);
+        assertThat(tasks).hasSize(1);
     }
 
     @Test
