@@ -529,7 +529,8 @@ public sealed interface Health {
          * @param computed this node's value
          * @param suspects names the transactions and contracts that may be the cause; empty if there are none
          */
-        record Diverged(long height, String what, Hash certified, Hash computed, Optional<String> suspects) implements Failure {
+        record Diverged(long height, String what, Hash certified, Hash computed, Optional<String> suspects)
+                implements Failure {
             /** Creates a failure that no transaction explains. */
             public Diverged(long height, String what, Hash certified, Hash computed) {
                 this(height, what, certified, computed, Optional.empty());
@@ -539,8 +540,9 @@ public sealed interface Health {
             public String suggestion() {
                 return "This node has diverged: its " + what + " at block " + height + " is not the one that the ledger"
                         + " agreed on. Install the version of the application and its contracts that the others run, then"
-                        + suspects.map(named -> " restart with the same store and a new checkpoint from another node, which"
-                                        + " skips the block. Suspected: " + named + ".")
+                        + suspects.map(named ->
+                                        " restart with the same store and a new checkpoint from another node, which"
+                                                + " skips the block. Suspected: " + named + ".")
                                 .orElse(" restore a backup or start with an empty store.");
             }
         }

@@ -137,7 +137,7 @@ final class EpochProtocol {
         } else if (event instanceof EngineEvent.BlockRejected rejected) {
             pacemaker.blockRejected(rejected.block());
         } else if (event instanceof EngineEvent.ResultsDisputed) {
-            proposer.resultsDisputed();
+            pacemaker.resultsDisputed();
         } else if (event instanceof EngineEvent.Built built) {
             proposer.built(built);
         } else if (event instanceof EngineEvent.TimerFired fired) {

@@ -25,6 +25,7 @@ final class Pacemaker {
     private final BftLostJournalGuard guard;
     private final long[] lastHeardIn; // by validator, the view in which its latest vote arrived
     private long viewTimer = OFF;
+    private long viewTimerMillis;
     private long emptyTimer = OFF;
     private Hash heartbeatAfter;
     private boolean heartbeatDue;
@@ -81,6 +82,14 @@ final class Pacemaker {
         }
     }
 
+    /** Views fail often during a dispute, so a view must not keep the long timeout from before the last decision. */
+    void resultsDisputed() {
+        proposer.resultsDisputed();
+        if (viewTimer == core.views().current() && timeout() < viewTimerMillis) {
+            startViewTimer();
+        }
+    }
+
     void emptyFired() {
         if (emptyTimer == core.views().current()) {
             proposer.emptyDue();
@@ -117,6 +126,11 @@ final class Pacemaker {
                 && core.committee().leaders().ledAfter(Math.max(heard, lastHeardIn[leader]), view);
     }
 
+    private void startViewTimer() {
+        viewTimerMillis = timeout();
+        core.out().timer(Timers.VIEW, viewTimerMillis);
+    }
+
     private void updateView() {
         long view = core.views().current();
         if (!isViewWaiting()) {
@@ -126,7 +140,7 @@ final class Pacemaker {
             }
         } else if (viewTimer != view) {
             viewTimer = view;
-            core.out().timer(Timers.VIEW, timeout());
+            startViewTimer();
         }
     }
 

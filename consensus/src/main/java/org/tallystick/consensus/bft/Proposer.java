@@ -75,7 +75,9 @@ final class Proposer {
 
     /** Rule: The last block. While results are disputed, an empty block after a failed view resets the view timeout. */
     private boolean needsTimeoutReset() {
-        return disputedAfter == core.views().decided() && core.views().nullifiedSinceDecided() > 0;
+        return disputedAfter == core.views().decided()
+                && !core.views().hasUnfinal()
+                && core.views().nullifiedSinceDecided() > 0;
     }
 
     /** Requests a block build when needed; at most one build runs at a time. */
@@ -84,8 +86,10 @@ final class Proposer {
             return;
         }
         long view = core.views().current();
-        boolean empty =
-                (emptyDueView == view && core.views().hasUnfinal()) || parents.isHeartbeatDue() || core.isEpochEnding() || needsTimeoutReset();
+        boolean empty = (emptyDueView == view && core.views().hasUnfinal())
+                || parents.isHeartbeatDue()
+                || core.isEpochEnding()
+                || needsTimeoutReset();
         if (core.readyTransactions() == 0 && !empty) {
             endGathering();
             return;
@@ -182,7 +186,7 @@ final class Proposer {
                 && parents.isKnownFinal(block.header().parent())
                 && !core.blocks().leadsToBoundary(block.header().parent())
                 && !parents.isHeartbeatDue(block.header())
- && !needsTimeoutReset();
+                && !needsTimeoutReset();
         if (needless) {
             return; // the pending block was finalized in the meantime
         }

@@ -149,7 +149,8 @@ final class Voter {
 
     /** Rule: The last block. An empty block on a parent known final needs a failed view, a heartbeat or an epoch's end. */
     private boolean isNeedlesslyEmpty(BlockHeader header) {
-        boolean wanted = core.blocks().leadsToBoundary(header.parent()) || core.views().hasUndecidedView();
+        boolean wanted =
+                core.blocks().leadsToBoundary(header.parent()) || core.views().hasUndecidedView();
         if (header.transactionCount() > 0 || wanted || !parents.isKnownFinal(header.parent())) {
             return false;
         }

@@ -325,7 +325,10 @@ final class Sealer implements Producer {
         } else {
             core.propose(proposal);
             Parameters parameters = core.node().parameters();
-            core.out().timer(PROPOSAL, Math.min(parameters.maxViewTimeoutMs(), (long) parameters.viewTimeoutMs() << timeouts));
+            core.out()
+                    .timer(
+                            PROPOSAL,
+                            Math.min(parameters.maxViewTimeoutMs(), (long) parameters.viewTimeoutMs() << timeouts));
         }
     }
 
@@ -336,7 +339,8 @@ final class Sealer implements Producer {
     }
 
     private boolean isAcknowledged() {
-        return acknowledgements.cardinality() >= PoaHeaderFields.span(core.validators().size());
+        return acknowledgements.cardinality()
+                >= PoaHeaderFields.span(core.validators().size());
     }
 
     @Override

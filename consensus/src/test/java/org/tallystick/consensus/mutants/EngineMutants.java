@@ -148,7 +148,8 @@ final class EngineMutants {
                             "return Math.min(core.parameters().maxViewTimeoutMs(), base << doublings);",
                             "return base << doublings;")),
             Mutant.of(
-                    "no view timer", new Edit(BFT + "Pacemaker.java", "core.out().timer(Timers.VIEW, timeout());", "")),
+                    "no view timer",
+                    new Edit(BFT + "Pacemaker.java", "core.out().timer(Timers.VIEW, viewTimerMillis);", "")),
             Mutant.of(
                     "view timer runs for ever",
                     new Edit(

@@ -260,7 +260,11 @@ class PoaProtocolTest {
         probe.acknowledges = false;
         probe.handle(new EngineEvent.PendingTransactions(1));
         probe.fire(SEAL);
-        Hash block = probe.emitted(Effect.Broadcast.class).stream().flatMap(broadcast -> broadcast.block().stream()).findFirst().orElseThrow().block();
+        Hash block = probe.emitted(Effect.Broadcast.class).stream()
+                .flatMap(broadcast -> broadcast.block().stream())
+                .findFirst()
+                .orElseThrow()
+                .block();
         List.of(0, 0, 500).forEach(peer -> probe.handle(ForkProbe.acknowledgement(ForkProbe.node(peer), block)));
         probe.handle(ForkProbe.acknowledgement(ForkProbe.node(2), Hash.ZERO));
         assertThat(probe.published()).isEmpty();

@@ -105,26 +105,26 @@ class QuarantineIT {
     }
 
     private Ledger start(int i) {
-            List<Contract<?>> contracts = new ArrayList<>(BuiltInContracts.with(new GovernanceContract()));
-            contracts.removeIf(contract -> !genesis.lists(contract.id()));
-            contracts.add(new UncheckedContract(i, endOfTest::join)); // ignores interrupts
-            NodeConfig config = new NodeConfig(
-                    genesis,
-                    key(10 + i),
-                    List.of(key(i)),
-                    RocksDbStorage.at(directory.resolve("v" + i)),
-                    NettyTransport.listen("127.0.0.1", 0).bootstrap(List.copyOf(addresses)),
-                    new BftEngine(),
-                    contracts,
-                    new Ed25519Verifier(),
-                    MempoolLimits.DEFAULT,
-                    new SyncLimits(Long.MAX_VALUE),
-                    SystemRuntime::new,
-                    CodePolicy.DEFAULT);
-            Ledger ledger = SoloLedger.open(config, Retention.ARCHIVE);
-            String address = ledger.operations().listenAddress();
-            addresses.add(new InetSocketAddress(
-                    "127.0.0.1", Integer.parseInt(address.substring(address.lastIndexOf(':') + 1))));
+        List<Contract<?>> contracts = new ArrayList<>(BuiltInContracts.with(new GovernanceContract()));
+        contracts.removeIf(contract -> !genesis.lists(contract.id()));
+        contracts.add(new UncheckedContract(i, endOfTest::join)); // ignores interrupts
+        NodeConfig config = new NodeConfig(
+                genesis,
+                key(10 + i),
+                List.of(key(i)),
+                RocksDbStorage.at(directory.resolve("v" + i)),
+                NettyTransport.listen("127.0.0.1", 0).bootstrap(List.copyOf(addresses)),
+                new BftEngine(),
+                contracts,
+                new Ed25519Verifier(),
+                MempoolLimits.DEFAULT,
+                new SyncLimits(Long.MAX_VALUE),
+                SystemRuntime::new,
+                CodePolicy.DEFAULT);
+        Ledger ledger = SoloLedger.open(config, Retention.ARCHIVE);
+        String address = ledger.operations().listenAddress();
+        addresses.add(
+                new InetSocketAddress("127.0.0.1", Integer.parseInt(address.substring(address.lastIndexOf(':') + 1))));
         return ledger;
     }
 
@@ -181,7 +181,8 @@ class QuarantineIT {
     }
 
     private void pause() throws Exception {
-        decide(new AccessContract.Stop(new AccessContract.Veto("unchecked", ""), new AccessContract.Halt("", "bug", tomorrow())));
+        decide(new AccessContract.Stop(
+                new AccessContract.Veto("unchecked", ""), new AccessContract.Halt("", "bug", tomorrow())));
     }
 
     @Test
@@ -200,6 +201,7 @@ class QuarantineIT {
     @Test
     void theContractIsNamedInsideAnOrder() throws Exception {
         ApprovalsContract.Office office = new ApprovalsContract.Office("clerk", "town", "head");
+        decide(new MembersContract.AdmitAccount("", office.account()));
         grant(ApprovalsContract.REGISTRAR, GovernanceContract.ACCOUNT);
         grant(office.role(), idOf(key(103)));
         grant(office.approverRole(), idOf(key(104)));
@@ -207,7 +209,8 @@ class QuarantineIT {
             decide(new ApprovalsContract.Enrol("town", person, person.hash()));
             decide(new DeviceRecords.AppointDevice("town", person));
         }
-        List<ApprovalsContract.Step> steps = List.of(new ApprovalsContract.Step(List.of(new BatchContract.Part("unchecked", Bytes.utf8("aabb")))));
+        List<ApprovalsContract.Step> steps =
+                List.of(new ApprovalsContract.Step(List.of(new BatchContract.Part("unchecked", Bytes.utf8("aabb")))));
         Hash hash = ApprovalsContract.hashOf(steps);
         Instant end = tomorrow().minus(Duration.ofHours(23));
         var order = new ApprovalsContract.PrepareOrder(office, "test", hash, 1, end, 0, end, Optional.empty());
@@ -215,14 +218,18 @@ class QuarantineIT {
         var approval = new ApprovalsContract.ApproveOrder(office, id, hash, 0, end, Optional.empty());
         var relay = ledgers.get(0).account(sender);
         relay.call(new ApprovalsContract.Prepare(sign(order, key(103)))).get().resultOrThrow();
-        relay.call(new ApprovalsContract.Approve(sign(approval, key(104)))).get().resultOrThrow();
+        relay.call(new ApprovalsContract.Approve(sign(approval, key(104))))
+                .get()
+                .resultOrThrow();
 
-        assertThat(relay.call(ApprovalsContract.runsOf(id, steps).get(0)).get().toString()).contains("contract unchecked", "quarantined");
+        assertThat(relay.call(ApprovalsContract.runsOf(id, steps).get(0)).get().toString())
+                .contains("contract unchecked", "quarantined");
         pause();
     }
 
     private void grant(String role, AccountId account) throws Exception {
-        decide(new AccessContract.GrantToGuest(new AccessContract.Holder(role, account, "town"), AccessContract.Terms.UNLIMITED));
+        decide(new AccessContract.GrantToGuest(
+                new AccessContract.Holder(role, account, "town"), AccessContract.Terms.UNLIMITED));
     }
 
     private <T extends Statement> Signed<T> sign(T statement, Signer signer) {

@@ -54,7 +54,8 @@ record BlockFilter(Predicate<EncodedTransaction> transactions, Predicate<Contrac
         if (failures >= 3 || unexplained > 0) {
             filters.add(new BlockFilter(unrelated, contract -> false, 0));
         }
-        BlockFilter otherContracts = new BlockFilter(unrelated, contract -> !suspectContracts.contains(contract), unexplained);
+        BlockFilter otherContracts =
+                new BlockFilter(unrelated, contract -> !suspectContracts.contains(contract), unexplained);
         if (located.size() >= 2) {
             filters.add(otherContracts);
         }
@@ -71,7 +72,10 @@ record BlockFilter(Predicate<EncodedTransaction> transactions, Predicate<Contrac
 
     /** Returns a filter that also excludes the given transactions. */
     BlockFilter without(Set<Hash> ids) {
-        return ids.isEmpty() ? this : new BlockFilter(transactions.and(transaction -> !ids.contains(transaction.id())), contracts, halvings);
+        return ids.isEmpty()
+                ? this
+                : new BlockFilter(
+                        transactions.and(transaction -> !ids.contains(transaction.id())), contracts, halvings);
     }
 
     /**

@@ -103,7 +103,9 @@ public final class BlockProcessor {
     /** Returns the health warnings about quarantined and disputed transactions, and suspended contracts. */
     public List<Health.Warning> warnings() {
         List<Health.Warning> warnings = new ArrayList<>(disputes().quarantine().warnings());
-        disputes().openDisputes().forEach(open -> open.dispute().map(Health.Notice::new).ifPresent(warnings::add));
+        disputes()
+                .openDisputes()
+                .forEach(open -> open.dispute().map(Health.Notice::new).ifPresent(warnings::add));
         for (ContractId contract : builder.watchdog().suspended()) {
             warnings.add(
                     new Health.Notice("Contract " + contract + " is suspended on this node until its abandoned calls"
@@ -303,10 +305,19 @@ public final class BlockProcessor {
             tree.add(good.state());
             done.accept(checkTimestamp(good.state(), certified));
         } else if (verdict instanceof Verdict.ResultMismatch other && certified) {
-            disputes().diagnose(block.hash(), trace, suspects -> onLedgerThread(() -> {
-                lifecycle.fail(new Failure.Diverged(block.header().height(), other.what(), other.stated(), other.computed(), suspects));
-                done.accept(new CheckResult.Invalid("this node has diverged"));
-            }));
+            disputes()
+                    .diagnose(
+                            block.hash(),
+                            trace,
+                            suspects -> onLedgerThread(() -> {
+                                lifecycle.fail(new Failure.Diverged(
+                                        block.header().height(),
+                                        other.what(),
+                                        other.stated(),
+                                        other.computed(),
+                                        suspects));
+                                done.accept(new CheckResult.Invalid("this node has diverged"));
+                            }));
         } else if (verdict instanceof Verdict.ResultMismatch other) {
             ValidatorSet validators = parent.get().epochInfo().config().validators();
             validators

@@ -61,13 +61,14 @@ public final class CallQuarantine {
      * @param counter counts the quarantined transactions
      */
     public CallQuarantine(
-Hash chainId, Signer nodeKey,
+            Hash chainId,
+            Signer nodeKey,
             BiConsumer<Hash, Violation> onExcluded,
             Consumer<byte[]> broadcast,
             LongSupplier nanoTime,
             AtomicLong counter) {
-this.chainId = chainId;
-this.nodeKey = nodeKey;
+        this.chainId = chainId;
+        this.nodeKey = nodeKey;
         this.onExcluded = onExcluded;
         this.broadcast = broadcast;
         this.nanoTime = nanoTime;
@@ -127,7 +128,8 @@ this.nodeKey = nodeKey;
     boolean onNotice(QuarantineNotice notice, ValidatorSet validators) throws MalformedException {
         QuarantinedCall call = notice.call();
         if (validators.indexOf(notice.validator()).isEmpty()
-                || stored(call.transaction()).stream().anyMatch(known -> known.validator().equals(notice.validator()))
+                || stored(call.transaction()).stream()
+                        .anyMatch(known -> known.validator().equals(notice.validator()))
                 || isConfirmed(call, validators)) {
             return false;
         }
@@ -143,20 +145,25 @@ this.nodeKey = nodeKey;
     }
 
     private synchronized void store(QuarantineNotice notice) {
-        Map<Hash, QuarantineNotice> ofValidator = notices.computeIfAbsent(notice.validator(), node -> new LinkedHashMap<>());
+        Map<Hash, QuarantineNotice> ofValidator =
+                notices.computeIfAbsent(notice.validator(), node -> new LinkedHashMap<>());
         ofValidator.put(notice.call().transaction(), notice);
         trim(ofValidator);
     }
 
     private synchronized List<QuarantineNotice> stored(Hash id) {
-        return notices.values().stream().map(ofValidator -> ofValidator.get(id)).filter(Objects::nonNull).toList();
+        return notices.values().stream()
+                .map(ofValidator -> ofValidator.get(id))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Whether more than f name the same sender and contracts. A call can time out on one node and differ on another. */
     private synchronized boolean isConfirmed(QuarantinedCall call, ValidatorSet validators) {
         notices.keySet().removeIf(node -> validators.indexOf(node).isEmpty());
         Set<NodeId> signers = stored(call.transaction()).stream()
-                .filter(notice -> notice.call().sender().equals(call.sender()) && notice.call().contracts().equals(call.contracts()))
+                .filter(notice -> notice.call().sender().equals(call.sender())
+                        && notice.call().contracts().equals(call.contracts()))
                 .map(QuarantineNotice::validator)
                 .collect(Collectors.toSet());
         return validators.powerOf(i -> signers.contains(validators.get(i).node())) > validators.maxFaulty();

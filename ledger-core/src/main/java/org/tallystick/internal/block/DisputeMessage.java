@@ -83,9 +83,12 @@ sealed interface DisputeMessage {
             Hash transaction = in.hash("transaction");
             AccountId sender = new AccountId(in.hash("sender"));
             QuarantinedCall.Cause cause = QuarantinedCall.Cause.valueOf(in.text("cause", MAX_NAME_BYTES));
-            List<ContractId> contracts =
-                    in.list(in.u32("count", MAX_CONTRACTS), item -> new ContractId(item.text("contract", MAX_NAME_BYTES)));
-            return new QuarantineNotice(new QuarantinedCall(transaction, sender, contracts, cause), new NodeId(in.publicKey("validator")), in.bytes16("signature", SignatureScheme.ED25519.signatureSize()));
+            List<ContractId> contracts = in.list(
+                    in.u32("count", MAX_CONTRACTS), item -> new ContractId(item.text("contract", MAX_NAME_BYTES)));
+            return new QuarantineNotice(
+                    new QuarantinedCall(transaction, sender, contracts, cause),
+                    new NodeId(in.publicKey("validator")),
+                    in.bytes16("signature", SignatureScheme.ED25519.signatureSize()));
         }
         return new ResultReport(
                 in.hash("block"),

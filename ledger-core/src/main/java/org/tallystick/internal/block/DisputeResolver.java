@@ -147,14 +147,20 @@ public final class DisputeResolver {
     /** Handles a message from a directly connected peer. Ignores reports from peers that are not validators. */
     public void received(NodeId from, byte[] payload) throws MalformedException {
         LedgerConfig config = head.get().epochInfo().config();
-        if (payload[0] == DisputeMessage.REPORT && config.validators().indexOf(from).isEmpty()) {
+        if (payload[0] == DisputeMessage.REPORT
+                && config.validators().indexOf(from).isEmpty()) {
             return;
         }
         DisputeMessage message = DisputeMessage.decode(payload);
         if (message instanceof QuarantineNotice notice) {
             ValidatorSet validators = config.validators();
-            if (quarantine.onNotice(notice, validators) && !quarantine.contains(notice.call().transaction())) {
-                recordDissent(validators, validators.indexOf(notice.validator()).orElseThrow(), notice.call(), head.get().height() + 1);
+            if (quarantine.onNotice(notice, validators)
+                    && !quarantine.contains(notice.call().transaction())) {
+                recordDissent(
+                        validators,
+                        validators.indexOf(notice.validator()).orElseThrow(),
+                        notice.call(),
+                        head.get().height() + 1);
             }
         } else if (message instanceof ResultReport report
                 && report.fingerprints().size() <= config.parameters().maxBlockTransactions()) {
@@ -186,8 +192,10 @@ public final class DisputeResolver {
         }
         boolean couldBecomeFinal = canBecomeFinal(comparison);
         List<Integer> accused = comparison.add(validator, report);
-        // Only own proposals count, so faulty validators cannot renew a deferral without giving the transaction a chance.
-        boolean isOwn = comparison.isProposer(comparison.validators.indexOf(self).orElseThrow());
+        // Only own proposals count, so faulty validators cannot renew a deferral without giving the transaction a
+        // chance.
+        boolean isOwn =
+                comparison.isProposer(comparison.validators.indexOf(self).orElseThrow());
         for (int index : accused) {
             if (isOwn) {
                 deferredSince.put(comparison.trace.transaction(index).id(), comparison.executedAt);
@@ -208,11 +216,13 @@ public final class DisputeResolver {
 
     private synchronized void recordDissent(ValidatorSet validators, int validator, QuarantinedCall call, long height) {
         String name = validators.get(validator).name();
-        String text = "Validator " + name + " disputes transaction " + call.transaction() + ": according to its report, " + call.reason() + ".";
+        String text = "Validator " + name + " disputes transaction " + call.transaction()
+                + ": according to its report, " + call.reason() + ".";
         DivergedResults diverged = new DivergedResults(height, name, "result", Optional.of(text));
         dissents = Stream.concat(
                         Stream.of(new Dissent(call.transaction(), diverged, nanoTime.getAsLong())),
-                        dissents.stream().filter(other -> !other.report().validator().equals(name)))
+                        dissents.stream()
+                                .filter(other -> !other.report().validator().equals(name)))
                 .limit(validators.size())
                 .toList();
         engine.accept(new EngineEvent.ResultsDisputed());
@@ -229,7 +239,10 @@ public final class DisputeResolver {
 
     private long deferralNanos() {
         LedgerConfig config = head.get().epochInfo().config();
-        return 1_000_000L * DEFERRAL_TIMEOUTS * config.validators().size() * config.parameters().viewTimeoutMs();
+        return 1_000_000L
+                * DEFERRAL_TIMEOUTS
+                * config.validators().size()
+                * config.parameters().viewTimeoutMs();
     }
 
     /**
@@ -254,7 +267,9 @@ public final class DisputeResolver {
         ValidatorSet validators = parent.epochInfo().config().validators();
         boolean hasHonestProposer =
                 validators.powerOf(i -> proposers.contains(validators.get(i).key())) > validators.maxFaulty();
-        return BlockFilter.after(located, hasHonestProposer ? proposers.size() : 0, mayBeEmpty).stream().map(filter -> filter.without(deferred)).toList();
+        return BlockFilter.after(located, hasHonestProposer ? proposers.size() : 0, mayBeEmpty).stream()
+                .map(filter -> filter.without(deferred))
+                .toList();
     }
 
     /** Repeats the notices and reports that a peer may have missed or lost in a restart. */
@@ -340,6 +355,7 @@ public final class DisputeResolver {
     List<DivergedResults> openDisputes() {
         return recentDissents(CallQuarantine.WARNING_NANOS)
                 .filter(dissent -> !quarantine.contains(dissent.transaction()))
-                .map(Dissent::report).toList();
+                .map(Dissent::report)
+                .toList();
     }
 }

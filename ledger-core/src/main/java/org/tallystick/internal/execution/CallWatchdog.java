@@ -72,7 +72,8 @@ public final class CallWatchdog {
     private CallTimer timer(ToLongFunction<ContractId> callLimits, long limit) {
         List<ContractId> suspended = suspended();
         return new CallTimer(
-                contract -> suspended.contains(contract) ? 0 : callLimits.applyAsLong(contract) + warmUpNanos(contract), BLOCK_FACTOR * limit + WARM_UP_NANOS);
+                contract -> suspended.contains(contract) ? 0 : callLimits.applyAsLong(contract) + warmUpNanos(contract),
+                BLOCK_FACTOR * limit + WARM_UP_NANOS);
     }
 
     private long warmUpNanos(ContractId contract) {

@@ -77,9 +77,11 @@ public final class TransactionValidator {
     /** Checks everything except the signatures, cheapest first; empty if all checks pass. */
     public Optional<Rejection> checkStructure(EncodedTransaction transaction) {
         Optional<Rejection> rejection = checkEnvelope(transaction);
-        return rejection.isPresent() || !runsApplicationCode(transaction.transaction().body())
+        return rejection.isPresent()
+                        || !runsApplicationCode(transaction.transaction().body())
                 ? rejection
-                : Optional.ofNullable(checkApplicationCalls(List.of(transaction)).get(transaction.id()));
+                : Optional.ofNullable(
+                        checkApplicationCalls(List.of(transaction)).get(transaction.id()));
     }
 
     /** The part of {@link #checkStructure} that runs no application code. */
@@ -108,14 +110,16 @@ public final class TransactionValidator {
      */
     Map<Hash, Rejection> checkApplicationCalls(List<EncodedTransaction> transactions) {
         Queue<EncodedTransaction> remaining = new ArrayDeque<>(transactions);
-        remaining.removeIf(transaction -> !runsApplicationCode(transaction.transaction().body()));
+        remaining.removeIf(
+                transaction -> !runsApplicationCode(transaction.transaction().body()));
         Map<Hash, Rejection> rejections = new HashMap<>();
         while (!remaining.isEmpty()) {
             CallTimer timer = watchdog.leaderTimer(settings.get());
             Optional<Map<Hash, Rejection>> completed = watchdog.run(contracts.get(), timer, () -> {
                 while (!remaining.isEmpty()) {
                     timer.startCall(contract -> true);
-                    Optional<Rejection> rejection = checkCalls(remaining.element().transaction().body());
+                    Optional<Rejection> rejection =
+                            checkCalls(remaining.element().transaction().body());
                     timer.requireNotExpired(); // an abandoned thread must not change the collections
                     Hash id = remaining.remove().id();
                     rejection.ifPresent(found -> rejections.put(id, found));

@@ -270,8 +270,13 @@ public final class NodeFactory {
     private DisputeResolver newDisputeResolver() {
         BiConsumer<NodeId, byte[]> sender = (peer, message) -> peers.send(peer, MessageKind.CONSENSUS, message);
         Consumer<byte[]> broadcast = message -> peers.peers().forEach(peer -> sender.accept(peer.id(), message));
-        CallQuarantine quarantine =
-                new CallQuarantine(chainId, config.nodeKey(), admission::exclude, broadcast, runtime::nanoTime, supervisor.meters().quarantined);
+        CallQuarantine quarantine = new CallQuarantine(
+                chainId,
+                config.nodeKey(),
+                admission::exclude,
+                broadcast,
+                runtime::nanoTime,
+                supervisor.meters().quarantined);
         return new DisputeResolver(
                 self,
                 chain::head,

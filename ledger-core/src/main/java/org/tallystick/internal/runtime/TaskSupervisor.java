@@ -27,7 +27,9 @@ final class TaskSupervisor {
             if (!isRunnable || cpuNanos < 0) {
                 return SAMPLE_NANOS;
             }
-            return before == null || before.threadId != threadId || before.cpuNanos < 0 ? 0 : cpuNanos - before.cpuNanos;
+            return before == null || before.threadId != threadId || before.cpuNanos < 0
+                    ? 0
+                    : cpuNanos - before.cpuNanos;
         }
     }
 
@@ -81,7 +83,10 @@ final class TaskSupervisor {
         if (info == null || !bean.isThreadCpuTimeSupported()) {
             return new Sample(thread.getId(), -1, false);
         }
-        return new Sample(info.getThreadId(), bean.getThreadCpuTime(info.getThreadId()), info.getThreadState() == Thread.State.RUNNABLE);
+        return new Sample(
+                info.getThreadId(),
+                bean.getThreadCpuTime(info.getThreadId()),
+                info.getThreadState() == Thread.State.RUNNABLE);
     }
 
     /** Returns whether the task has ended, and rethrows its exception. Preserves the interrupt flag. */

@@ -32,9 +32,11 @@ final class ProposalChecker {
 
     /** Checks the proposals that extend the head. */
     void update() {
-        waiting.values().removeIf(block -> block.header().height() <= core.tree().headHeight());
+        waiting.values()
+                .removeIf(block -> block.header().height() <= core.tree().headHeight());
         for (NodeId from : List.copyOf(waiting.keySet())) {
-            if (!checking.containsKey(from) && waiting.get(from).header().parent().equals(core.tree().headHash())) {
+            if (!checking.containsKey(from)
+                    && waiting.get(from).header().parent().equals(core.tree().headHash())) {
                 check(from, waiting.remove(from));
             }
         }

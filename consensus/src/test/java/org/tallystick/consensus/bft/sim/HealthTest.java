@@ -221,7 +221,12 @@ class HealthTest {
         cluster.startAll();
         awaitHealth(running(), 10 * SECOND, everyone());
         cluster.crash(3); // the word of validator 2 alone quarantines nothing
-        new SimWorkload(cluster, 1, 1, SECOND / 10, 8).start(); // one lane, or other calls would become final
+        new SimWorkload(cluster, 1, 1, SECOND / 10, 8).start();
+        awaitHealth(health -> health.describe().contains("Validator v2 disputes"), 10 * SECOND, 0, 1);
+        cluster.network().link(0, 1).addDelay(2 * SECOND, 1); // or an empty block would become final
+        cluster.network().link(1, 0).addDelay(2 * SECOND, 1);
+        cluster.network().link(2, 0).addDelay(2 * SECOND, 1);
+        cluster.network().link(2, 1).addDelay(2 * SECOND, 1);
         awaitHealth(
                 health -> health instanceof Health.Stalled stalled
                         && stalled.report() instanceof StallReport.DivergedResults report

@@ -216,7 +216,8 @@ class QuarantineTest {
     @ValueSource(strings = {"bft", "poa"})
     void anOutvotedValidatorNamesTheCallAndRejoinsAHaltedLedgerFromACheckpoint(String engine) {
         open(engine);
-        List<Submission> calls = Stream.of("a", "a", "a", "aaab", "a").map(this::submit).toList();
+        List<Submission> calls =
+                Stream.of("a", "a", "a", "aaab", "a").map(this::submit).toList();
         assertFinal(calls, TEN_TIMEOUTS);
         await(() -> ledger(3).health() instanceof Health.Failed, TEN_TIMEOUTS);
         assertThat(calls).filteredOn(call -> names(3, call)).containsExactly(calls.get(3));
@@ -227,6 +228,7 @@ class QuarantineTest {
         assertStaysLive();
 
         cluster.crash(2);
+        cluster.checks().joinsFromSnapshot(3);
         cluster.machine(3).setCheckpoint(Optional.of(ledger(0).governance().checkpoint()));
         cluster.start(3);
         assertFinal(List.of(submit("a")), 3 * TEN_TIMEOUTS);
@@ -273,7 +275,13 @@ class QuarantineTest {
             @Override
             public void event(int machine, long now, EngineEvent event) {
                 if (accuses && event instanceof EngineEvent.Built built) {
-                    built.block().ifPresent(block -> lie(new CanonicalWriter(64).u8(24).hash(block.hash()).u8(1).u32(1).i64(0)));
+                    built.block()
+                            .ifPresent(block -> lie(new CanonicalWriter(64)
+                                    .u8(24)
+                                    .hash(block.hash())
+                                    .u8(1)
+                                    .u32(1)
+                                    .i64(0)));
                 }
             }
         });
@@ -296,7 +304,9 @@ class QuarantineTest {
         await(() -> ledger(3).health() instanceof Health.Failed && names(3, offender), TEN_TIMEOUTS);
         cluster.crash(3);
         assertFinal(List.of(offender), TEN_TIMEOUTS);
-        cluster.machine(3).setCheckpoint(Optional.of(ledger(OBSERVER).governance().checkpoint()));
+        cluster.checks().joinsFromSnapshot(3);
+        cluster.machine(3)
+                .setCheckpoint(Optional.of(ledger(OBSERVER).governance().checkpoint()));
         cluster.start(3);
         assertFinal(List.of(submit("a")), 3 * TEN_TIMEOUTS);
     }
@@ -332,16 +342,25 @@ class QuarantineTest {
         cluster.run(3 * SECOND);
         Submission offender = submit("aabb");
         await(offender.result()::isDone, TEN_TIMEOUTS);
-        assertThat(offender.result().join()).isInstanceOf(SubmitResult.Indeterminate.class).asString().contains("contract unchecked", "quarantined");
+        assertThat(offender.result().join())
+                .isInstanceOf(SubmitResult.Indeterminate.class)
+                .asString()
+                .contains("contract unchecked", "quarantined");
     }
 
     /** Opens a ledger whose token contract only computes, for as many nanoseconds as given by machine and block time. */
     private void openWithCost(ToLongBiFunction<Integer, Instant> cost) {
         SimEngine engine = new BftSimEngine();
-        open(engine, 1, List.of(), new LedgerNodes(engine, machine -> new RawContract(TokenContract.ID, (call, context) -> {
-            cluster.machine(machine).runtime().compute(cost.applyAsLong(machine, context.timestamp()));
-            return Bytes.EMPTY;
-        })));
+        open(
+                engine,
+                1,
+                List.of(),
+                new LedgerNodes(
+                        engine,
+                        machine -> new RawContract(TokenContract.ID, (call, context) -> {
+                            cluster.machine(machine).runtime().compute(cost.applyAsLong(machine, context.timestamp()));
+                            return Bytes.EMPTY;
+                        })));
     }
 
     private Submission submitCostly() {
@@ -351,7 +370,8 @@ class QuarantineTest {
     @Test
     void callsThatAreOnlyTooSlowTogetherBecomeFinalByBisection() {
         Map<Instant, Integer> leaders = new HashMap<>();
-        openWithCost((machine, time) -> machine.equals(leaders.computeIfAbsent(time, first -> machine)) ? 0 : SECOND / 2);
+        openWithCost(
+                (machine, time) -> machine.equals(leaders.computeIfAbsent(time, first -> machine)) ? 0 : SECOND / 2);
         assertFinal(Stream.generate(this::submitCostly).limit(24).toList(), 30 * TEN_TIMEOUTS);
         assertThat(quarantined(0)).isZero();
     }
@@ -502,8 +522,15 @@ class QuarantineTest {
 
     /** A notice in a validator's name, signed by validator 0. */
     private CanonicalWriter notice(Submission call, int validator) {
-        CanonicalWriter content = new CanonicalWriter(64).u8(25).hash(call.id()).hash(Hash.ZERO).text("TIMEOUT").u32(1).text("token");
-        Bytes signature = SimCrypto.nodeKey(0).sign(SigningDomain.QUARANTINE.message(ledger(0).chainId(), content.toArray()));
+        CanonicalWriter content = new CanonicalWriter(64)
+                .u8(25)
+                .hash(call.id())
+                .hash(Hash.ZERO)
+                .text("TIMEOUT")
+                .u32(1)
+                .text("token");
+        Bytes signature = SimCrypto.nodeKey(0)
+                .sign(SigningDomain.QUARANTINE.message(ledger(0).chainId(), content.toArray()));
         return content.publicKey(cluster.nodeOf(validator).key()).bytes16(signature);
     }
 

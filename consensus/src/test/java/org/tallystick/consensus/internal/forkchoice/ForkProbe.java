@@ -152,7 +152,11 @@ public final class ForkProbe {
                 responses.add(new EngineEvent.Checked(check.block().hash(), result));
             }
         } else if (effect instanceof Effect.Broadcast broadcast && acknowledges) {
-            broadcast.block().ifPresent(place -> validators.validators().forEach(peer -> responses.add(acknowledgement(peer.node(), place.block()))));
+            broadcast
+                    .block()
+                    .ifPresent(place -> validators
+                            .validators()
+                            .forEach(peer -> responses.add(acknowledgement(peer.node(), place.block()))));
         } else if (effect instanceof Effect.RaiseWatermark raise) {
             watermark = watermark.raisedTo(raise.position());
         } else if (effect instanceof Effect.Persist persist) {

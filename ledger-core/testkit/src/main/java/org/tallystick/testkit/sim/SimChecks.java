@@ -272,7 +272,7 @@ public final class SimChecks implements SimDisk.Observer {
     }
 
     /** Allows a machine to install a snapshot. The headers that it stores are still compared. */
-    void joinsFromSnapshot(int machine) {
+    public void joinsFromSnapshot(int machine) {
         joining.set(machine);
     }
 

@@ -110,7 +110,8 @@ class BlockBuilderTest {
         Validator self = genesis.validators().get(0);
         LoadedVersions versions =
                 new LoadedVersions(genesis, (name, version, code, approvers) -> false, LoadedCode::load);
-        CallQuarantine quarantine = new CallQuarantine(Hash.ZERO, MockSigner.numbered(0), (id, why) -> {}, message -> {}, () -> 0, new AtomicLong());
+        CallQuarantine quarantine = new CallQuarantine(
+                Hash.ZERO, MockSigner.numbered(0), (id, why) -> {}, message -> {}, () -> 0, new AtomicLong());
         DisputeResolver disputes = new DisputeResolver(self.node(), null, quarantine, null, null, null, () -> 0);
         BlockBuilder builder = new BlockBuilder(
                 chain,

@@ -117,8 +117,13 @@ class ExhaustingFloodTest {
                     new DisputeResolver(
                             new NodeId(MockSigner.numbered(999).publicKey()),
                             null,
-                            new CallQuarantine(Hash.ZERO, MockSigner.numbered(0), 
-                                    (id, why) -> fail(why.message()), message -> {}, () -> 0, new AtomicLong()),
+                            new CallQuarantine(
+                                    Hash.ZERO,
+                                    MockSigner.numbered(0),
+                                    (id, why) -> fail(why.message()),
+                                    message -> {},
+                                    () -> 0,
+                                    new AtomicLong()),
                             null,
                             null,
                             null,

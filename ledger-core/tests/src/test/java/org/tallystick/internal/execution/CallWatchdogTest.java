@@ -93,11 +93,13 @@ class CallWatchdogTest {
         new Thread(owner).start();
         locked.get();
         List<Long> charges = new ArrayList<>();
-        runtime.supervise(() -> {
-            synchronized (lock) {
-                lock.notifyAll();
-            }
-        }, nanos -> charges.add(nanos) && (Collections.frequency(charges, 0L) == 5 || charges.size() == 500));
+        runtime.supervise(
+                () -> {
+                    synchronized (lock) {
+                        lock.notifyAll();
+                    }
+                },
+                nanos -> charges.add(nanos) && (Collections.frequency(charges, 0L) == 5 || charges.size() == 500));
         pipe.sink().close();
         assertThat(owner.get()).isEqualTo(-1);
         pipe.source().close();

@@ -80,12 +80,16 @@ class SignatureBatcherTest {
     @Test
     void aBatchOfApplicationCallsIsDecodedInOneSupervisedTask() {
         List<Runnable> tasks = new ArrayList<>();
-        CallWatchdog watchdog = new CallWatchdog((task, shouldAbandon) -> {
-            tasks.add(task);
-            task.run();
-        }, () -> 0);
-        ContractSet contracts = ContractSet.of(List.of(new RawContract(TokenContract.ID, (call, context) -> call)), new Counting());
-        TransactionValidator validator = new TransactionValidator(CHAIN, () -> Parameters.DEFAULT, () -> contracts, new Counting(), 1, watchdog);
+        CallWatchdog watchdog = new CallWatchdog(
+                (task, shouldAbandon) -> {
+                    tasks.add(task);
+                    task.run();
+                },
+                () -> 0);
+        ContractSet contracts =
+                ContractSet.of(List.of(new RawContract(TokenContract.ID, (call, context) -> call)), new Counting());
+        TransactionValidator validator =
+                new TransactionValidator(CHAIN, () -> Parameters.DEFAULT, () -> contracts, new Counting(), 1, watchdog);
         SignatureBatcher batcher = new SignatureBatcher(workers::add, 1, validator);
         for (int i = 0; i < 64; i++) {
             EncodedTransaction transaction = transaction(i, true);
