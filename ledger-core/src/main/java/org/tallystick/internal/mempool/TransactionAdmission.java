@@ -244,8 +244,11 @@ public final class TransactionAdmission {
         Admission admission = admit(transaction, true);
         if (admission instanceof Admission.Rejected rejected) {
             rejectLocal(transaction, payer, source, future, rejected.rejection());
-        } else if (admission instanceof Admission.Added) {
+        } else if (admission instanceof Admission.Added added) {
             pacer.add(transaction, payer);
+            if (added.ready()) {
+                notifyEngine(); // only now, or this node could propose a transaction that the pacer withholds
+            }
         }
     }
 
@@ -432,7 +435,7 @@ public final class TransactionAdmission {
             if (!added.displaced().isEmpty()) {
                 added.displaced().forEach(submissions::drop);
             }
-            if (added.ready()) {
+            if (added.ready() && !isOwn) {
                 notifyEngine();
             }
         }
