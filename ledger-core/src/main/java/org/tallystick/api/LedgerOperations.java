@@ -54,8 +54,9 @@ public interface LedgerOperations {
     Optional<ForkEvidence> forkEvidence();
 
     /**
-     * Ends the report of a fork, and deletes its evidence. Conflicts up to that fork and this node's last block are not reported
-     * again. Does nothing without a report. Fails on a failed node.
+     * Ends the report of a fork, and deletes its evidence. Conflicts in the fork's epoch are not reported again, unless
+     * that epoch is the current one and they are above both the fork and this node's last block.
+     * Does nothing without a report. Fails on a failed node.
      *
      * @return completes when the acknowledgement is on disk
      */

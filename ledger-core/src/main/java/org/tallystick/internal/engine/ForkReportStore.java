@@ -1,6 +1,8 @@
 package org.tallystick.internal.engine;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.CanonicalReader;
@@ -19,8 +21,9 @@ final class ForkReportStore {
 
     private final LedgerStore store;
     private volatile Optional<ForkEvidence> reported = Optional.empty();
-    private long acknowledgedEpoch = -1;
-    private long acknowledgedHeight;
+
+    /** By epoch, the height up to which forks are ignored. */
+    private final Map<Long, Long> acknowledged = new TreeMap<>();
 
     ForkReportStore(LedgerStore store) {
         this.store = store;
@@ -28,8 +31,9 @@ final class ForkReportStore {
             byte[] row = store.get(ColumnFamily.META, Backup.FORK_REPORT.toArray());
             if (row != null) {
                 CanonicalReader in = new CanonicalReader(row);
-                acknowledgedEpoch = in.i64("epoch");
-                acknowledgedHeight = in.u64("height");
+                for (int left = in.u32("number of epochs", row.length); left > 0; left--) {
+                    acknowledged.put(in.u64("epoch"), in.u64("height"));
+                }
                 byte[] message =
                         in.bytes32("report", ForkDetectorMessage.MAX_BYTES).toArray();
                 if (message.length > 0
@@ -48,9 +52,7 @@ final class ForkReportStore {
 
     /** A fork of a later epoch replaces the report, so that retired validators cannot hide one behind their own. */
     boolean isNew(ForkEvidence fork) {
-        boolean isAcknowledged = fork.epoch() < acknowledgedEpoch
-                || (fork.epoch() == acknowledgedEpoch && fork.height() <= acknowledgedHeight);
-        return !isAcknowledged
+        return fork.height() > acknowledged.getOrDefault(fork.epoch(), -1L)
                 && reported.filter(known -> known.epoch() >= fork.epoch()).isEmpty();
     }
 
@@ -58,11 +60,10 @@ final class ForkReportStore {
         write(Optional.of(fork));
     }
 
-    /** Ends the current report, if any, and ignores forks up to the given head from now on. */
+    /** Ends the current report, if any, and ignores further forks of its epoch: up to the head, or all if that epoch has ended. */
     void acknowledge(long epoch, long head) {
         reported.ifPresent(fork -> {
-            acknowledgedEpoch = epoch;
-            acknowledgedHeight = fork.epoch() == epoch ? Math.max(head, fork.height()) : head;
+            acknowledged.put(fork.epoch(), fork.epoch() < epoch ? Long.MAX_VALUE : Math.max(head, fork.height()));
             write(Optional.empty());
         });
     }
@@ -70,11 +71,9 @@ final class ForkReportStore {
     private void write(Optional<ForkEvidence> fork) {
         Bytes message = fork.map(evidence -> Bytes.wrap(new ForkDetectorMessage.Report(evidence).encode()))
                 .orElse(Bytes.EMPTY);
-        byte[] row = new CanonicalWriter(2_048)
-                .i64(acknowledgedEpoch)
-                .u64(acknowledgedHeight)
-                .bytes32(message)
-                .toArray();
+        CanonicalWriter out = new CanonicalWriter(2_048).u32(acknowledged.size());
+        acknowledged.forEach((epoch, height) -> out.u64(epoch).u64(height));
+        byte[] row = out.bytes32(message).toArray();
         store.commit(new WriteBatch().put(ColumnFamily.META, Backup.FORK_REPORT.toArray(), row));
         reported = fork;
     }

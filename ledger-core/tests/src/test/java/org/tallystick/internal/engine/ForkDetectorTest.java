@@ -286,4 +286,19 @@ class ForkDetectorTest {
         restarted.receive(new ForkDetectorMessage.Probe(0, 0, 0, replaced.prove(2)));
         assertThat(restarted.grow(3, 0, 1).ledger.health().fork()).isEmpty();
     }
+
+    @Test
+    void acknowledgingAForkOfRetiredValidatorsHidesNoForkOfTheCurrentOnes() {
+        Node node = new Node().start().grow(1, 0, 1);
+        Node retired = node.copy().grow(2, 0, 2);
+        node.grow(3, 2, 2);
+        Node other = node.copy().grow(4, 0, 1);
+        node.grow(5, 0, 2).receive(new ForkDetectorMessage.Probe(0, 0, 0, retired.prove(2)));
+        assertThat(node.awaitFork().epoch()).isZero();
+        node.ledger.operations().acknowledgeFork().join();
+
+        node.connect(other);
+
+        assertThat(node.awaitFork().epoch()).isEqualTo(node.ledger.config().epoch());
+    }
 }
