@@ -1,11 +1,13 @@
 package org.tallystick.api;
 
 import java.nio.file.Path;
+import java.util.Set;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.node.NodeFactory;
 import org.tallystick.internal.repair.BackupService;
 import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.consensus.ConsensusEngine;
@@ -24,17 +26,29 @@ public final class LedgerStores {
      * code is not restored.
      *
      * @param engine the ledger's engine, which verifies the certificates
-     * @throws LedgerException if the file is unreadable, corrupt, modified or from another ledger, or the storage is not empty
+     * @throws LedgerException if the file is unreadable, corrupt, modified or from another ledger, or the storage is not empty;
+     *     also if the backup contains a recovery, which only the other overload can accept
      */
     public static void restore(Path file, Storage storage, Genesis genesis, ConsensusEngine engine) {
-        restore(file, storage, genesis, engine, HostEnvironment.open(() -> Checkpoint.of(genesis)));
+        restore(file, storage, genesis, engine, HostEnvironment.open(() -> Checkpoint.of(genesis)), Set.of());
     }
 
-    /** Restores a backup, and also rejects one that conflicts with a trusted checkpoint, or ends before its epoch. */
+    /**
+     * Restores a backup, and also rejects one that does not prove the block of a trusted checkpoint, or ends before its epoch.
+     *
+     * @param trusted a checkpoint, or {@link Checkpoint#of} the genesis
+     * @param recoveries the ids of the recoveries after the checkpoint that the backup may contain, as the current governors
+     *     confirm them
+     */
     public static void restore(
-            Path file, Storage storage, Genesis genesis, ConsensusEngine engine, Checkpoint trusted) {
-        HostEnvironment.open(() ->
-                DedicatedThread.call("restore", () -> BackupService.restore(file, storage, genesis, engine, trusted)));
+            Path file,
+            Storage storage,
+            Genesis genesis,
+            ConsensusEngine engine,
+            Checkpoint trusted,
+            Set<Hash> recoveries) {
+        HostEnvironment.open(() -> DedicatedThread.call(
+                "restore", () -> BackupService.restore(file, storage, genesis, engine, trusted, recoveries)));
     }
 
     /**

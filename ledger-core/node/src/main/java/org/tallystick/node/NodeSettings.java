@@ -502,11 +502,12 @@ public final class NodeSettings implements AutoCloseable {
         return Files.exists(path(Setting.GENESIS)) || Files.exists(storage().directory());
     }
 
-    /** Restores a backup into empty storage, verified with the ledger's built-in engine and the setting {@code checkpoint}. Blocks. */
+    /** Restores a backup into empty storage, verified with the ledger's built-in engine and the settings {@code checkpoint} and {@code recoveries}. Blocks. */
     public void restore(Path backup, Storage target, Genesis genesis) {
         ConsensusEngine engine = BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new);
         Checkpoint trusted = text(Setting.CHECKPOINT).isEmpty() ? Checkpoint.of(genesis) : checkpoint();
-        LedgerStores.restore(backup, target, genesis, engine, trusted);
+        LedgerStores.restore(
+                backup, target, genesis, engine, trusted, Set.copyOf(each(Setting.RECOVERIES, Hash::fromHex)));
     }
 
     private Checkpoint checkpoint() {

@@ -16,11 +16,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerStores;
 import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.RecoveryCertificate;
+import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Genesis;
@@ -325,5 +329,33 @@ class NodeHostTest {
         us.host.createTenant("lisse", template, List.of("us"), Map.of("quota-mb", "500"));
         assertThat(us.running("lisse").head().height()).isEqualTo(height);
         assertThat(us.host.configuration("lisse")).containsEntry("quota-mb", "500");
+    }
+
+    @Test
+    void aBackupWithARecoveryIsRestoredOnceTheTenantAcceptsIt() throws IOException {
+        us.createAlone("ede", template);
+        us.write("ede");
+        Ledger ledger = us.running("ede");
+        BlockRef head = ledger.head();
+        RecoveryStatement statement = new RecoveryStatement(
+                head.height(),
+                head.hash(),
+                head.timestamp().toEpochMilli() + 1,
+                ledger.config().next(ledger.config().validators().validators()));
+        Signer key = us.host.settings("ede").orElseThrow().account();
+        ledger.governance()
+                .recover(RecoveryCertificate.of(
+                        statement, List.of(RecoveryCertificate.sign(statement, ledger.chainId(), key))))
+                .join()
+                .resultOrThrow();
+        Path backup = directory.resolve("ede.backup");
+        ledger.operations().backup(backup).join();
+        String id = statement.id(ledger.chainId()).toHex();
+
+        assertThatThrownBy(() -> us.host.restore("ede", backup)).hasMessageContaining("contains the recovery " + id);
+
+        us.host.configure("ede", Map.of("recoveries", id));
+        us.host.restore("ede", backup);
+        assertThat(us.running("ede").config().epoch()).isEqualTo(1);
     }
 }

@@ -1,8 +1,10 @@
 package org.tallystick.internal.chain;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongFunction;
 import org.tallystick.api.StoreReport;
 import org.tallystick.codec.GenesisCodec;
@@ -20,6 +22,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.proof.RecoveryNotice;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.EvidenceVerifier;
 import org.tallystick.spi.consensus.FinalityVerifier;
@@ -33,10 +36,16 @@ import org.tallystick.spi.storage.StorageException;
  * served. Blocks on disk I/O.
  *
  * @param checkpoint a block and configuration that the backup must have; a shorter backup must end in its epoch
+ * @param recoveries the ids of the recoveries after the checkpoint that the operator accepts
  */
 public record BackupVerifier(
-        Genesis genesis, ConsensusEngine engine, SignatureVerifier signatures, Checkpoint checkpoint) {
+        Genesis genesis,
+        ConsensusEngine engine,
+        SignatureVerifier signatures,
+        Checkpoint checkpoint,
+        Set<Hash> recoveries) {
     public BackupVerifier {
+        recoveries = Set.copyOf(recoveries);
         if (!engine.name().equals(genesis.engine())) {
             throw new LedgerException("the ledger has the engine " + genesis.engine() + ", not " + engine.name());
         }
@@ -47,17 +56,25 @@ public record BackupVerifier(
 
     /** Throws CORRUPT at the first record that fails. Removes harmless records that cannot be verified. */
     void verify(LedgerStore store) {
+        List<RecoveryNotice> unaccepted;
         try {
             StoreReport report = StoreVerifier.full(store, genesis);
             if (!report.clean()) {
                 throw invalid(report.findings().get(0).toString(), null);
             }
-            new Verification(this, store, report.height()).run();
+            unaccepted = new Verification(this, store, report.height()).run();
         } catch (StorageException e) {
             throw e;
         } catch (MalformedException
                 | RuntimeException e) { // the readers of keys and small values expect a node's own records
             throw invalid("a record cannot be read: " + e, e);
+        }
+        if (!unaccepted.isEmpty()) {
+            throw new LedgerException(
+                    "the backup contains the " + unaccepted.get(0).describe()
+                            + ". Former governors could have signed it. If the current governors confirm its id, add it to"
+                            + " the setting recoveries or pass it to LedgerStores.restore; or use a checkpoint from after"
+                            + " the recovery");
         }
     }
 
@@ -80,6 +97,7 @@ public record BackupVerifier(
         private final ChainReader reader;
         private final long head;
         private final long retainedFrom;
+        private final List<RecoveryNotice> unaccepted = new ArrayList<>();
         private LedgerConfig config;
         private long headers;
         private long bodies;
@@ -95,7 +113,8 @@ public record BackupVerifier(
             this.config = verifier.genesis().config();
         }
 
-        void run() throws MalformedException {
+        /** Returns the recoveries that lack the operator's consent. */
+        List<RecoveryNotice> run() throws MalformedException {
             require(reader.header(0).isPresent() && retainedFrom <= head + 1, "its range of blocks is wrong");
             store.scan(ColumnFamily.HEADERS, Columns.height(0), Columns.height(head + 1), (key, value) -> {
                 require(key.length == Long.BYTES, "a header has no height");
@@ -107,6 +126,7 @@ public record BackupVerifier(
             checkHistoryTree();
             StateHistoryReplay.verify(store, head);
             removeInvalidEvidence();
+            return unaccepted;
         }
 
         /** A header is authentic if it is certified, or if its child is stored, whose parent hash {@link StoreVerifier} has checked. */
@@ -140,6 +160,7 @@ public record BackupVerifier(
                 require(
                         height < head || RecoveryBlock.followsFromParent(store, header, config),
                         "block " + height + " does not follow from its recovery");
+                checkConsent(height, hash);
             } else if (height > 0
                     && !finality
                             .supportsLightClients()) { // such a certificate relies on the rules of the chain below it
@@ -156,6 +177,22 @@ public record BackupVerifier(
             }
             if (endsEpoch) {
                 enterNextEpoch(header);
+            }
+        }
+
+        /** A checkpoint vouches for the recoveries that lead to it. */
+        private void checkConsent(long height, Hash hash) {
+            Checkpoint trusted = verifier.checkpoint();
+            RecoveryNotice recovery = RecoveryNotice.of(
+                    trusted.chainId(),
+                    RecoveryBlock.read(reader.certificate(height)).orElseThrow(),
+                    config.governance().orElseThrow());
+            boolean precedesCheckpoint = height <= trusted.height()
+                    && config.epoch() < trusted.config().epoch();
+            if (!precedesCheckpoint
+                    && !hash.equals(trusted.block())
+                    && !verifier.recoveries().contains(recovery.id())) {
+                unaccepted.add(recovery);
             }
         }
 
@@ -191,11 +228,11 @@ public record BackupVerifier(
             return epoch == 0 ? Optional.of(verifier.genesis().config()) : reader.config(epoch);
         }
 
-        /** Without the checkpoint's own block, the validators of its epoch must have certified a later one. */
+        /** Former validators can sign any history root, so the backup must also pass through the checkpoint's epoch. */
         private void checkCheckpoint() {
             Checkpoint trusted = verifier.checkpoint();
+            BlockHeader last = reader.header(head).orElseThrow();
             if (trusted.height() > head) {
-                BlockHeader last = reader.header(head).orElseThrow();
                 boolean isCertified =
                         !RecoveryBlock.isRecovery(last) && last.configHash().equals(ConfigCodec.hash(trusted.config()));
                 if (head > 0 && !isCertified) {
@@ -208,12 +245,20 @@ public record BackupVerifier(
             } else if (trusted.height() > 0) {
                 long epoch = trusted.config().epoch();
                 boolean hasEpoch = configOf(epoch).equals(Optional.of(trusted.config()))
-                        && EpochTransitionStore.firstHeight(store, epoch).orElseThrow() <= head;
+                        && (head == trusted.height()
+                                || EpochTransitionStore.firstHeight(store, epoch)
+                                                .orElseThrow()
+                                        <= head);
                 require(
-                        reader.hash(trusted.height())
-                                .map(trusted.block()::equals)
-                                .orElse(hasEpoch),
+                        hasEpoch && reader.hash(trusted.height()).stream().allMatch(trusted.block()::equals),
                         "it is on another branch than the checkpoint");
+                if (!new AncestryVerifier(store).proves(last, trusted.height(), trusted.block())) {
+                    throw new StorageException(
+                            StorageException.Kind.CORRUPT,
+                            "the backup does not prove that it continues the checkpoint's block; it is on another"
+                                    + " branch, or skipped that block with a snapshot. Use a checkpoint from the"
+                                    + " time of the backup");
+                }
             }
         }
 

@@ -24,6 +24,7 @@ import org.tallystick.proof.EpochTransition;
  * @param below the preceding headers that execution can access, highest first, up to {@link #HEADERS_BELOW}
  * @param steps the latest proven epoch transitions up to the block
  * @param stagedSteps the id of the earlier transitions in the {@link SnapshotStagingArea}; zero if there are none
+ * @param ancestry the Merkle paths to earlier blocks, from {@link AncestryVerifier#encode}
  */
 public record Snapshot(
         BlockHeader header,
@@ -31,7 +32,8 @@ public record Snapshot(
         MerkleFrontier history,
         List<BlockHeader> below,
         List<EpochTransition> steps,
-        Hash stagedSteps) {
+        Hash stagedSteps,
+        Bytes ancestry) {
     /** The number of ancestor headers included in a snapshot. */
     public static final int HEADERS_BELOW = 256;
 
@@ -104,7 +106,7 @@ public record Snapshot(
             snapshot.below().forEach(header -> out.bytes16(HeaderCodec.encode(header)));
             out.u32(snapshot.steps().size());
             snapshot.steps().forEach(step -> writeStep(out, step));
-            out.hash(snapshot.stagedSteps()).u32(prefixes.size());
+            out.hash(snapshot.stagedSteps()).bytes32(snapshot.ancestry()).u32(prefixes.size());
             prefixes.forEach(place -> out.hash(place.prefix()).u16(place.depth()));
             return out.toArray();
         }
@@ -119,7 +121,8 @@ public record Snapshot(
                                 in.u16("number of headers"),
                                 reader -> HeaderCodec.decode(reader.bytes16("header", MAX_HEADER))),
                         in.list(in.u32("number of steps", Integer.MAX_VALUE), Snapshot::readStep),
-                        in.hash("staged steps"));
+                        in.hash("staged steps"),
+                        in.bytes32("ancestry", encoded.length));
                 List<TriePrefix> prefixes = in.list(
                         in.u32("number of places", Integer.MAX_VALUE),
                         reader -> new TriePrefix(reader.hash("prefix"), reader.u16("depth")));

@@ -169,6 +169,10 @@ final class SnapshotInstaller {
                 ColumnFamily.CERTIFICATES,
                 Columns.height(snapshot.header().height()),
                 snapshot.certificate().toArray());
+        batch.put(
+                ColumnFamily.META,
+                AncestryVerifier.key(snapshot.header().height()),
+                snapshot.ancestry().toArray());
         extendHistory(batch, snapshot.below());
         HistoryTree.initialize(batch, snapshot.history());
         HistoryTree.append(batch, snapshot.history(), leaf);

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.Health.Failure;
+import org.tallystick.internal.chain.AncestryVerifier;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.execution.BlockState;
@@ -55,10 +56,10 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
         if (!engine.finalityVerifier(trusted.config().parameters()).supportsLightClients()) {
             throw new LedgerException("the engine " + engine.name() + " does not support checkpoints");
         }
-        Hash stored = StorageException.unlessCorrupt(() -> chain.reader().hash(trusted.height()))
-                .orElse(trusted.block());
-        if (trusted.height() > 0 && !stored.equals(trusted.block())) {
-            throw new LedgerException("block " + trusted.height() + " is " + stored + " in the store, but "
+        Optional<Hash> stored =
+                StorageException.unlessCorrupt(() -> chain.reader().hash(trusted.height()));
+        if (trusted.height() > 0 && stored.isPresent() && !stored.get().equals(trusted.block())) {
+            throw new LedgerException("block " + trusted.height() + " is " + stored.get() + " in the store, but "
                     + trusted.block() + " in the checkpoint; if the checkpoint is correct, start with an empty store");
         }
         if (chain.head().height() >= trusted.height() && !hasTrustedEpoch(genesis, chain)) {
@@ -67,11 +68,19 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
                     + " and governors that epoch " + trusted.config().epoch()
                     + " has in the checkpoint; if the checkpoint is correct, start with an empty store");
         }
+        if (trusted.height() > 0
+                && chain.head().height() >= trusted.height()
+                && !new AncestryVerifier(chain.reader().store())
+                        .proves(chain.head().header(), trusted.height(), trusted.block())) {
+            throw new LedgerException("the store does not prove that it continues block " + trusted.height()
+                    + " in the checkpoint; it is on another branch, or skipped that block with a snapshot."
+                    + " Use a recent checkpoint from a member that you trust");
+        }
     }
 
     /**
-     * Returns whether the stored chain passes through the checkpoint's configuration. A pruned or snapshot-synced node lacks
-     * the checkpoint's block, but retains all configurations. Former validators can end their branch with the real next
+     * Returns whether the stored chain passes through the checkpoint's configuration. Former validators can sign
+     * any history root, and can end their branch with the real next
      * configuration, so above the checkpoint a block must also have been produced under it.
      */
     private boolean hasTrustedEpoch(Genesis genesis, FinalChain chain) {

@@ -6,6 +6,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,6 +23,7 @@ import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.files.DurableFile;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.model.Genesis;
+import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.consensus.ConsensusEngine;
@@ -104,8 +106,13 @@ public final class BackupService {
 
     /** Restores a backup into the given storage; see {@code LedgerStores.restore}. */
     public static Path restore(
-            Path file, Storage storage, Genesis genesis, ConsensusEngine engine, Checkpoint trusted) {
-        BackupVerifier verifier = new BackupVerifier(genesis, engine, new Ed25519Verifier(), trusted);
+            Path file,
+            Storage storage,
+            Genesis genesis,
+            ConsensusEngine engine,
+            Checkpoint trusted,
+            Set<Hash> recoveries) {
+        BackupVerifier verifier = new BackupVerifier(genesis, engine, new Ed25519Verifier(), trusted, recoveries);
         try (InputStream in = DurableFile.openFileOrPipe(file)) {
             Backup.restore(in, storage, verifier, FinalChain.SCHEMA_VERSION);
             return file;

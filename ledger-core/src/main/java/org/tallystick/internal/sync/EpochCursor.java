@@ -8,6 +8,7 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.RecoveryCertificate;
+import org.tallystick.internal.chain.AncestryVerifier;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.crypto.MerkleFrontier;
@@ -96,6 +97,7 @@ record EpochCursor(LightClient client, Hash staged, int window) {
                 MerkleFrontier.decode(message.history()),
                 below,
                 List.copyOf(steps),
-                earlier);
+                earlier,
+                AncestryVerifier.encode(proof));
     }
 }

@@ -117,6 +117,25 @@ class DirectoryErrorsTest extends Terminal {
         }
     }
 
+    @Test
+    void aBackupWithARecoveryIsRestoredOnceTheSettingsAcceptIt() throws IOException {
+        Path home = directory.resolve("a");
+        NodeSettings settings = aloneIn(home);
+        try (Ledger ledger = settings.builder(List.of()).open()) {
+            addValidator(ledger, settings.account());
+            ledger.operations().backup(directory.resolve("backup")).join();
+        }
+        Files.move(home.resolve("store"), directory.resolve("damaged"));
+
+        String error = type("a", "restore backup").err();
+        assertThat(error).contains("the setting recoveries");
+        assertThat(home.resolve("store")).doesNotExist();
+
+        String id = error.replaceFirst("(?s).*contains the recovery (\\w+).*", "$1");
+        Files.writeString(home.resolve(Tallystick.FILE), "recoveries=" + id);
+        ok("a", "restore backup");
+    }
+
     /** By a recovery, which needs no word of the new validator. */
     private static void addValidator(Ledger ledger, Signer recoveryKey) {
         Validator second = new Validator(

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +36,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateRows;
+import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.internal.trie.StateTree;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -77,6 +79,7 @@ public class BackupVerifierTest {
                     1));
     private final Genesis genesis = solo.genesis();
     private final InMemoryStorage target = new InMemoryStorage();
+    private Set<Hash> recoveries = Set.of();
     private Checkpoint checkpoint = Checkpoint.of(genesis);
 
     /** An engine whose validators have certified exactly the blocks of one chain. */
@@ -102,12 +105,24 @@ public class BackupVerifierTest {
 
     /** Fails unless a backup of the chain can be restored. */
     public static void assertRestorable(FinalChain chain, Genesis genesis) {
+        BlockState head = chain.head();
+        assertRestorable(
+                chain,
+                genesis,
+                new Checkpoint(
+                        head.header().chainId(),
+                        head.height(),
+                        head.hash(),
+                        head.epochInfo().config()));
+    }
+
+    /** Fails unless a backup of the chain can be restored with a checkpoint. */
+    public static void assertRestorable(FinalChain chain, Genesis genesis, Checkpoint trusted) {
         try (ChainView view = chain.view()) {
             restore(
                     view,
                     new InMemoryStorage(),
-                    new BackupVerifier(
-                            genesis, new EngineOf(chain.reader()), new MockVerifier(), Checkpoint.of(genesis)));
+                    new BackupVerifier(genesis, new EngineOf(chain.reader()), new MockVerifier(), trusted, Set.of()));
         }
     }
 
@@ -135,7 +150,11 @@ public class BackupVerifierTest {
                         view,
                         target,
                         new BackupVerifier(
-                                genesis, new EngineOf(new ChainReader(real)), new MockVerifier(), checkpoint));
+                                genesis,
+                                new EngineOf(new ChainReader(real)),
+                                new MockVerifier(),
+                                checkpoint,
+                                recoveries));
             }
         }
     }
@@ -184,6 +203,7 @@ public class BackupVerifierTest {
                         head.hash(),
                         head.timestamp().toEpochMilli() + 1,
                         ledger.config().next(genesis.validators().validators()));
+                recoveries = Set.of(statement.id(ledger.chainId()));
                 ledger.governance()
                         .recover(RecoveryCertificate.of(
                                 statement,
@@ -359,5 +379,99 @@ public class BackupVerifierTest {
 
         checkpoint = new Checkpoint(chainId, 100, chainId, contained.config());
         restoreEdited(store -> {});
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0", "false, 1", "true, 0", "true, 1"})
+    void aRecoveryNeedsItsIdOrALaterCheckpoint(boolean byId, int laterBlocks) {
+        grow(true);
+        Checkpoint later = addBlocks(laterBlocks);
+        Hash id = recoveries.iterator().next();
+        recoveries = Set.of(Hash.ZERO);
+
+        assertThatThrownBy(() -> restoreEdited(store -> {})).hasMessageContaining("contains the recovery " + id);
+        assertThat(rowsOf(target, ColumnFamily.values())).hasSize(1);
+
+        if (byId) {
+            recoveries = Set.of(id);
+        } else {
+            checkpoint = later;
+        }
+        restoreEdited(store -> {});
+    }
+
+    private Checkpoint addBlocks(int count) {
+        try (Ledger ledger = solo.open()) {
+            AccountClient account = ledger.account(GOVERNOR);
+            for (int i = 0; i < count; i++) {
+                account.call(TokenContract.ID, TokenCalls.issue("EUR", account.id(), 5))
+                        .join()
+                        .receiptOrThrow();
+            }
+            return ledger.governance().checkpoint();
+        }
+    }
+
+    /** Removes the blocks from a height up to the head's parent, as if a snapshot had skipped them. */
+    private static void skipBlocks(LedgerStore store, long from, long head) {
+        WriteBatch batch = new WriteBatch()
+                .put(ColumnFamily.META, Columns.RETAINED, new Columns.Retained(head, 0).encode())
+                .put(
+                        ColumnFamily.META,
+                        StateHistoryExtent.KEY,
+                        new StateHistoryExtent(
+                                        head,
+                                        head,
+                                        StateHistoryExtent.read(store).sweep(),
+                                        0,
+                                        0)
+                                .encode());
+        for (long height = from; height < head; height++) {
+            byte[] key = Columns.height(height);
+            batch.delete(
+                    ColumnFamily.BLOCK_HASHES,
+                    new ChainReader(store).hash(height).orElseThrow().toArray());
+            Stream.of(ColumnFamily.HEADERS, ColumnFamily.CERTIFICATES, ColumnFamily.BODIES, ColumnFamily.RECEIPTS)
+                    .forEach(column -> batch.delete(column, key));
+        }
+        store.commit(batch);
+        for (int level = 0; level < 4; level++) {
+            Backup.removeIf(
+                    store,
+                    ColumnFamily.HISTORY,
+                    (key, node) -> !new HistoryTree(store).followsFromHeaders(key, Hash.of(node)));
+        }
+        Backup.removeIf(store, ColumnFamily.OLD_STATE, (key, value) -> true);
+    }
+
+    @Test
+    void aGapAtTheCheckpointPassesNeitherARestoreNorAStart() {
+        grow(false);
+        Checkpoint recent = checkpoint;
+        Checkpoint other = new Checkpoint(recent.chainId(), recent.height() - 2, recent.chainId(), recent.config());
+        Consumer<LedgerStore> gap = store -> skipBlocks(store, other.height(), recent.height());
+
+        checkpoint = other;
+        assertRejected("gap", "Use a checkpoint from the time of the backup", gap);
+        checkpoint = recent;
+        restoreEdited(gap);
+
+        assertThatThrownBy(() -> startRestored(other)).hasMessageContaining("Use a recent checkpoint");
+        startRestored(recent);
+    }
+
+    private void startRestored(Checkpoint trusted) {
+        solo.storage(target)
+                .syncLimits(SyncLimits.DEFAULT.with(Optional.of(trusted)))
+                .open()
+                .close();
+    }
+
+    @Test
+    void theCheckpointsHeaderBelowAGapDoesNotVouchForTheBlocksAboveIt() {
+        grow(false);
+        long head = addBlocks(12).height();
+
+        assertRejected("splice", "does not prove", store -> skipBlocks(store, checkpoint.height() + 1, head));
     }
 }

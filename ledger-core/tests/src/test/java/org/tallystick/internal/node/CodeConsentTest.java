@@ -13,6 +13,7 @@ import static org.tallystick.internal.node.FeeLedger.fee;
 import static org.tallystick.internal.node.FeeLedger.id;
 import static org.tallystick.internal.node.FeeLedger.until;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -21,9 +22,11 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
+import org.tallystick.api.LedgerStores;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.GenesisCodec;
@@ -47,7 +50,9 @@ import org.tallystick.model.Transaction;
 import org.tallystick.testkit.fees.Fee;
 import org.tallystick.testkit.fees.LimitedFee;
 import org.tallystick.testkit.fees.Neighbours;
+import org.tallystick.testkit.node.SequencerEngine;
 import org.tallystick.testkit.node.SoloLedger;
+import org.tallystick.testkit.store.InMemoryStorage;
 
 /** Which code a node runs, and what it does without its operator's consent. */
 @Timeout(120)
@@ -318,5 +323,42 @@ class CodeConsentTest {
         assertThat(GenesisCodec.chainId(new SoloLedger().code(code(1, 1)).genesis()))
                 .isNotEqualTo(
                         GenesisCodec.chainId(new SoloLedger().code(code(1, 999)).genesis()));
+    }
+
+    @Test
+    void aRestoredNodeRunsAcceptedCodeOnlyAfterItIsAcceptedAgain(@TempDir Path directory) {
+        Ledger before = fees.open();
+        fees.outvote(second);
+        before.governance().acceptCode(second.hash()).join();
+        fees.awaitVersion(2);
+        restore(before, directory);
+
+        Ledger restored = fees.reopenStopped();
+        until(() -> restored.health().code().equals("VersionNeeded"));
+        assertThat(restored.health().describe()).contains(second.hash().toHex(), "acceptCode");
+        assertThat(fees.loaded).doesNotContain(second.hash());
+
+        restored.governance().acceptCode(second.hash()).join();
+        assertThat(sell()).isEqualTo(5);
+    }
+
+    @Test
+    void theApprovalOfTheOwnGovernorOutlastsARestore(@TempDir Path directory) {
+        Ledger before = fees.open();
+        fees.release(second);
+        restore(before, directory);
+
+        fees.open();
+        assertThat(sell()).isEqualTo(5);
+    }
+
+    private void restore(Ledger ledger, Path directory) {
+        Path backup = directory.resolve("backup");
+        ledger.operations().backup(backup).join();
+        fees.close();
+        InMemoryStorage storage = new InMemoryStorage();
+        LedgerStores.restore(backup, storage, fees.solo.genesis(), new SequencerEngine());
+        fees.solo.storage(storage);
+        fees.loaded.clear();
     }
 }

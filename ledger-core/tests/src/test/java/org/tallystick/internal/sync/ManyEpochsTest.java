@@ -23,6 +23,7 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.governance.ScheduledChange;
+import org.tallystick.internal.chain.AncestryVerifier;
 import org.tallystick.internal.chain.BackupVerifierTest;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
@@ -36,6 +37,7 @@ import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.trie.TriePrefix;
+import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
@@ -333,5 +335,34 @@ class ManyEpochsTest {
 
         assertThat(joiner.chain.head().height()).isZero();
         assertThat(joiner.synchronizer.snapshotProblem().orElseThrow()).contains("checkpoint");
+    }
+
+    @Test
+    void aStoreProvesItsCheckpointAndItsOwnBlocksAcrossTheGapsOfTwoSnapshots() {
+        FinalChain source = grow(newChain(), 300, GENESIS.parameters());
+        Joiner first = new Joiner(checkpoint(20));
+        grow(first.chain, 3, GENESIS.parameters());
+        first.join(source);
+        BackupVerifierTest.assertRestorable(first.chain, GENESIS, checkpoint(20).orElseThrow());
+        first.servers.keySet().forEach(first.synchronizer::disconnected);
+        Joiner second = new Joiner(checkpoint(20), first.store);
+        second.join(aged);
+
+        AncestryVerifier verifier = new AncestryVerifier(second.store);
+        BlockHeader head = second.chain.head().header();
+        for (int height : List.of(2, 20, 290, 300)) {
+            assertThat(verifier.proves(head, height, aged.reader().hash(height).orElseThrow()))
+                    .as("block " + height)
+                    .isTrue();
+            assertThat(verifier.proves(head, height, CHAIN_ID)).isFalse();
+        }
+        BlockHeader otherBranch = grow(
+                        newChain(),
+                        310,
+                        GENESIS.parameters().toBuilder().maxBlockTransactions(7).build())
+                .head()
+                .header();
+        assertThat(verifier.proves(otherBranch, 20, aged.reader().hash(20).orElseThrow()))
+                .isFalse();
     }
 }

@@ -17,10 +17,12 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.internal.chain.AncestryVerifier;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.crypto.MerkleFrontier;
+import org.tallystick.internal.crypto.MerkleProofs;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.state.StateRows;
 import org.tallystick.internal.trie.StateChunk;
@@ -120,10 +122,12 @@ class SnapshotStepsTest {
     /** The snapshot at a height, after blocks that change no state. A light client accepts its proof. */
     private static Snapshot snapshot(long height, EpochTransition step) {
         List<BlockHeader> below = new ArrayList<>();
+        List<Hash> leaves = new ArrayList<>();
         MerkleFrontier history = MerkleFrontier.EMPTY;
         BlockHeader top = first;
         while (top.height() < height) {
             below.add(0, top);
+            leaves.add(BlockState.historyLeaf(HeaderCodec.hash(top)));
             history = history.append(BlockState.historyLeaf(HeaderCodec.hash(top)));
             top = top.height() == 0
                     ? real.steps().get(0).last()
@@ -133,15 +137,18 @@ class SnapshotStepsTest {
                         governed(new InMemoryStorage()).genesis(), new SequencerEngine()::finalityVerifier)
                 .with(new MockVerifier())
                 .acceptingRecoveries(List.of(recoveryId));
-        assertThat(client.verify(new Proof(List.of(step), top, real.certificate(), Optional.empty(), List.of())))
-                .isInstanceOf(VerificationResult.Verified.class);
+        Claim link = new Claim.Link(
+                RECOVERY_HEIGHT, atRecovery.block(), MerkleProofs.inclusion(leaves, (int) RECOVERY_HEIGHT));
+        Proof offer = new Proof(List.of(step), top, real.certificate(), Optional.empty(), List.of(link));
+        assertThat(client.verify(offer)).isInstanceOf(VerificationResult.Verified.class);
         return new Snapshot(
                 top,
                 real.certificate(),
                 history,
                 below.stream().limit(Snapshot.HEADERS_BELOW).toList(),
                 List.of(step),
-                Hash.ZERO);
+                Hash.ZERO,
+                AncestryVerifier.encode(offer));
     }
 
     /** Installs a snapshot, and starts the node with the true checkpoint of the recovery block. */
@@ -189,7 +196,13 @@ class SnapshotStepsTest {
         EpochTransition forged = new EpochTransition(
                 moved(step.last(), firstPeak, Hash.ZERO, Hash.ZERO), step.certificate(), step.next());
         Snapshot taken = new Snapshot(
-                sound.header(), sound.certificate(), sound.history(), sound.below(), List.of(forged), Hash.ZERO);
+                sound.header(),
+                sound.certificate(),
+                sound.history(),
+                sound.below(),
+                List.of(forged),
+                Hash.ZERO,
+                sound.ancestry());
         try (Ledger node = startFrom(taken)) {
             Proof proof = node.prove(ProofRequest.history(firstPeak)).join().resultOrThrow();
             Claim.Continues claim = (Claim.Continues) proof.claims().get(0);

@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerStores;
@@ -15,6 +16,7 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.model.NodeId;
+import org.tallystick.proof.Checkpoint;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
@@ -64,8 +66,15 @@ record Takeover(Path directory) {
         deleteTree(draft);
         copyFiles(deposit(), draft);
         Path backup = draft.resolve("ledger.backup");
+        Checkpoint trusted = member.governance().checkpoint(); // covers the recoveries that the member has accepted
         member.operations().backup(backup).join();
-        LedgerStores.restore(backup, RocksDbStorage.at(draft.resolve("store")), member.genesis(), new BftEngine());
+        LedgerStores.restore(
+                backup,
+                RocksDbStorage.at(draft.resolve("store")),
+                member.genesis(),
+                new BftEngine(),
+                trusted,
+                Set.of());
         Files.delete(backup);
         AttachmentRecords.Duties duties = member.query(new AttachmentRecords.DutiesOf(AccountCodec.idOf(town.key())))
                 .join();
