@@ -61,6 +61,7 @@ public sealed interface Health {
                     ReleasePending,
                     Projection.Lag,
                     QuarantinedCall,
+                    UnreproducedBlock,
                     Notice {
         /** Describes the cause and the suggested fix, for operators. */
         String suggestion();
@@ -150,6 +151,24 @@ public sealed interface Health {
         public String suggestion() {
             return "Transaction " + transaction + " of " + sender + " is quarantined: " + reason()
                     + ". If this recurs, pause the contract until it is fixed, or remove the sender.";
+        }
+    }
+
+    /**
+     * A final block that this validator could not reproduce, and {@linkplain LedgerBuilder#autoRejoin skipped by snapshot sync}.
+     * The first and the latest three are reported until the ledger is closed.
+     *
+     * @param height the block height
+     * @param difference how the local execution differed
+     * @param suspects names the transactions and contracts that may be the cause
+     */
+    record UnreproducedBlock(long height, String difference, String suspects) implements Warning {
+        @Override
+        public String suggestion() {
+            return "This validator could not reproduce block " + height + " (" + difference
+                    + "), and relies on the state that a quorum certified. Suspected: " + suspects
+                    + ". Pause the contract until it is fixed; if it is deterministic, audit the other validators."
+                    + " A restart clears this warning.";
         }
     }
 

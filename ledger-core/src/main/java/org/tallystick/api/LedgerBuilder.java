@@ -76,6 +76,7 @@ public final class LedgerBuilder {
     private Optional<Checkpoint> checkpoint = Optional.empty();
     private Optional<Duration> trustingPeriod = Optional.empty();
     private SyncLimits syncLimits = SyncLimits.DEFAULT;
+    private boolean autoRejoin = true;
     private Clock clock = SystemRuntime.CLOCK;
     private Retention retention = Retention.ALL_BLOCKS;
     private final List<Consumer<StoreCorruption>> onStoreCorruption = new ArrayList<>();
@@ -347,6 +348,17 @@ public final class LedgerBuilder {
     }
 
     /**
+     * Sets whether a {@code bft} validator that cannot reproduce a final block with application contract calls rejoins from a
+     * certified snapshot, and reports {@link Health.UnreproducedBlock}. Defaults to true; has no effect if
+     * {@link #snapshotSyncAbove} disables snapshot sync. If false, the node fails, as an observer does: it does not adopt a result
+     * that a quorum may have forged, but counts as a faulty validator until it is given a {@link #checkpoint}.
+     */
+    public LedgerBuilder autoRejoin(boolean enabled) {
+        autoRejoin = enabled;
+        return this;
+    }
+
+    /**
      * Sets a trusted checkpoint, from {@link LedgerGovernance#checkpoint} of a node that you trust. A node behind it syncs from
      * a snapshot verified against the checkpoint, regardless of {@link #snapshotSyncAbove}, so former validators and governors
      * cannot lead it onto a fork. Until then it does not participate in consensus. A store that conflicts with the checkpoint
@@ -406,7 +418,10 @@ public final class LedgerBuilder {
                         engine,
                         new CodePolicy(contracts, governor, acceptedCode, acceptsDecidedCode, shared::load),
                         signatures,
-                        syncLimits.with(checkpoint).trustingFor(trustingPeriod.or(genesis::trustingPeriod)),
+                        syncLimits
+                                .with(checkpoint)
+                                .withAutoRejoin(autoRejoin)
+                                .trustingFor(trustingPeriod.or(genesis::trustingPeriod)),
                         shared,
                         runtimes),
                 retention,

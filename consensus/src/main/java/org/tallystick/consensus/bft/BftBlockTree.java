@@ -120,11 +120,6 @@ final class BftBlockTree {
         return entry != null && entry.status != Status.INVALID;
     }
 
-    boolean isInvalid(Hash block) {
-        Entry entry = entries.get(block);
-        return entry != null && entry.status == Status.INVALID;
-    }
-
     /** Whether a block can be extended: it is the last final block, or has been validated. */
     boolean isReady(Hash block) {
         return block.equals(views.headHash()) || isValid(block);

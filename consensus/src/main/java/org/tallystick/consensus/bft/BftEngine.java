@@ -39,6 +39,11 @@ public final class BftEngine implements ConsensusEngine {
     }
 
     @Override
+    public boolean certifiesHonestExecution() {
+        return true;
+    }
+
+    @Override
     public EvidenceVerifier evidenceVerifier() {
         return new BftEvidence();
     }

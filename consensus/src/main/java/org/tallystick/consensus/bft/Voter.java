@@ -88,7 +88,8 @@ final class Voter {
 
     /**
      * Simplex, Chan and Pass 2023, protocol for iteration h, step "finalize"; rule: Certificates. A validator that sees a
-     * view's notarization, even after leaving it, votes finalize if it never nullified the view.
+     * view's notarization, even after leaving it, votes finalize if it never nullified the view. It does so even if it
+     * cannot reproduce the block: a quorum has, and this validator can rejoin only once the block is final.
      *
      * @return the vote, to be journaled and sent by the caller together with the notarization; null when there is none
      */
@@ -98,8 +99,7 @@ final class Voter {
                 || !core.isOpen(slot)
                 || slot.view() <= core.views().decided()
                 || slot.own(VoteKind.FINALIZE) != null
-                || slot.own(VoteKind.NULLIFY) != null
-                || core.blocks().isInvalid(notarization.subject().block())) {
+                || slot.own(VoteKind.NULLIFY) != null) {
             return null;
         }
         Subject subject = notarization.subject();
@@ -113,7 +113,7 @@ final class Voter {
         Hash block = vote.subject().block();
         Vote notarized = slot.own(VoteKind.NOTARIZE);
         boolean journaled = notarized != null && notarized.subject().block().equals(block);
-        if (!journaled && core.blocks().get(block) != null) {
+        if (!journaled && core.blocks().holds(block)) {
             items.add(new Item.BlockReply(core.blocks().get(block)));
         }
         return items;

@@ -298,6 +298,17 @@ class VotingRulesTest {
     }
 
     @Test
+    void aNotarizedBlockThatThisValidatorCannotReproduceIsVotedFinal() {
+        probe.autoCheck = false;
+        ProposedBlock block = probe.block(1, genesis, 5);
+        probe.receive(1, probe.proposal(1, 0, block));
+        probe.handle(new EngineEvent.Checked(block.hash(), new CheckResult.Invalid("another state root")));
+        probe.receive(0, probe.certificate(Probe.notarize(1, block), 0, 1, 2));
+        assertThat(probe.votes(VoteKind.NOTARIZE)).isEmpty();
+        assertThat(probe.votes(VoteKind.FINALIZE)).hasSize(1);
+    }
+
+    @Test
     void aNotarizationSeenAfterLeavingItsViewIsVotedFinal() {
         ProposedBlock block = probe.block(1, genesis, 5);
         probe.receive(0, probe.certificate(Subject.nullify(1), 0, 1, 2));

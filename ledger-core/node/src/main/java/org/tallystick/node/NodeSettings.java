@@ -439,6 +439,7 @@ public final class NodeSettings implements AutoCloseable {
             node.checkpoint(checkpoint());
         }
         each(Setting.TRUSTING_DAYS, days -> node.trustingPeriod(Duration.ofDays(Integer.parseInt(days))));
+        node.autoRejoin(flag(Setting.AUTO_REJOIN));
         feeLimit(); // fail now on an invalid value, not at the first call
         if (flag(Setting.KEEPER)) {
             node.keeper(this::client);

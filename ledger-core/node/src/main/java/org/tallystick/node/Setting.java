@@ -23,6 +23,7 @@ public enum Setting {
     TRUSTING_DAYS(
             "",
             "Trusting period in days, after which startup needs a newer checkpoint; derived from the genesis if empty"),
+    AUTO_REJOIN("true", "Whether a validator that cannot reproduce a contract call rejoins from a snapshot"),
     RECOVERIES("", "Ids of the recoveries that the node may follow"),
     GOVERNOR("", "The id of the governor whose approval lets the node run code; the account if empty"),
     ACCEPTED_CODE("", "Hashes of other code that the node may run"),

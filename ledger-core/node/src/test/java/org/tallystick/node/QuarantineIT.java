@@ -118,7 +118,7 @@ class QuarantineIT {
                 contracts,
                 new Ed25519Verifier(),
                 MempoolLimits.DEFAULT,
-                new SyncLimits(Long.MAX_VALUE),
+                SyncLimits.DEFAULT,
                 SystemRuntime::new,
                 CodePolicy.DEFAULT);
         Ledger ledger = SoloLedger.open(config, Retention.ARCHIVE);
@@ -174,6 +174,18 @@ class QuarantineIT {
 
         decide(new MembersContract.RemoveAccount("", idOf(sender)));
         assertThat(submit("abcd").get()).isInstanceOf(SubmitResult.Rejected.class);
+    }
+
+    @Test
+    void anOutvotedValidatorRejoinsAndCompletesTheQuorum() throws Exception {
+        Hash offender = submit("aaab").get().receiptOrThrow().transactionId();
+        ledgers.get(1).close();
+
+        assertThat(submit("a").get().receiptOrThrow().succeeded()).isTrue();
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(ledgers.get(3).health().describe())
+                        .contains("could not reproduce block", offender + " in contract unchecked"));
     }
 
     private static Instant tomorrow() {

@@ -45,6 +45,14 @@ public final class BlockProcessor {
     /** Maximum encoded size of blocks that are decoded ahead; excludes the decoded objects. */
     private static final long MAX_PREPARED_BYTES = 6 << 20;
 
+    /** What a quorum has attested about a block's execution. */
+    private enum Attestation {
+        NONE,
+        /** A quorum has reproduced the block, but it may never become final. */
+        CERTIFIED,
+        FINAL
+    }
+
     private final LedgerClock clock;
     private final LedgerThread ledgerThread;
     private final NodeLifecycle lifecycle;
@@ -57,6 +65,7 @@ public final class BlockProcessor {
     private final DurationMeter executions;
     private final Function<Parameters, HeaderRule> rules;
     private final boolean judged;
+    private final RejoinPolicy rejoinPolicy;
     private final PreparedBlockCache prepared = new PreparedBlockCache(MAX_PREPARED_BYTES);
     private volatile Optional<Health.MissingVersion> missingVersion = Optional.empty();
     private volatile Optional<DivergedResults> diverged = Optional.empty();
@@ -73,6 +82,7 @@ public final class BlockProcessor {
             BlockBuilder builder,
             Function<Parameters, HeaderRule> rules,
             boolean judged,
+            RejoinPolicy rejoinPolicy,
             DurationMeter executions) {
         this.executions = executions;
         this.clock = clock;
@@ -86,6 +96,7 @@ public final class BlockProcessor {
         this.builder = builder;
         this.rules = rules;
         this.judged = judged;
+        this.rejoinPolicy = rejoinPolicy;
     }
 
     /** Returns the last proposed block whose local execution result differed, if any. It may be from an earlier height. */
@@ -167,14 +178,14 @@ public final class BlockProcessor {
 
     /**
      * Validates a block and passes the result to {@code done} on the ledger thread. The node fails if a certified block
-     * executes to a different result.
+     * executes to a different result, unless the {@link RejoinPolicy} applies.
      */
     public void check(ProposedBlock block, boolean isCertified, Consumer<CheckResult> done) {
-        check(block, isCertified && judged, ledgerThread::execute, done);
+        check(block, (isCertified && judged) ? Attestation.CERTIFIED : Attestation.NONE, ledgerThread::execute, done);
     }
 
     /**
-     * Like {@link #check} for a certified block, but does not wait for a write in progress. The block must descend from the
+     * Like {@link #check} for a final block, but does not wait for a write in progress. The block must descend from the
      * blocks being written, if any.
      */
     void checkPipelined(ProposedBlock block, Consumer<CheckResult> done) {
@@ -182,7 +193,7 @@ public final class BlockProcessor {
         if (parent.flatMap(blockValidator.contracts()::missingAfter).isPresent()) {
             onLedgerThread(() -> requireVersions(parent.get())); // after the write in progress completes
         } else {
-            check(block, judged, ledgerThread::executePipelined, done);
+            check(block, judged ? Attestation.FINAL : Attestation.NONE, ledgerThread::executePipelined, done);
         }
     }
 
@@ -194,11 +205,11 @@ public final class BlockProcessor {
                 .ifPresent(missing -> lifecycle.fail(new Failure.VersionMissing(missing)));
     }
 
-    private void check(ProposedBlock block, boolean certified, Executor executor, Consumer<CheckResult> done) {
+    private void check(ProposedBlock block, Attestation attestation, Executor executor, Consumer<CheckResult> done) {
         executor.execute(() -> {
             Optional<BlockState> known = tree.find(block.hash());
             if (known.isPresent() && hasBody(known.get(), block)) {
-                done.accept(checkTimestamp(known.get(), certified));
+                done.accept(checkTimestamp(known.get(), attestation));
                 return;
             }
             Optional<BlockState> parent = tree.find(block.header().parent());
@@ -225,9 +236,9 @@ public final class BlockProcessor {
                 if (ahead.isPresent()) {
                     ahead.get()
                             .signaturesValid()
-                            .thenAccept(good -> signaturesChecked(block, certified, read, good, executor, done));
+                            .thenAccept(good -> signaturesChecked(block, attestation, read, good, executor, done));
                 } else {
-                    checkSignatures(block, certified, read, executor, done);
+                    checkSignatures(block, attestation, read, executor, done);
                 }
             }
         });
@@ -240,32 +251,32 @@ public final class BlockProcessor {
 
     private void checkSignatures(
             ProposedBlock block,
-            boolean certified,
+            Attestation attestation,
             Structure.Read read,
             Executor executor,
             Consumer<CheckResult> done) {
         if (read.fresh().isEmpty()) {
-            execute(block, certified, read.transactions(), done);
+            execute(block, attestation, read.transactions(), done);
             return;
         }
         signatures.checkAll(
                 read.fresh(),
                 transactionValidator::allSignaturesValid,
-                good -> signaturesChecked(block, certified, read, good, executor, done));
+                good -> signaturesChecked(block, attestation, read, good, executor, done));
     }
 
     private void signaturesChecked(
             ProposedBlock block,
-            boolean certified,
+            Attestation attestation,
             Structure.Read read,
             boolean good,
             Executor executor,
             Consumer<CheckResult> done) {
         executor.execute(() -> {
             if (good) {
-                execute(block, certified, read.transactions(), done);
+                execute(block, attestation, read.transactions(), done);
             } else {
-                rejectInvalid(block, certified, "a transaction has a bad signature", done);
+                rejectInvalid(block, attestation, "a transaction has a bad signature", done);
             }
         });
     }
@@ -282,10 +293,13 @@ public final class BlockProcessor {
     }
 
     private void execute(
-            ProposedBlock block, boolean certified, List<EncodedTransaction> transactions, Consumer<CheckResult> done) {
+            ProposedBlock block,
+            Attestation attestation,
+            List<EncodedTransaction> transactions,
+            Consumer<CheckResult> done) {
         Optional<BlockState> known = tree.find(block.hash()); // two copies may have been in flight
         if (known.isPresent() && hasBody(known.get(), block)) {
-            done.accept(checkTimestamp(known.get(), certified)); // one state per block: it may already have children
+            done.accept(checkTimestamp(known.get(), attestation)); // one state per block: it may already have children
             return;
         }
         Optional<BlockState> parent = tree.find(block.header().parent()); // it may have been discarded meanwhile
@@ -293,17 +307,20 @@ public final class BlockProcessor {
             done.accept(new CheckResult.UnknownParent());
             return;
         }
+        boolean certified = attestation != Attestation.NONE;
         if (!certified && disputes().hasRejected(block.hash())) {
             done.accept(new CheckResult.Invalid("its execution has already failed on this node"));
             return;
         }
-        ExecutionTrace trace = blockValidator.newTrace(parent.get());
+        ExecutionTrace trace = blockValidator.newTrace(parent.get(), certified);
         Verdict verdict =
                 executions.time(() -> blockValidator.execute(block, parent.get(), transactions, certified, trace));
         disputes().executed(parent.get(), block.header(), block.hash(), trace, !(verdict instanceof Verdict.Valid));
         if (verdict instanceof Verdict.Valid good) {
             tree.add(good.state());
-            done.accept(checkTimestamp(good.state(), certified));
+            done.accept(checkTimestamp(good.state(), attestation));
+        } else if (certified && maySkip(parent.get(), trace, verdict)) {
+            skip(block, attestation, trace, difference(verdict), done);
         } else if (verdict instanceof Verdict.ResultMismatch other && certified) {
             disputes()
                     .diagnose(
@@ -324,21 +341,54 @@ public final class BlockProcessor {
                     .indexOf(block.header().proposer())
                     .ifPresent(proposer -> diverged = Optional.of(new DivergedResults(
                             block.header().height(), validators.get(proposer).name(), other.what(), Optional.empty())));
-            done.accept(new CheckResult.Invalid(
-                    other.what() + " is stated as " + other.stated() + ", computed as " + other.computed()));
+            done.accept(new CheckResult.Invalid(difference(other)));
         } else if (verdict instanceof Verdict.ContractError error) {
             if (certified) { // otherwise the proposer could halt every node with this block
                 lifecycle.fail(new Failure.ContractError(error.reason()));
             }
             done.accept(new CheckResult.Invalid(error.reason()));
         } else if (verdict instanceof Verdict.Invalid bad) {
-            rejectInvalid(block, certified, bad.reason(), done);
+            rejectInvalid(block, attestation, bad.reason(), done);
         }
     }
 
+    /** Built-in contracts are deterministic, so they never explain a difference. An exhausted heap reopens the node instead. */
+    private boolean maySkip(BlockState parent, ExecutionTrace trace, Verdict verdict) {
+        return trace.ranApplicationCode()
+                && !difference(verdict).contains(OutOfMemoryError.class.getName())
+                && rejoinPolicy.allowsRejoin(parent.epochInfo().config().validators());
+    }
+
+    /** Only final blocks have snapshots. Until block sync delivers the block as final, the validator stays in consensus. */
+    private void skip(
+            ProposedBlock block,
+            Attestation attestation,
+            ExecutionTrace trace,
+            String difference,
+            Consumer<CheckResult> done) {
+        if (attestation != Attestation.FINAL) {
+            done.accept(new CheckResult.Invalid(difference));
+            return;
+        }
+        Consumer<Optional<String>> rejoin = suspects -> onLedgerThread(() -> {
+            rejoinPolicy.rejoin(new Health.UnreproducedBlock(
+                    block.header().height(), difference, suspects.orElse("any of its transactions")));
+            done.accept(new CheckResult.UnknownParent()); // ends the import without blaming the peer
+        });
+        disputes().diagnose(block.hash(), trace, rejoin);
+    }
+
+    private static String difference(Verdict failure) {
+        if (failure instanceof Verdict.ResultMismatch other) {
+            return other.what() + " is stated as " + other.stated() + ", computed as " + other.computed();
+        }
+        return failure instanceof Verdict.ContractError error ? error.reason() : ((Verdict.Invalid) failure).reason();
+    }
+
     /** The transactions match the header, so if a quorum accepted them, this node has diverged. */
-    private void rejectInvalid(ProposedBlock block, boolean certified, String reason, Consumer<CheckResult> done) {
-        if (certified) {
+    private void rejectInvalid(
+            ProposedBlock block, Attestation attestation, String reason, Consumer<CheckResult> done) {
+        if (attestation != Attestation.NONE) {
             Hash here = tree.find(block.header().parent())
                     .map(parent -> parent.tree().root())
                     .orElse(Hash.ZERO);
@@ -351,11 +401,11 @@ public final class BlockProcessor {
         done.accept(new CheckResult.Invalid(reason));
     }
 
-    private CheckResult checkTimestamp(BlockState state, boolean certified) {
+    private CheckResult checkTimestamp(BlockState state, Attestation attestation) {
         long parentTime = tree.find(state.header().parent())
                 .map(parent -> parent.header().timestamp())
                 .orElse(0L);
-        long early = clock.tooEarly(state.header(), parentTime, certified);
+        long early = clock.tooEarly(state.header(), parentTime, attestation != Attestation.NONE);
         return early <= 0 ? new CheckResult.Valid(state.epochInfo()) : new CheckResult.Untimely(early);
     }
 }

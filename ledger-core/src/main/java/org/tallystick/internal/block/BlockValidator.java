@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
@@ -163,7 +164,7 @@ public record BlockValidator(
      */
     public Verdict execute(
             ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions, boolean certified) {
-        return execute(block, parent, transactions, certified, newTrace(parent));
+        return execute(block, parent, transactions, certified, newTrace(parent, certified));
     }
 
     /** Overload that records the execution in an empty trace from {@link #newTrace}. */
@@ -179,7 +180,7 @@ public record BlockValidator(
         }
         Execution execution = new Execution(contracts.executing(parent), parent, header.timestamp());
         Optional<Verdict> failure = certified
-                ? addAll(execution, transactions, trace)
+                ? addAllUnsupervised(execution, transactions, trace)
                 : watchdog.run(contracts.executing(parent), trace.timer(), () -> addAll(execution, transactions, trace))
                         .orElseGet(() -> Optional.of(timedOut(trace)));
         if (failure.isPresent()) {
@@ -201,9 +202,18 @@ public record BlockValidator(
         return new Verdict.Valid(new BlockState(parent, header, block.hash(), block.body(), transactions, executed));
     }
 
-    ExecutionTrace newTrace(BlockState parent) {
+    ExecutionTrace newTrace(BlockState parent, boolean certified) {
         return new ExecutionTrace(
-                watchdog.voterTimer(parent.epochInfo().config().parameters()));
+                certified
+                        ? CallTimer.unlimited()
+                        : watchdog.voterTimer(parent.epochInfo().config().parameters()));
+    }
+
+    private static Optional<Verdict> addAllUnsupervised(
+            Execution execution, List<EncodedTransaction> transactions, ExecutionTrace trace) {
+        AtomicReference<Optional<Verdict>> failure = new AtomicReference<>();
+        trace.timer().run(() -> failure.set(addAll(execution, transactions, trace)));
+        return failure.get();
     }
 
     /** Returns the first failure. Continues after an Error, so that the trace shows all transactions that throw one. */

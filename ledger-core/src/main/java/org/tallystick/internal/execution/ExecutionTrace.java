@@ -97,6 +97,11 @@ public final class ExecutionTrace {
                 : reached;
     }
 
+    /** Returns whether any recorded transaction reached an application contract. */
+    public boolean ranApplicationCode() {
+        return calls.stream().anyMatch(call -> !call.contracts().isEmpty());
+    }
+
     /** Describes a recorded transaction for the quarantine. */
     public QuarantinedCall describe(int index, QuarantinedCall.Cause cause) {
         EncodedTransaction transaction = transaction(index);

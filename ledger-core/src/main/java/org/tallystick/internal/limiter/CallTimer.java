@@ -64,6 +64,11 @@ public final class CallTimer {
         this.totalLeft = totalNanos;
     }
 
+    /** Creates a timer that stops no call, and only records the contracts that are reached. */
+    public static CallTimer unlimited() {
+        return new CallTimer(contract -> Long.MAX_VALUE, Long.MAX_VALUE / 2); // extensions must not overflow
+    }
+
     /** Runs a task on this thread under this timer. */
     public void run(Runnable task) {
         CURRENT.set(this);

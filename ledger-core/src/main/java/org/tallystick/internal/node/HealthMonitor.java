@@ -112,7 +112,9 @@ record HealthMonitor(
     }
 
     private boolean isBehind() {
-        return synchronizer.target() > chain.head().height() + BLOCKS_BEHIND || synchronizer.isBelowCheckpoint();
+        return synchronizer.target() > chain.head().height() + BLOCKS_BEHIND
+                || synchronizer.isBelowCheckpoint()
+                || synchronizer.isRejoining();
     }
 
     /** Returns whether the engine's thread is blocked, for example by a hung disk. Its status is then stale. */

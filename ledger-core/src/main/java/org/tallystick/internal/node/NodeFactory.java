@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.tallystick.api.Health.Failure;
+import org.tallystick.api.Health.UnreproducedBlock;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreReport;
 import org.tallystick.codec.GenesisCodec;
@@ -24,6 +25,7 @@ import org.tallystick.internal.block.CertifiedBlockImporter;
 import org.tallystick.internal.block.DisputeResolver;
 import org.tallystick.internal.block.GovernanceRecovery;
 import org.tallystick.internal.block.ParallelSignatureVerifier;
+import org.tallystick.internal.block.RejoinPolicy;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.SnapshotStagingArea;
@@ -68,6 +70,7 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
+import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -262,9 +265,28 @@ public final class NodeFactory {
                         new BlockSizeLimit()),
                 config.engine()::headerRule,
                 config.engine().headerRule(genesis.parameters()).certificatesAttestExecution(),
+                rejoinPolicy(),
                 supervisor.meters().execution);
         committer = new BlockCommitter(
                 chain, tree, mempool, submissions, admission, driver::post, supervisor.meters().sync);
+    }
+
+    private RejoinPolicy rejoinPolicy() {
+        return new RejoinPolicy() {
+            @Override
+            public boolean allowsRejoin(ValidatorSet validators) {
+                return config.syncLimits().allowsRejoin()
+                        && config.engine().certifiesHonestExecution()
+                        && !config.validatorKeys().isEmpty()
+                        && validators.indexOf(self).isPresent();
+            }
+
+            @Override
+            public void rejoin(UnreproducedBlock block) {
+                synchronizer.skipBlock(
+                        block.height(), supervisor.meters().rejoins.record(block));
+            }
+        };
     }
 
     private DisputeResolver newDisputeResolver() {

@@ -38,6 +38,7 @@ final class NodeMeters {
     final DurationMeter sync;
     final DurationMeter finality;
     final RejectionMeter rejections;
+    final RejoinTracker rejoins;
     private final DurationMeter verification;
     final AtomicLong transactions = new AtomicLong();
     final AtomicLong quarantined = new AtomicLong();
@@ -49,6 +50,7 @@ final class NodeMeters {
         sync = new DurationMeter(nanoTime);
         finality = new DurationMeter(nanoTime);
         rejections = new RejectionMeter(nanoTime);
+        rejoins = new RejoinTracker(nanoTime);
         verification = new DurationMeter(nanoTime);
     }
 
@@ -118,12 +120,12 @@ final class NodeMeters {
                 size(node.store()),
                 quotas,
                 rejections.counts(),
-                withPendingActions(withQuarantine(services), head, quotas, ledger),
+                withPendingActions(withExecutionFaults(services), head, quotas, ledger),
                 ledger.service(Projection.class).map(Projection::lag),
                 ledger.service(LedgerAttachments.class).map(LedgerAttachments::usage));
     }
 
-    private List<Metrics.Series> withQuarantine(List<Metrics.Series> services) {
+    private List<Metrics.Series> withExecutionFaults(List<Metrics.Series> services) {
         Metrics.Series counter = new Metrics.Series(
                 "tallystick_quarantined_transactions_total",
                 Metrics.MetricType.COUNTER,
@@ -131,7 +133,15 @@ final class NodeMeters {
                 "",
                 Map.of(),
                 quarantined.doubleValue());
-        return Stream.concat(services.stream(), Stream.of(counter)).toList();
+        Metrics.Series unreproduced = new Metrics.Series(
+                "tallystick_unreproduced_blocks_total",
+                Metrics.MetricType.COUNTER,
+                "Final blocks that this validator could not reproduce, and skips by snapshot sync",
+                "",
+                Map.of(),
+                (double) rejoins.count());
+        return Stream.concat(services.stream(), Stream.of(counter, unreproduced))
+                .toList();
     }
 
     private static List<Metrics.Series> withPendingActions(

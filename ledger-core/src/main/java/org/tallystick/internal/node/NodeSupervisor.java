@@ -403,6 +403,7 @@ public final class NodeSupervisor {
                 .map(Projection::lag)
                 .filter(lag -> lag.problem().isPresent() || lag.time().compareTo(TOLERATED_LAG) >= 0)
                 .ifPresent(warnings::add);
+        warnings.addAll(meters.rejoins.warnings());
         warnings.addAll(notices(meters.rejections.warnings()));
         warnings.addAll(running.warningsOf(Health.Notice.class));
         services.forEach(service -> warnings.addAll(notices(service.warnings())));

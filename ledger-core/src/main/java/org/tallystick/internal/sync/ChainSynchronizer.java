@@ -143,6 +143,8 @@ public final class ChainSynchronizer {
     private boolean maySnapshotSync = true; // on the thread; whether a new node may start from a snapshot
     private boolean maySnapshotResync = true; // on the thread; whether to try a snapshot when blocks are pruned
     private volatile boolean blocksRemoved;
+    private volatile long unreproducedHeight; // of the last final block that only a snapshot can pass
+    private long rejoinHeight; // on the thread; equals unreproducedHeight once its delay has passed
     private volatile Optional<String> lastSnapshotProblem = Optional.empty(); // of an attempt that is being repeated
     private volatile SnapshotDownloader snapshotDownloader;
 
@@ -211,6 +213,20 @@ public final class ChainSynchronizer {
         });
     }
 
+    /** Stops importing blocks and, after a delay, downloads a snapshot at or above a final block that this node cannot reproduce. */
+    public void skipBlock(long height, Duration delay) {
+        unreproducedHeight = height;
+        later(delay, () -> {
+            rejoinHeight = Math.max(rejoinHeight, height);
+            fetch();
+        });
+    }
+
+    /** Whether the node has yet to pass the block given to {@link #skipBlock}. */
+    public boolean isRejoining() {
+        return unreproducedHeight > dependencies.chain().head().height();
+    }
+
     /** Limits the queued bytes of unsolicited blocks per peer. */
     public void limitBytesPerPeer(long bytes) {
         gossipQueue.limitBytesPerPeer(bytes);
@@ -277,6 +293,12 @@ public final class ChainSynchronizer {
         if (snapshotDownloader != null) {
             return;
         }
+        if (isRejoining()) {
+            if (rejoinHeight >= unreproducedHeight && pipeline.isIdle()) {
+                startSnapshotSync();
+            }
+            return;
+        }
         boolean starts = maySnapshotSync
                 && (own == 0 || dependencies.limits().skipsHistory())
                 && target > Math.max(own, dependencies.limits().snapshotGap());
@@ -320,8 +342,9 @@ public final class ChainSynchronizer {
     private void endSnapshotSync() {
         lastSnapshotProblem = snapshotDownloader
                 .problem()
-                .filter(problem ->
-                        isBelowCheckpoint() || (blocksRemoved && problem.equals(SnapshotTrust.UNPROVEN_HISTORY)));
+                .filter(problem -> isRejoining()
+                        || isBelowCheckpoint()
+                        || (blocksRemoved && problem.equals(SnapshotTrust.UNPROVEN_HISTORY)));
         snapshotDownloader = null;
         outstanding.clear();
         later(SNAPSHOT_RETRY_DELAY, () -> {
@@ -367,8 +390,8 @@ public final class ChainSynchronizer {
         @Override
         public Set<NodeId> ahead() {
             long own = dependencies.chain().head().height();
-            long farEnough = blocksRemoved
-                    ? own + 1
+            long farEnough = (blocksRemoved || isRejoining())
+                    ? Math.max(own + 1, unreproducedHeight)
                     : Math.max(own + 1, dependencies.limits().snapshotGap());
             return claims.atLeast(
                     trust.checkpointAhead().map(Checkpoint::height).orElse(farEnough));
@@ -389,8 +412,8 @@ public final class ChainSynchronizer {
         @Override
         public void onNoOffer() {
             LOG.info(
-                    trust.checkpointAhead().isPresent()
-                            ? "no peer offers a snapshot that follows from the checkpoint; retrying"
+                    (isBelowCheckpoint() || isRejoining())
+                            ? "no peer offers a snapshot that follows from the trusted block; retrying"
                             : "no peer offers a snapshot; fetching all blocks");
             endSnapshotSync();
         }
@@ -501,7 +524,7 @@ public final class ChainSynchronizer {
         gossipQueue.add(peer, payload.length, () -> {
             try {
                 List<StoredBlock> stored = SyncCodec.readBlocks(payload).blocks();
-                if (isOld(stored) || trust.checkpointAhead().isPresent()) {
+                if (isOld(stored) || isRejoining() || trust.checkpointAhead().isPresent()) {
                     return; // not worth checking a certificate
                 }
                 Range range = Range.read(peer, stored)

@@ -13,13 +13,15 @@ import org.tallystick.proof.Checkpoint;
  * @param checkpoint a node below it imports no blocks, only a snapshot that it proves
  * @param skipsHistory whether the node tries snapshot sync first although it has blocks, as it cannot execute the next one
  * @param trustingPeriod the node opens only if its last block or its checkpoint is more recent than this
+ * @param autoRejoin whether a validator may use snapshot sync to skip a final block that it cannot reproduce
  */
 public record SyncLimits(
         long snapshotGap,
         long batchBytes,
         Optional<Checkpoint> checkpoint,
         boolean skipsHistory,
-        Optional<Duration> trustingPeriod) {
+        Optional<Duration> trustingPeriod,
+        boolean autoRejoin) {
     private static final long DEFAULT_BATCH_BYTES = 1 << 20;
 
     public SyncLimits {
@@ -30,12 +32,12 @@ public record SyncLimits(
 
     /** Without a checkpoint. */
     public SyncLimits(long snapshotGap, long batchBytes) {
-        this(snapshotGap, batchBytes, Optional.empty(), false, Optional.empty());
+        this(snapshotGap, batchBytes, Optional.empty(), false, Optional.empty(), true);
     }
 
     /** Returns a copy with another checkpoint, or none. */
     public SyncLimits with(Optional<Checkpoint> trusted) {
-        return new SyncLimits(snapshotGap, batchBytes, trusted, skipsHistory, trustingPeriod);
+        return new SyncLimits(snapshotGap, batchBytes, trusted, skipsHistory, trustingPeriod, autoRejoin);
     }
 
     /** Returns a copy with another trusting period, or none. It overrides that of the checkpoint. */
@@ -44,12 +46,22 @@ public record SyncLimits(
                 checkpoint.map(given -> period.isPresent() && given.trust().isPresent()
                         ? given.trustedFor(given.trust().get().since(), period.get())
                         : given);
-        return new SyncLimits(snapshotGap, batchBytes, trusted, skipsHistory, period);
+        return new SyncLimits(snapshotGap, batchBytes, trusted, skipsHistory, period, autoRejoin);
     }
 
     /** Returns a copy that accepts any snapshot above the node's last block. */
     public SyncLimits skippingHistory() {
-        return new SyncLimits(1, batchBytes, checkpoint, true, trustingPeriod);
+        return new SyncLimits(1, batchBytes, checkpoint, true, trustingPeriod, autoRejoin);
+    }
+
+    /** Returns a copy with automatic rejoining enabled or disabled. */
+    public SyncLimits withAutoRejoin(boolean enabled) {
+        return new SyncLimits(snapshotGap, batchBytes, checkpoint, skipsHistory, trustingPeriod, enabled);
+    }
+
+    /** Returns whether both automatic rejoining and snapshot sync are enabled. */
+    public boolean allowsRejoin() {
+        return autoRejoin && snapshotGap < Long.MAX_VALUE;
     }
 
     /** With the default batch size. */

@@ -56,6 +56,15 @@ public interface ConsensusEngine {
         return false;
     }
 
+    /**
+     * Whether a certificate proves that an honest validator reproduced the block, even if the
+     * {@linkplain ValidatorSet#maxFaulty tolerated voting power} is Byzantine; false by default. If so, a validator with another
+     * result of application code rejoins from a snapshot instead of failing.
+     */
+    default boolean certifiesHonestExecution() {
+        return false;
+    }
+
     /** Verifies evidence that {@link Effect.ReportEquivocation} reported on any node; by default rejects all. Stateless. */
     default EvidenceVerifier evidenceVerifier() {
         return EvidenceVerifier.NONE;

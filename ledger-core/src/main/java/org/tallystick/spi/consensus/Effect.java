@@ -86,7 +86,7 @@ public sealed interface Effect {
      * a block at its height is final, so checking it again is cheap.
      *
      * @param certified whether a quorum has voted for it; if so, the timestamp check is skipped, and a root mismatch puts the
-     *     node into the FAILED state
+     *     node into the FAILED state, unless it {@linkplain ConsensusEngine#certifiesHonestExecution may rejoin}
      */
     record Check(ProposedBlock block, boolean certified) implements Effect {}
 

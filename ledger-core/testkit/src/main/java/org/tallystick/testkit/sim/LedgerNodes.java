@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
@@ -31,6 +32,7 @@ public final class LedgerNodes implements SimNodes {
     private final SimEngine engine;
     private final GovernanceContract governance;
     private final IntFunction<Contract<?>> tokens;
+    private final Function<Parts, SyncLimits> syncLimits;
     private Contract<?> staking; // guarded by this
 
     /** Creates nodes with an engine, or with a Byzantine variant where the cluster specifies one. */
@@ -40,10 +42,20 @@ public final class LedgerNodes implements SimNodes {
 
     /** Creates nodes whose token contract is chosen by machine number. */
     public LedgerNodes(SimEngine engine, IntFunction<Contract<?>> tokens) {
+        this(engine, tokens, LedgerNodes::strictSyncLimits);
+    }
+
+    private LedgerNodes(SimEngine engine, IntFunction<Contract<?>> tokens, Function<Parts, SyncLimits> syncLimits) {
+        this.syncLimits = syncLimits;
         this.engine = engine;
         this.tokens = tokens;
         this.governance =
                 new GovernanceContract(config -> engine.engine().require(config.validators(), config.parameters()));
+    }
+
+    /** Returns nodes with the production sync settings, and the given value of {@code LedgerBuilder.autoRejoin}. */
+    public LedgerNodes withAutoRejoin(boolean enabled) {
+        return new LedgerNodes(engine, tokens, parts -> SyncLimits.DEFAULT.withAutoRejoin(enabled));
     }
 
     @Override
@@ -75,7 +87,7 @@ public final class LedgerNodes implements SimNodes {
                         contracts,
                         parts.crypto().verifier(),
                         MempoolLimits.DEFAULT,
-                        syncLimits(parts),
+                        syncLimits.apply(parts).with(parts.checkpoint()),
                         (name, uncaught) -> {
                             parts.runtime().setUncaught(uncaught);
                             return parts.runtime();
@@ -88,10 +100,10 @@ public final class LedgerNodes implements SimNodes {
                 custodian);
     }
 
-    /** An archive node without a checkpoint executes all blocks, so that every block is compared. */
-    private static SyncLimits syncLimits(Parts parts) {
+    /** An archive node without a checkpoint executes all blocks, and no node rejoins, so that every divergence is reported. */
+    private static SyncLimits strictSyncLimits(Parts parts) {
         return new SyncLimits(parts.retention().keepsAllBlocks() ? Long.MAX_VALUE : Retention.MIN_BLOCKS)
-                .with(parts.checkpoint());
+                .withAutoRejoin(false);
     }
 
     /** Cached, as creating it costs more than the rest of opening a node. */

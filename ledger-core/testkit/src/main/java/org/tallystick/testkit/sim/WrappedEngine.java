@@ -39,6 +39,11 @@ record WrappedEngine(ConsensusEngine engine, BiFunction<ConsensusProtocol, Engin
     }
 
     @Override
+    public boolean certifiesHonestExecution() {
+        return engine.certifiesHonestExecution();
+    }
+
+    @Override
     public EvidenceVerifier evidenceVerifier() {
         return engine.evidenceVerifier();
     }

@@ -1,0 +1,259 @@
+package org.tallystick.consensus.bft.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.api.Health;
+import org.tallystick.api.Health.UnreproducedBlock;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.TransactionCodec;
+import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.consensus.bft.BftSimEngine;
+import org.tallystick.consensus.poa.PoaSimEngine;
+import org.tallystick.contract.token.TokenContract;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Parameters;
+import org.tallystick.model.Receipt;
+import org.tallystick.model.Transaction;
+import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.spi.consensus.ConsensusProtocol;
+import org.tallystick.spi.consensus.Effect;
+import org.tallystick.spi.consensus.EngineContext;
+import org.tallystick.spi.consensus.EngineEvent;
+import org.tallystick.spi.consensus.EngineStatus;
+import org.tallystick.testkit.RawContract;
+import org.tallystick.testkit.UncheckedContract;
+import org.tallystick.testkit.sim.LedgerNodes;
+import org.tallystick.testkit.sim.SimClock;
+import org.tallystick.testkit.sim.SimCluster;
+import org.tallystick.testkit.sim.SimCrypto;
+import org.tallystick.testkit.sim.SimEngine;
+import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
+
+/** Validator 3 of four cannot reproduce a block that the others certify. Node 4 is an observer. */
+@Tag("slow")
+class RejoinTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private SimCluster cluster;
+    private int accounts = 10_000;
+    private int byzantineBroadcastsLeft = Integer.MAX_VALUE;
+
+    /** The engine {@code bft}, whose Byzantine validator stops after a number of broadcasts. */
+    private final class StoppingEngine implements SimEngine, ByzantineBehaviour {
+        @Override
+        public String name() {
+            return BftEngine.NAME;
+        }
+
+        @Override
+        public ConsensusEngine engine() {
+            return new BftEngine();
+        }
+
+        @Override
+        public ConsensusEngine twin() {
+            return engine();
+        }
+
+        @Override
+        public ByzantineBehaviour behaviour(String name) {
+            return this;
+        }
+
+        @Override
+        public ConsensusProtocol corrupt(
+                ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator random) {
+            return new ConsensusProtocol() {
+                @Override
+                public void handle(EngineEvent event, Consumer<Effect> effects) {
+                    honest.handle(event, effect -> {
+                        if (byzantineBroadcastsLeft > 0) {
+                            byzantineBroadcastsLeft -= effect instanceof Effect.Broadcast ? 1 : 0;
+                            effects.accept(effect);
+                        }
+                    });
+                }
+
+                @Override
+                public EngineStatus status() {
+                    return honest.status();
+                }
+            };
+        }
+    }
+
+    private void open(SimEngine engine, String... byzantine) {
+        open(engine, new LedgerNodes(engine).withAutoRejoin(true), byzantine);
+    }
+
+    private void open(SimEngine engine, LedgerNodes nodes, String... byzantine) {
+        Parameters parameters = Parameters.DEFAULT.toBuilder()
+                .engineSettings(engine.settingsUnderFaults())
+                .build();
+        SimCluster.Shape shape = new SimCluster.Shape(4, 1, 0, List.of(byzantine), parameters, engine.name());
+        cluster = SimCluster.withUncheckedContract(shape, SimCrypto.MOCK, nodes, 5, 0);
+        cluster.checks().joinsFromSnapshot(3);
+        cluster.startAll();
+        cluster.run(3 * SECOND);
+        awaitFinal(submit("a"));
+        cluster.run(SECOND);
+    }
+
+    private Ledger ledger(int machine) {
+        return cluster.machine(machine).ledger();
+    }
+
+    private CompletableFuture<SubmitResult> submit(String call) {
+        return submit(UncheckedContract.ID, call);
+    }
+
+    private CompletableFuture<SubmitResult> submit(ContractId contract, String call) {
+        Signer sender = cluster.crypto().account(accounts++);
+        Transaction body = Transaction.builder(ledger(1).chainId(), AccountCodec.idOf(sender.publicKey()))
+                .laneAndSequence(0, 0)
+                .validUntil(Instant.ofEpochMilli(SimClock.EPOCH_MS + 1_800_000))
+                .call(contract, Bytes.utf8(call))
+                .build();
+        List<CompletableFuture<SubmitResult>> result = new ArrayList<>();
+        cluster.machine(1)
+                .asApplication(ledger -> result.add(ledger.submit(TransactionCodec.sign(body, List.of(sender)))));
+        return result.get(0);
+    }
+
+    private void await(BooleanSupplier condition, int seconds) {
+        assertThat(cluster.scheduler().runUntil(condition, seconds * SECOND))
+                .as(() -> ledger(3).health().describe())
+                .isTrue();
+        assertThat(cluster.checks().violations()).isEmpty();
+    }
+
+    private Receipt awaitFinal(CompletableFuture<SubmitResult> call) {
+        await(call::isDone, 10);
+        return call.join().receiptOrThrow();
+    }
+
+    private List<UnreproducedBlock> warnings() {
+        await(() -> ledger(3).health().isRunning(), 10);
+        return ledger(3).health().warningsOf(UnreproducedBlock.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"aaab,false", "aaab,true", "aaaE,false"})
+    void oneFaultyValidatorAndOneCallDoNotHaltTheLedger(String call, boolean restarts) {
+        open(new BftSimEngine());
+        Receipt offender =
+                awaitFinal(Stream.of("a", call, "a").map(this::submit).toList().get(1));
+        cluster.crash(0);
+        if (restarts) {
+            await(() -> ledger(3).health() instanceof Health.SnapshotSync, 10);
+            cluster.crash(3);
+            cluster.start(3);
+        }
+
+        awaitFinal(submit("a"));
+
+        assertThat(warnings())
+                .singleElement()
+                .extracting(UnreproducedBlock::suggestion)
+                .asString()
+                .contains("block " + offender.height(), offender.transactionId() + " in contract unchecked");
+        assertThat(ledger(3).operations().metrics().series())
+                .anyMatch(series ->
+                        series.family().equals("tallystick_unreproduced_blocks_total") && series.value() == 1);
+        assertThat(cluster.checks().evidenceCount()).isZero();
+        cluster.crash(3);
+        cluster.start(3);
+        awaitFinal(submit("a"));
+        assertThat(warnings()).isEmpty();
+    }
+
+    /** The numbers of earlier blocks make validators 2, 0 and 1 the leader. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 3})
+    void aValidatorThatNotarizesTheCallAndWithholdsItsFinalizeVoteDoesNotHaltTheLedger(int earlierBlocks) {
+        open(new StoppingEngine(), "stopping");
+        for (int i = 0; i < earlierBlocks; i++) {
+            awaitFinal(submit("a"));
+            cluster.run(SECOND);
+        }
+        byzantineBroadcastsLeft = 1;
+        awaitFinal(submit("aaab"));
+        awaitFinal(submit("a"));
+        assertThat(warnings()).hasSize(1);
+    }
+
+    @Test
+    void aValidatorRejoinsWhileTheOthersKeepFinalizing() {
+        open(new BftSimEngine());
+        long height = awaitFinal(submit("aaab")).height();
+        for (int i = 0; i < 40; i++) {
+            awaitFinal(submit("a"));
+            cluster.run(SECOND / 2);
+        }
+        assertThat(ledger(3).head().height()).isGreaterThan(height);
+        cluster.crash(0);
+        awaitFinal(submit("a"));
+    }
+
+    @Test
+    void repeatedRejoinsBackOffAndKeepTheFirstWarning() {
+        open(new BftSimEngine());
+        List<Long> heights = new ArrayList<>();
+        for (long delay : new long[] {0, 1, 2, 4, 8, 16, 32, 32}) {
+            long height = awaitFinal(submit("aaab")).height();
+            long start = cluster.scheduler().now();
+            await(() -> ledger(3).head().height() >= height, 60);
+            assertThat((cluster.scheduler().now() - start) / SECOND).isBetween(delay, delay + 5);
+            heights.add(height);
+        }
+        assertThat(warnings())
+                .extracting(UnreproducedBlock::height)
+                .containsExactly(heights.get(0), heights.get(5), heights.get(6), heights.get(7));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bft,true,aaaab,4", "bft,false,aaab,3", "poa,true,aaab,3"})
+    void observersAuthoritiesAndValidatorsThatOptOutFail(String name, boolean autoRejoin, String call, int machine) {
+        SimEngine engine = name.equals("poa") ? new PoaSimEngine() : new BftSimEngine();
+        open(engine, new LedgerNodes(engine).withAutoRejoin(autoRejoin));
+        awaitFinal(submit(call));
+        await(() -> ledger(machine).health().code().equals("Diverged"), 10);
+    }
+
+    @Test
+    void aQuorumThatForgesABuiltInCallFailsTheValidator() {
+        SimEngine engine = new BftSimEngine();
+        RawContract forged = new RawContract(TokenContract.ID, (call, context) -> Bytes.EMPTY);
+        open(
+                engine,
+                new LedgerNodes(engine, machine -> machine == 3 ? new TokenContract() : forged).withAutoRejoin(true));
+        awaitFinal(submit(TokenContract.ID, "forged"));
+        await(() -> ledger(3).health().code().equals("Diverged"), 10);
+    }
+
+    @Test
+    void theSimulatorReportsADivergenceByDefault() {
+        SimEngine engine = new BftSimEngine();
+        open(engine, new LedgerNodes(engine));
+        awaitFinal(submit("aaab"));
+        cluster.run(300 * SECOND);
+        assertThat(cluster.checks().violations()).asString().contains("n3 has failed: Diverged");
+    }
+}

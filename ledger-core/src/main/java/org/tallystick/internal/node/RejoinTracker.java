@@ -1,0 +1,54 @@
+package org.tallystick.internal.node;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.Health.UnreproducedBlock;
+import org.tallystick.model.SafeText;
+
+/** Records the final blocks that a validator could not reproduce, and spaces out its snapshot downloads. Thread-safe. */
+final class RejoinTracker {
+    private static final Logger LOG = LoggerFactory.getLogger(RejoinTracker.class);
+    private static final int MAX_WARNINGS = 4;
+
+    /** Short, because the ledger may have no quorum until this validator has rejoined. */
+    private static final long MAX_DELAY_SECONDS = 32;
+
+    private static final long DELAY_RESET_NANOS = 600_000_000_000L;
+
+    private final LongSupplier nanoTime;
+    private final List<UnreproducedBlock> warnings = new ArrayList<>();
+    private long count;
+    private long recordedAt;
+    private long delaySeconds;
+
+    RejoinTracker(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    /** Records a block, and returns the delay before snapshot sync. */
+    synchronized Duration record(UnreproducedBlock block) {
+        LOG.error("{}", SafeText.line(block.suggestion()));
+        warnings.add(block);
+        if (warnings.size() > MAX_WARNINGS) {
+            warnings.remove(1); // the first one shows since when the state is unverified
+        }
+        long now = nanoTime.getAsLong();
+        boolean isRepeated = count > 0 && now - recordedAt < DELAY_RESET_NANOS;
+        delaySeconds = isRepeated ? Math.min(MAX_DELAY_SECONDS, Math.max(1, 2 * delaySeconds)) : 0;
+        recordedAt = now;
+        count++;
+        return Duration.ofSeconds(delaySeconds);
+    }
+
+    synchronized List<UnreproducedBlock> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    synchronized long count() {
+        return count;
+    }
+}
