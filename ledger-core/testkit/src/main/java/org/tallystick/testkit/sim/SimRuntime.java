@@ -221,7 +221,16 @@ public final class SimRuntime implements NodeRuntime {
         @Override
         public void execute(Runnable task) {
             scheduler.requireOwner();
-            queue.add(Objects.requireNonNull(task, "task"));
+            Objects.requireNonNull(task, "task");
+            if (spent >= SAMPLE_NANOS) { // until the caller's work ends, this executor is free for other tasks
+                scheduler.put(now(), () -> enqueue(task));
+            } else {
+                enqueue(task);
+            }
+        }
+
+        private void enqueue(Runnable task) {
+            queue.add(task);
             scheduleNext();
         }
 
