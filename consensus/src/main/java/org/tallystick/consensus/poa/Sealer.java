@@ -33,6 +33,9 @@ final class Sealer implements Producer {
     private static final int PROPOSAL = ForkTimers.FIRST_ENGINE_TIMER + 2;
     private static final int MAX_DOUBLINGS = 20;
 
+    /** Backup delays for which an authority with an empty journal waits for reported blocks. The report may be false. */
+    private static final int MAX_REPORT_WAITS = 8;
+
     /** The head that a peer reports. */
     private record ReportedHead(Hash head, long height) {}
 
@@ -50,6 +53,7 @@ final class Sealer implements Producer {
     private int settlings;
     private long settledRoot;
     private long highestReported;
+    private int reportWaits;
     private Hash armedFor = Hash.ZERO; // the head for which the seal timer is armed
     private long armedRank;
     private Hash idleHead = Hash.ZERO; // the head on which there was nothing to build
@@ -204,7 +208,7 @@ final class Sealer implements Producer {
 
     /**
      * After each start, an authority catches up with enough others to form a majority. With an empty journal it may have sealed
-     * any of their blocks, so it seals only above them.
+     * any of their blocks, so it fetches them and seals only above them.
      */
     private void confirm() {
         if (role != Role.CONFIRMING || (settling && core.own().isEmpty())) {
@@ -217,7 +221,12 @@ final class Sealer implements Producer {
             return;
         }
         if (core.own().isEmpty()) {
-            core.own().raise(Math.max(highestReported, tree.headHeight()));
+            if (highestReported > tree.headHeight() && reportWaits < MAX_REPORT_WAITS) {
+                reportWaits++;
+                settle(true);
+                return;
+            }
+            core.own().raise(tree.headHeight());
             core.own().confirm();
         }
         role = Role.VALIDATOR;

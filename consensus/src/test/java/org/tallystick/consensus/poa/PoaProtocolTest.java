@@ -27,6 +27,7 @@ import org.tallystick.testkit.MockVerifier;
 class PoaProtocolTest {
     private static final int SEAL = 100;
     private static final int SETTLE = 101;
+    private static final int PROPOSAL_BACKOFF = 5;
     private static final int FOUR = 4;
 
     private final ValidatorSet validators = ForkProbe.validators(FOUR);
@@ -305,6 +306,31 @@ class PoaProtocolTest {
         probe.announceHead(3, HeaderCodec.hash(ForkProbe.genesis()), 0, 0);
         assertThat(probe.status().role()).isEqualTo(Role.VALIDATOR);
         assertThat(probe.published()).isEmpty();
+    }
+
+    @Test
+    void aFalseHeightOnlyDelaysAnAuthorityWithAnEmptyJournal() {
+        ForkProbe probe = probe(FOUR, 1);
+        reportGenesis(probe, 0, 2);
+        probe.announceHead(3, ForkProbe.CHAIN, 1_000_000, 0);
+        for (int wait = 0; wait < 9; wait++) {
+            assertThat(probe.status().role()).isEqualTo(Role.CONFIRMING);
+            probe.fire(SETTLE);
+        }
+        assertThat(sealed(probe).height()).isEqualTo(1);
+    }
+
+    @Test
+    void proposalsThatAreNeverSealedAreRateLimitedPerAuthority() {
+        ForkProbe probe = ready(0);
+        for (int transactions = 1; transactions <= 20; transactions++) {
+            probe.propose(3, block(ForkProbe.genesis(), 3, transactions));
+        }
+        assertThat(probe.emitted(Effect.Check.class)).hasSize(4);
+        probe.propose(1, block(ForkProbe.genesis(), 1, 1));
+        assertThat(probe.emitted(Effect.Check.class)).hasSize(5);
+        probe.fire(PROPOSAL_BACKOFF);
+        assertThat(probe.emitted(Effect.Check.class)).hasSize(6);
     }
 
     /** Any peer may have authorities pass on what it likes, in nobody's name. */

@@ -198,6 +198,7 @@ public final class ForkProtocol implements ConsensusProtocol {
             case ForkTimers.FETCH -> exchange.fetchFired();
             case ForkTimers.RESPONSE -> exchange.resetResponseLimit();
             case ForkTimers.RECHECK -> tree.unpark();
+            case ForkTimers.PROPOSAL_BACKOFF -> proposalChecker.endBackoff();
             default -> throw new IllegalArgumentException("timer " + timer + " was never set");
         }
     }

@@ -9,6 +9,7 @@ public final class ForkTimers {
     static final int FETCH = 2;
     static final int RESPONSE = 3;
     static final int RECHECK = 4;
+    static final int PROPOSAL_BACKOFF = 5;
 
     static final long RESEND_FIRST = 250;
     static final long RESEND_MAX = 2_000;

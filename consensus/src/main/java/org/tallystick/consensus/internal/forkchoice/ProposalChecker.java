@@ -3,6 +3,8 @@ package org.tallystick.consensus.internal.forkchoice;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
+import java.util.HashSet;
 import java.util.Map;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -12,7 +14,12 @@ import org.tallystick.spi.consensus.ProposedBlock;
 
 /** Executes and acknowledges the unsealed proposals of other validators, one at a time for each. Not thread-safe. */
 final class ProposalChecker {
+    /** After this many proposals in a row that a validator has not sealed, each execution is followed by a backoff. */
+    private static final int MAX_UNSEALED = 4;
+
     private final ForkContext core;
+    private final Map<NodeId, Integer> unsealed = new HashMap<>();
+    private final Set<NodeId> backedOff = new HashSet<>();
     private final Map<NodeId, ProposedBlock> waiting = new LinkedHashMap<>();
     private final Map<NodeId, Hash> checking = new LinkedHashMap<>();
     private final Map<NodeId, Hash> executed = new HashMap<>(); // never iterated
@@ -32,14 +39,20 @@ final class ProposalChecker {
 
     /** Checks the proposals that extend the head. */
     void update() {
+        unsealed.keySet().removeIf(from -> core.tree().headHash().equals(executed.get(from)));
+        backedOff.retainAll(unsealed.keySet());
         waiting.values()
                 .removeIf(block -> block.header().height() <= core.tree().headHeight());
         for (NodeId from : List.copyOf(waiting.keySet())) {
-            if (!checking.containsKey(from)
+            if (!checking.containsKey(from) && !backedOff.contains(from)
                     && waiting.get(from).header().parent().equals(core.tree().headHash())) {
                 check(from, waiting.remove(from));
             }
         }
+    }
+
+    void endBackoff() {
+        backedOff.clear();
     }
 
     private void check(NodeId from, ProposedBlock block) {
@@ -55,7 +68,14 @@ final class ProposalChecker {
     void checked(Hash block, CheckResult result) {
         boolean isReproduced = result instanceof CheckResult.Valid || result instanceof CheckResult.Untimely;
         for (NodeId from : List.copyOf(checking.keySet())) {
-            if (checking.remove(from, block) && isReproduced) {
+            if (!checking.remove(from, block)) {
+                continue;
+            }
+            if (unsealed.merge(from, 1, Integer::sum) >= MAX_UNSEALED) {
+                backedOff.add(from);
+                core.out().timer(ForkTimers.PROPOSAL_BACKOFF, core.node().parameters().viewTimeoutMs());
+            }
+            if (isReproduced) {
                 core.out().send(from, new ForkMessage.Acknowledgement(block));
             }
         }

@@ -198,6 +198,10 @@ public final class ForkProbe {
         send(from, new ForkMessage.Blocks(Arrays.asList(blocks)));
     }
 
+    public void propose(int from, SealedBlock block) {
+        send(from, new ForkMessage.Proposal(block.block()));
+    }
+
     public void announceHead(int from, Hash hash, long height, long finalHeight) {
         send(from, new ForkMessage.Head(ForkMessage.Head.ReplyMode.NONE, hash, height, finalHeight, 0));
     }
