@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,6 +129,12 @@ class QuarantineIT {
         return ledger;
     }
 
+    private void restart(int i) throws Exception {
+        ledgers.get(i).close();
+        ledgers.set(i, start(i));
+        ledgers.get(i).ready().get();
+    }
+
     @AfterEach
     void close() {
         ledgers.forEach(Ledger::close);
@@ -199,13 +206,18 @@ class QuarantineIT {
 
     @Test
     void aPauseAndARestartEndASuspension() throws Exception {
-        while (!ledgers.get(0).health().describe().contains("is suspended")) {
-            assertThat(submit("S").get()).isInstanceOf(SubmitResult.Indeterminate.class);
+        BooleanSupplier isSuspended = () -> ledgers.get(0).health().describe().contains("is suspended");
+        while (!isSuspended.getAsBoolean()) {
+            CompletableFuture<SubmitResult> offender = submit("S");
+            await().atMost(PATIENCE).until(() -> offender.isDone() || isSuspended.getAsBoolean());
         }
+        CompletableFuture<SubmitResult> honest = submit("a");
         pause();
-        ledgers.get(0).close();
-        ledgers.set(0, start(0));
-        ledgers.get(0).ready().get();
+        for (int i = 1; i < 4; i++) { // they may have suspended the contract too
+            restart(i);
+        }
+        assertThat(honest.get().receiptOrThrow()).as("not dropped").isNotNull();
+        restart(0);
         assertThat(ledgers.get(0).health().describe()).doesNotContain("is suspended");
         assertThat(submit("S").get().receiptOrThrow().outcome()).isInstanceOf(Outcome.Reverted.class);
     }

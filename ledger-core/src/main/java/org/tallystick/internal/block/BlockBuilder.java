@@ -11,6 +11,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.tallystick.api.Health.QuarantinedCall;
@@ -95,8 +96,8 @@ public record BlockBuilder(
             BiPredicate<EncodedTransaction, ContractId> admitted,
             List<EncodedTransaction> picked,
             List<Runnable> exclusions) {
-        Optional<Violation> add(EncodedTransaction transaction) {
-            return trace.add(execution, transaction, contract -> admitted.test(transaction, contract));
+        Optional<Violation> add(EncodedTransaction transaction, Predicate<ContractId> hasTime) {
+            return trace.add(execution, transaction, hasTime.and(contract -> admitted.test(transaction, contract)));
         }
     }
 
@@ -131,11 +132,14 @@ public record BlockBuilder(
                 (attempt, candidates) -> selectTransactions(
                         attempt,
                         config.parameters(),
-                        config.parameters().viewTimeoutMs() / 2, // must fit the view timeout, including re-execution
+                        BlockTimeBudget.forBlock(config.parameters().viewTimeoutMs()),
                         candidates,
                         byPayer.size() > 1 || mempool.isContended() ? lead : UNLIMITED_LEAD));
         List<EncodedTransaction> picked = draft.picked();
         if (picked.isEmpty() && !evenIfEmpty) {
+            if (!watchdog.throttled().isEmpty() || !watchdog.suspended().isEmpty()) {
+                disputes.onAllDeferred();
+            }
             return Optional.empty();
         }
         BlockState.Executed executed = draft.execution().finish();
@@ -164,7 +168,8 @@ public record BlockBuilder(
 
     /**
      * Applies the first filter that yields a transaction. After a timeout it starts again, and postpones the remaining calls of
-     * that contract; after a second one, all application contracts.
+     * that contract; after a second one, all application contracts. If the very first call times out, the others get one more
+     * attempt under the reduced limit.
      */
     private Draft fill(
             BlockState parent,
@@ -175,15 +180,21 @@ public record BlockBuilder(
         Set<AccountId> demoted = disputes.quarantine().demotedSenders();
         Deque<BlockFilter> filters = new ArrayDeque<>(allFilters);
         BiPredicate<EncodedTransaction, ContractId> timely = (transaction, contract) -> true;
+        Set<ContractId> throttled = watchdog.throttled();
+        boolean hasRetried = false;
         boolean hasTimedOut = false;
         while (true) {
             BlockFilter filter = filters.element();
             Draft draft = attempt(
                     parent,
                     timestamp,
+                    throttled,
                     timely.and((transaction, contract) -> filter.contracts().test(contract)),
                     empty -> select.accept(empty, filter.apply(byPayer, demoted, timestamp)));
-            if (draft.trace().timer().isExpired()) {
+            if (draft.trace().timer().isExpired() && draft.picked().isEmpty() && !hasRetried) {
+                throttled = watchdog.throttled();
+                hasRetried = true;
+            } else if (draft.trace().timer().isExpired()) {
                 List<ContractId> slow = draft.trace().timer().contracts();
                 Set<Hash> completed =
                         draft.picked().stream().map(EncodedTransaction::id).collect(Collectors.toSet());
@@ -203,13 +214,20 @@ public record BlockBuilder(
     private Draft attempt(
             BlockState parent,
             long timestamp,
+            Set<ContractId> throttled,
             BiPredicate<EncodedTransaction, ContractId> admitted,
             Consumer<Draft> select) {
         ContractSet active = contracts.executing(parent);
-        ExecutionTrace trace = new ExecutionTrace(
-                watchdog.leaderTimer(parent.epochInfo().config().parameters()));
+        Parameters parameters = parent.epochInfo().config().parameters();
+        CallQuarantine quarantine = disputes.quarantine();
+        ExecutionTrace trace = new ExecutionTrace(watchdog.leaderTimer(active, parameters, throttled));
         Draft draft = new Draft(
-                new Execution(active, parent, timestamp), trace, admitted, new ArrayList<>(), new ArrayList<>());
+                new Execution(active, parent, timestamp),
+                trace,
+                admitted.and((transaction, contract) ->
+                        !throttled.contains(contract) || !quarantine.isSlow(transaction.id(), contract)),
+                new ArrayList<>(),
+                new ArrayList<>());
         Optional<Draft> filled = watchdog.run(active, trace.timer(), () -> {
             select.accept(draft);
             return draft;
@@ -217,7 +235,12 @@ public record BlockBuilder(
         if (filled.isEmpty() && trace.timer().isStoppedBy(CallTimer.Stop.CALL_TIMEOUT)) {
             trace.recordTimeout();
             QuarantinedCall call = trace.describe(trace.size() - 1, QuarantinedCall.Cause.TIMEOUT);
-            disputes.quarantine().add(call, call.reason());
+            ContractId contract = call.contracts().get(0);
+            quarantine.markSlow(call.transaction(), contract);
+            if (!throttled.contains(contract)) { // only the full limit justifies a quarantine
+                quarantine.add(call, call.reason());
+                watchdog.throttle(contract, parameters);
+            }
         }
         draft.exclusions().forEach(Runnable::run);
         return draft;
@@ -245,30 +268,38 @@ public record BlockBuilder(
         attempt(
                 parent,
                 Math.max(now, parent.header().timestamp() + 1),
+                watchdog.throttled(),
                 (transaction, contract) -> true,
                 draft -> selectTransactions(
-                        draft, parent.epochInfo().config().parameters(), MAX_DRY_RUN_MS, lanes, UNLIMITED_LEAD));
+                        draft,
+                        parent.epochInfo().config().parameters(),
+                        BlockTimeBudget.fixed(MAX_DRY_RUN_MS),
+                        lanes,
+                        UNLIMITED_LEAD));
     }
 
     /** Executes the transactions that fit and excludes those that this node cannot execute. Tries at least one. */
     private void selectTransactions(
-            Draft draft, Parameters parameters, long millis, List<List<EncodedTransaction>> byPayer, double maxLead) {
+            Draft draft,
+            Parameters parameters,
+            BlockTimeBudget budget,
+            List<List<EncodedTransaction>> byPayer,
+            double maxLead) {
         Execution execution = draft.execution();
         Resources limit = new Resources(
                 parameters.maxBlockTransactions(),
                 parameters.maxBlockBytes(),
                 execution.unitLimit(),
                 execution.stepLimit(),
-                millis * 1_000_000);
+                budget.nanos());
         BlockSpaceScheduler shares = new BlockSpaceScheduler(byPayer, limit, maxLead);
         List<EncodedTransaction> picked = draft.picked();
-        long startedAt = nanoTime.getAsLong();
-        long now = startedAt;
+        long now = nanoTime.getAsLong();
         boolean started = false;
         long bytes = 0;
         long smallBytes = 0;
         for (EncodedTransaction transaction = shares.next(); transaction != null; transaction = shares.next()) {
-            if (picked.size() == limit.transactions() || (started && now - startedAt > limit.nanos())) {
+            if (picked.size() == limit.transactions() || (started && !budget.tryContinue())) {
                 break;
             }
             if (!sizeLimit.admits(transaction.isLarge(), bytes, smallBytes)) {
@@ -281,8 +312,9 @@ public record BlockBuilder(
             long unitsBefore = execution.unitsUsed();
             long stepsBefore = execution.stepsUsed();
             long before = now;
-            Violation violation = draft.add(transaction).orElse(null);
+            Violation violation = draft.add(transaction, budget::admits).orElse(null);
             now = nanoTime.getAsLong();
+            budget.charge(draft.trace().timer().contracts(), now - before);
             if (violation == null) {
                 picked.add(transaction);
                 bytes += transaction.size();
@@ -308,11 +340,12 @@ public record BlockBuilder(
     /** Removes the last transaction from a draft. Returns whether it is also dropped from the mempool. */
     private boolean leaveOut(Draft draft, EncodedTransaction transaction, Violation violation) {
         ExecutionTrace trace = draft.trace();
-        boolean hasFailed =
-                violation instanceof Violation.ContractError && !trace.timer().isStoppedBy(CallTimer.Stop.SKIPPED);
+        boolean hasFailed = violation instanceof Violation.ContractError
+                && !trace.timer().isStoppedBy(CallTimer.Stop.SKIPPED)
+                && !trace.timer().isStoppedBy(CallTimer.Stop.SUSPENDED);
         boolean isDropped =
                 hasFailed || violation instanceof Violation.OverQuota || violation instanceof Violation.Unpaid;
-        if (hasFailed && draft.execution().hasThrownError() && !trace.timer().isStoppedBy(CallTimer.Stop.SUSPENDED)) {
+        if (hasFailed && draft.execution().hasThrownError()) {
             QuarantinedCall call = trace.describe(trace.size() - 1, QuarantinedCall.Cause.ERROR);
             draft.exclusions().add(() -> disputes.quarantine().add(call, violation.message()));
         } else if (isDropped) {

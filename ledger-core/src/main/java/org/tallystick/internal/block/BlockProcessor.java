@@ -69,6 +69,7 @@ public final class BlockProcessor {
     private final PreparedBlockCache prepared = new PreparedBlockCache(MAX_PREPARED_BYTES);
     private volatile Optional<Health.MissingVersion> missingVersion = Optional.empty();
     private volatile Optional<DivergedResults> diverged = Optional.empty();
+    private volatile long nextDryRunMillis = Long.MIN_VALUE;
 
     public BlockProcessor(
             LedgerClock clock,
@@ -161,13 +162,22 @@ public final class BlockProcessor {
 
     /**
      * Dry-runs long-pending transactions, which proposers may have excluded because the contract throws an Error. If so, this
-     * node also excludes them and notifies their senders.
+     * node also excludes them and notifies their senders. Uses at most half of the ledger thread's time.
      */
     public void dryRunPending(Supplier<BlockState> head) {
+        if (clock.monotonicMillis() < nextDryRunMillis) {
+            return;
+        }
         long delay = tree.transactionsInBlocks() == 0 ? DRY_RUN_DELAY_MS : DRY_RUN_DELAY_UNDER_LOAD_MS;
         List<List<EncodedTransaction>> late = mempool.overdue(clock.monotonicMillis() - delay, MAX_DRY_RUNS);
         if (!late.isEmpty()) {
-            onLedgerThread(() -> builder.dryRun(head.get(), clock.host(), late));
+            nextDryRunMillis = Long.MAX_VALUE;
+            onLedgerThread(() -> {
+                long start = clock.monotonicMillis();
+                builder.dryRun(head.get(), clock.host(), late);
+                long end = clock.monotonicMillis();
+                nextDryRunMillis = end + (end - start);
+            });
         }
     }
 

@@ -206,7 +206,9 @@ public record BlockValidator(
         return new ExecutionTrace(
                 certified
                         ? CallTimer.unlimited()
-                        : watchdog.voterTimer(parent.epochInfo().config().parameters()));
+                        : watchdog.voterTimer(
+                                contracts.executing(parent),
+                                parent.epochInfo().config().parameters()));
     }
 
     private static Optional<Verdict> addAllUnsupervised(

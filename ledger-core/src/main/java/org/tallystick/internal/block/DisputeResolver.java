@@ -60,6 +60,9 @@ public final class DisputeResolver {
     /** How long a diverged validator waits for the reports that identify the transaction. */
     private static final long DIAGNOSIS_NANOS = 2_000_000_000L;
 
+    /** A call is slow if it takes more than this fraction of the view timeout. */
+    private static final int SLOW_CALL_DIVISOR = 5;
+
     private static final int MAX_NAMED = 8;
 
     private record Diagnosis(ResultComparison comparison, Consumer<Optional<String>> done, long since) {}
@@ -267,9 +270,30 @@ public final class DisputeResolver {
         ValidatorSet validators = parent.epochInfo().config().validators();
         boolean hasHonestProposer =
                 validators.powerOf(i -> proposers.contains(validators.get(i).key())) > validators.maxFaulty();
-        return BlockFilter.after(located, hasHonestProposer ? proposers.size() : 0, mayBeEmpty).stream()
+        return Stream.concat(
+                        withoutSlowContracts(parent).stream(),
+                        BlockFilter.after(located, hasHonestProposer ? proposers.size() : 0, mayBeEmpty).stream())
                 .map(filter -> filter.without(deferred))
                 .toList();
+    }
+
+    /** A block with a slow call may need several views, so its first child is reserved for the other contracts. */
+    private Optional<BlockFilter> withoutSlowContracts(BlockState parent) {
+        long slowNanos = 1_000_000L * parent.epochInfo().config().parameters().viewTimeoutMs() / SLOW_CALL_DIVISOR;
+        if (comparisons.values().stream()
+                .anyMatch(other -> other.header.parent().equals(parent.hash()))) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(comparisons.get(parent.hash()))
+                .map(comparison -> comparison.trace.timer().longestCalls())
+                .filter(longest -> longest.values().stream().anyMatch(nanos -> nanos > slowNanos))
+                .map(longest -> new BlockFilter(
+                        transaction -> true, contract -> longest.getOrDefault(contract, 0L) <= slowNanos, 0));
+    }
+
+    /** Keeps the engine's timeout from growing while this leader defers all pending calls. */
+    void onAllDeferred() {
+        engine.accept(new EngineEvent.ResultsDisputed());
     }
 
     /** Repeats the notices and reports that a peer may have missed or lost in a restart. */

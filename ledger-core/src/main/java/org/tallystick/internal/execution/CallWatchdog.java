@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -13,6 +14,7 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Parameters;
@@ -25,15 +27,16 @@ public final class CallWatchdog {
     /** A contract is suspended while this many of its abandoned calls are still running. */
     static final int MAX_ABANDONED = 4;
 
-    /** How long a contract has a lower limit after a timeout, so that further slow calls cost less. */
+    /** How long a contract is not decoded at admission after a timeout. */
     static final long PROBATION_NANOS = 60_000_000_000L;
 
-    private static final int PROBATION_DIVISOR = 5;
+    /** A throttled contract has this fraction of the call limit, for this multiple of it. */
+    private static final int THROTTLE_FACTOR = 5;
 
     /** Leaves room for a call at the step limit on a slow machine, however short the view timeout is. */
     private static final long MIN_LIMIT_MS = 1_000;
 
-    /** Extra time for class loading and interpreted code, which a contract has until its first timeout. */
+    /** Extra time for class loading and interpreted code, which a version has until a call takes over a second. */
     private static final long WARM_UP_NANOS = 2_000_000_000L;
 
     private static final int VOTER_CALL_FACTOR = 2;
@@ -45,8 +48,10 @@ public final class CallWatchdog {
     private final LongSupplier nanoTime;
     private final List<AbandonedCall> abandoned = new CopyOnWriteArrayList<>();
     private final Map<ContractId, Long> probationSince = new ConcurrentHashMap<>(); // only contracts of the ledger
+    private final Map<ContractId, Long> throttledUntil = new ConcurrentHashMap<>();
+    private final Map<ContractId, Integer> warmVersions = new ConcurrentHashMap<>();
 
-    /** Creates a watchdog from a runtime's {@code supervise} and {@code nanoTime}. */
+    /** Creates a watchdog from a runtime's {@link org.tallystick.spi.runtime.NodeRuntime#supervise} method and clock. */
     public CallWatchdog(BiConsumer<Runnable, LongPredicate> supervisor, LongSupplier nanoTime) {
         this.supervisor = supervisor;
         this.nanoTime = nanoTime;
@@ -57,27 +62,44 @@ public final class CallWatchdog {
         return new CallWatchdog((task, shouldAbandon) -> task.run(), () -> 0);
     }
 
-    /** Returns a timer for building a block, a dry run or admission. */
-    public CallTimer leaderTimer(Parameters parameters) {
+    /** Returns a timer for building a block, a dry run or admission, with a reduced limit for the throttled contracts. */
+    public CallTimer leaderTimer(ContractSet contracts, Parameters parameters, Set<ContractId> throttled) {
         long limit = limitNanos(parameters);
-        return timer(contract -> isOnProbation(contract) ? limit / PROBATION_DIVISOR : limit, limit);
+        return timer(contracts, contract -> throttled.contains(contract) ? limit / THROTTLE_FACTOR : limit, limit);
     }
 
     /** Returns a timer for checking another node's block, with a margin over the leader's limits. */
-    public CallTimer voterTimer(Parameters parameters) {
+    public CallTimer voterTimer(ContractSet contracts, Parameters parameters) {
         long limit = limitNanos(parameters);
-        return timer(contract -> VOTER_CALL_FACTOR * limit, limit);
+        return timer(contracts, contract -> VOTER_CALL_FACTOR * limit, limit);
     }
 
-    private CallTimer timer(ToLongFunction<ContractId> callLimits, long limit) {
+    private CallTimer timer(ContractSet contracts, ToLongFunction<ContractId> callLimits, long limit) {
         List<ContractId> suspended = suspended();
+        List<ContractId> warm = warmVersions.keySet().stream()
+                .filter(contract -> warmVersions.get(contract) == versionOf(contracts, contract))
+                .toList();
         return new CallTimer(
-                contract -> suspended.contains(contract) ? 0 : callLimits.applyAsLong(contract) + warmUpNanos(contract),
+                contract -> suspended.contains(contract)
+                        ? 0
+                        : callLimits.applyAsLong(contract) + (warm.contains(contract) ? 0 : WARM_UP_NANOS),
                 BLOCK_FACTOR * limit + WARM_UP_NANOS);
     }
 
-    private long warmUpNanos(ContractId contract) {
-        return probationSince.containsKey(contract) ? 0 : WARM_UP_NANOS;
+    private static int versionOf(ContractSet contracts, ContractId id) {
+        return contracts.byId().containsKey(id) ? contracts.byId().get(id).version() : 0;
+    }
+
+    /** Briefly throttles a contract after a call has exceeded the full limit, so that further slow calls cost less. */
+    public void throttle(ContractId contract, Parameters parameters) {
+        throttledUntil.put(contract, nanoTime.getAsLong() + THROTTLE_FACTOR * limitNanos(parameters));
+    }
+
+    /** Returns the contracts that are currently throttled. */
+    public Set<ContractId> throttled() {
+        return throttledUntil.keySet().stream()
+                .filter(contract -> throttledUntil.get(contract) - nanoTime.getAsLong() > 0)
+                .collect(Collectors.toSet());
     }
 
     private static long limitNanos(Parameters parameters) {
@@ -99,6 +121,11 @@ public final class CallWatchdog {
             }
         };
         supervisor.accept(timed, timer::elapse);
+        timer.longestCalls().forEach((contract, nanos) -> {
+            if (nanos > MIN_LIMIT_MS * 1_000_000) {
+                warmVersions.put(contract, versionOf(contracts, contract));
+            }
+        });
         if (!timer.isExpired()) {
             return Optional.of(result.get());
         }

@@ -1,7 +1,9 @@
 package org.tallystick.internal.limiter;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.tallystick.model.ContractId;
@@ -48,6 +50,7 @@ public final class CallTimer {
     private volatile boolean expired;
     private long totalLeft; // guarded by this, like all following fields
     private long callNanos;
+    private final Map<ContractId, Long> longestCalls = new HashMap<>();
     private Predicate<ContractId> admitted = contract -> true;
     private List<ContractId> reached = List.of();
     private ContractId running; // null in library code
@@ -147,6 +150,7 @@ public final class CallTimer {
         if (running != null && !expired) {
             callNanos += nanos;
             totalLeft -= nanos;
+            longestCalls.merge(running, callNanos, Math::max);
             boolean isCallLate = callNanos > callLimits.applyAsLong(running);
             if (nanos > 0 && (isCallLate || totalLeft < 0)) {
                 stop = isCallLate ? Stop.CALL_TIMEOUT : Stop.TOTAL_TIMEOUT;
@@ -154,6 +158,11 @@ public final class CallTimer {
             }
         }
         return expired;
+    }
+
+    /** Returns the nanoseconds of the longest call in each contract that was charged any time. */
+    public synchronized Map<ContractId, Long> longestCalls() {
+        return Map.copyOf(longestCalls);
     }
 
     /** Returns whether a time limit was exceeded. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.Rejection.Reason;
@@ -114,7 +115,7 @@ public final class TransactionValidator {
                 transaction -> !runsApplicationCode(transaction.transaction().body()));
         Map<Hash, Rejection> rejections = new HashMap<>();
         while (!remaining.isEmpty()) {
-            CallTimer timer = watchdog.leaderTimer(settings.get());
+            CallTimer timer = watchdog.leaderTimer(contracts.get(), settings.get(), Set.of());
             Optional<Map<Hash, Rejection>> completed = watchdog.run(contracts.get(), timer, () -> {
                 while (!remaining.isEmpty()) {
                     timer.startCall(contract -> true);

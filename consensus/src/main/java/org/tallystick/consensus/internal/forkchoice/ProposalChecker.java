@@ -1,11 +1,11 @@
 package org.tallystick.consensus.internal.forkchoice;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.CheckResult;
@@ -44,7 +44,8 @@ final class ProposalChecker {
         waiting.values()
                 .removeIf(block -> block.header().height() <= core.tree().headHeight());
         for (NodeId from : List.copyOf(waiting.keySet())) {
-            if (!checking.containsKey(from) && !backedOff.contains(from)
+            if (!checking.containsKey(from)
+                    && !backedOff.contains(from)
                     && waiting.get(from).header().parent().equals(core.tree().headHash())) {
                 check(from, waiting.remove(from));
             }
@@ -73,7 +74,10 @@ final class ProposalChecker {
             }
             if (unsealed.merge(from, 1, Integer::sum) >= MAX_UNSEALED) {
                 backedOff.add(from);
-                core.out().timer(ForkTimers.PROPOSAL_BACKOFF, core.node().parameters().viewTimeoutMs());
+                core.out()
+                        .timer(
+                                ForkTimers.PROPOSAL_BACKOFF,
+                                core.node().parameters().viewTimeoutMs());
             }
             if (isReproduced) {
                 core.out().send(from, new ForkMessage.Acknowledgement(block));

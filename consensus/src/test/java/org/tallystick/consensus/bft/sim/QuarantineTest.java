@@ -143,12 +143,18 @@ class QuarantineTest {
     private void assertQuarantined(Submission call) {
         await(
                 () -> call.result().isDone()
-                        && cluster.running().stream().allMatch(machine -> names(machine.number(), call)),
+                        && cluster.running().stream().allMatch(machine -> hasQuarantined(machine.number(), call)),
                 TEN_TIMEOUTS);
         assertThat(call.result().join())
                 .isInstanceOfSatisfying(
                         SubmitResult.Indeterminate.class,
                         result -> assertThat(result.reason()).contains("contract unchecked", "quarantined"));
+    }
+
+    /** Health already names a call while it is only disputed. */
+    private boolean hasQuarantined(int machine, Submission call) {
+        return names(machine, call)
+                && !ledger(machine).health().describe().contains("disputes transaction " + call.id());
     }
 
     private boolean names(int machine, Submission call) {
@@ -365,6 +371,41 @@ class QuarantineTest {
 
     private Submission submitCostly() {
         return submit(OBSERVER, newAccount(), 0, new EncodedCall(TokenContract.ID.name(), Bytes.EMPTY));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"300,1", "300,20", "600,1", "600,20", "950,1", "950,20", "1500,1", "1500,20", "2800,1", "2800,20"})
+    void slowCallsDelayNeitherGovernanceNorOtherContractsForLong(long millis, int count) {
+        openWithCost((machine, time) -> millis * 1_000_000);
+        if (millis > 1_000) {
+            cluster.setFaultyContract(TokenContract.ID);
+        }
+        List<Submission> slow = Stream.generate(this::submitCostly).limit(count).toList();
+        for (int governor = 0; governor < 3; governor++) {
+            cluster.run(SECOND / 2);
+            Proposal proposal = Proposal.of(0, later(), List.of(unchecked("a")));
+            assertFinal(
+                    List.of(submit("a"), asGovernor(governor, new GovernanceContract.Propose(proposal))), TEN_TIMEOUTS);
+        }
+        if (millis < 1_000) {
+            assertFinal(slow, count * TEN_TIMEOUTS);
+        } else {
+            await(() -> slow.stream().allMatch(call -> call.result().isDone()), count * TEN_TIMEOUTS);
+            assertThat(ledger(OBSERVER).health().describe()).contains("contract token");
+        }
+    }
+
+    @Test
+    void aCallThatExceedsOnlyTheReducedLimitIsDeferredButNotQuarantined() {
+        long[] cost = {100 * SECOND};
+        openWithCost((machine, time) -> cost[0]);
+        cluster.setFaultyContract(TokenContract.ID);
+        await(submitCostly().result()::isDone, TEN_TIMEOUTS);
+        cost[0] = 3 * SECOND / 10;
+        for (int i = 0; i < 8; i++) {
+            assertFinal(List.of(submitCostly()), TEN_TIMEOUTS);
+        }
+        assertThat(IntStream.rangeClosed(0, OBSERVER)).allMatch(machine -> quarantined(machine) == 1);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.crypto.Signer;
+import org.tallystick.model.ContractId;
 import org.tallystick.model.Economy;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
@@ -69,6 +70,7 @@ public final class SimCluster {
     private final SimChecks checks;
     private final List<SimMachine> machines = new ArrayList<>();
     private final Genesis genesis;
+    private ContractId faultyContract = UncheckedContract.ID;
     private long maxSteps = 20_000_000;
     private long nextHealthCheck;
     private SimProbe probe;
@@ -450,6 +452,11 @@ public final class SimCluster {
         maxSteps = steps;
     }
 
+    /** Sets the only contract whose calls may be quarantined; by default, the {@link UncheckedContract}. */
+    public void setFaultyContract(ContractId contract) {
+        faultyContract = contract;
+    }
+
     /** An honest node may fail only if its disk failed, or if forks are possible and it encountered another branch. */
     void checkHealth() {
         for (SimMachine machine : running()) {
@@ -462,7 +469,7 @@ public final class SimCluster {
             Health health = machine.ledger().health();
             if (genesis.lists(UncheckedContract.ID)) {
                 health.warningsOf(Health.QuarantinedCall.class).stream()
-                        .filter(call -> !call.contracts().contains(UncheckedContract.ID))
+                        .filter(call -> !call.contracts().contains(faultyContract))
                         .forEach(call ->
                                 checks.violation("n" + machine.number() + " quarantined an honest call: " + call));
             }

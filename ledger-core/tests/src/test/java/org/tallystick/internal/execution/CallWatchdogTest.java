@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
@@ -42,7 +43,7 @@ class CallWatchdogTest {
     private Optional<String> run(Supplier<String> code) {
         return watchdog.run(
                 CONTRACTS,
-                watchdog.leaderTimer(Parameters.DEFAULT),
+                watchdog.leaderTimer(CONTRACTS, Parameters.DEFAULT, Set.of()),
                 () -> CallTimer.time(UncheckedContract.ID, code::get));
     }
 
