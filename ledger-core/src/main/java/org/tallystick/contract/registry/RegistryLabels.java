@@ -24,6 +24,7 @@ final class RegistryLabels {
             index = part
             offset = starts at byte
             progressOf = progress of a release
+            proposalOfCode = proposal that released code
             received = bytes received
             releasesOf = releases of a proposal
             size = size in bytes

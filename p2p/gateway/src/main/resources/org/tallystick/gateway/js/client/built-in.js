@@ -30,7 +30,7 @@ const LABEL_HASHES = new Map([
   ['fees', '533679da12ab48d16e875b9edaefe1be24dc8a65b15efe445121bb5008fb3f83'],
   ['governance', '06547aacf3c6dee771ee408553fb5b855c19a9c89a6b256849cc2a41e0c5963f'],
   ['members', 'd49efd4fe8672b7a0e33531ca5b9bdf8b38cf3fd29c830cb1d9a27e8baaae1ff'],
-  ['registry', 'b8b8cd1aa5c3d575b59ad859c9bacd8bb53dbf3ccd3ff925193511887c2be656'],
+  ['registry', 'aaeb702f9e75d57856ac2ee8107362c8bf389e4cc144a2c1e603786705039c25'],
   ['staking', '9784faea24dd96d91f5df9db51f89f33af39550c5947a350201ad6c686d60593'],
   ['token', 'fb22a291fc02dd55b4918392b6af039321d2d708ddbf296b543f280719a50411'],
 ]);
