@@ -17,6 +17,7 @@ import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimFault;
 import org.tallystick.testkit.sim.SimRun;
 import org.tallystick.testkit.sim.fault.FaultCatalogue;
+import org.tallystick.testkit.sim.fault.FaultType;
 
 /** An engine from outside in the simulator of the test kit: whole clusters, random faults, every check that there is. */
 @Timeout(300)
@@ -39,6 +40,12 @@ class SequencerEngineTest {
         @Override
         public ConsensusEngine twin() {
             return new SequencerEngine();
+        }
+
+        /** A block is final before any other node has executed it, so a nondeterministic call makes those nodes diverge. */
+        @Override
+        public boolean tolerates(FaultType fault) {
+            return fault.scope() != FaultType.Scope.CALLS && SimEngine.super.tolerates(fault);
         }
     }
 
