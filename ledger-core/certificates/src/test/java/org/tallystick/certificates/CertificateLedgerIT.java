@@ -93,27 +93,34 @@ class CertificateLedgerIT {
         decideAndProve(Delft.START, CheckCases.setupCalls());
         decideAndProve(Delft.day(1), new SetDelay(1));
         Bytes honest = decideAndProve(Delft.day(2), new Refresh());
-        LightClient client = LightClient.of(genesis, new BftEngine()::finalityVerifier);
-        CertificateRegistrySnapshot known = CertificateRegistrySnapshot.verify(client, honest);
+        CertificateRegistrySnapshot known = CertificateRegistrySnapshot.verify(newClient(), honest);
 
         InMemoryStorage branch = new InMemoryStorage();
         Bytes longer = decideAndProve(branch, Delft.day(3), CheckCases.setupCalls());
-        for (int day = 4; CertificateRegistrySnapshot.verify(client, longer).height() <= known.height(); day++) {
+        for (int day = 4;
+                CertificateRegistrySnapshot.verify(newClient(), longer).height() <= known.height();
+                day++) {
             longer = decideAndProve(branch, Delft.day(day), new Define(Delft.extract("issuer " + day)));
         }
         Bytes forged = longer;
 
-        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> known.updatedBy(client, forged));
-        assertThat(known.updatedBy(client, honest)).isSameAs(known);
+        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> known.updatedBy(newClient(), forged));
+        assertThat(known.updatedBy(newClient(), honest)).isSameAs(known);
 
-        CertificateRegistrySnapshot misled = CertificateRegistrySnapshot.verify(client, forged);
-        LightClient told = client.movedTo(((VerificationResult.Verified) client.verify(honest)).checkpoint());
+        CertificateRegistrySnapshot misled = CertificateRegistrySnapshot.verify(newClient(), forged);
+        LightClient told =
+                newClient().movedTo(((VerificationResult.Verified) newClient().verify(honest)).checkpoint());
         assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> misled.updatedBy(told, forged));
         CertificateRegistrySnapshot cured = misled.updatedBy(told, honest);
         assertThat(cured.catalogue()).isEqualTo(known.catalogue());
         assertThat(cured.height()).isEqualTo(known.height());
-        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> cured.updatedBy(client, forged));
+        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> cured.updatedBy(newClient(), forged));
         assertThat(known.updatedBy(told, honest)).isSameAs(known);
+    }
+
+    /** A client that has verified nothing yet, as after a restart, so that only the snapshot can reject another branch. */
+    private LightClient newClient() {
+        return LightClient.of(genesis, new BftEngine()::finalityVerifier);
     }
 
     @Test

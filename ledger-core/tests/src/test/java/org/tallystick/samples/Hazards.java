@@ -81,7 +81,7 @@ public final class Hazards extends RecordContract {
     public record Wordy(@MaxItems(1) List<@MaxBytes(1) String> words) implements Reason {}
 
     private static final Comparator<Integer> HEAVY = Comparator.comparingLong(number -> number + spin(10_000));
-    private static final Comparator<Integer> LONG_CHAIN = chainOf((first, second) -> 0);
+    private static final Comparator<Integer> LONG_CHAIN = chainOf((unusedFirst, unusedSecond) -> 0);
 
     private final StateMap<Long, Texts> table = lookup("table", Long.class, Texts.class);
 

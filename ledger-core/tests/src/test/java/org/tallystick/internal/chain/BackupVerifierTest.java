@@ -62,7 +62,7 @@ import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-/** Backups that were edited by somebody who can recompute every hash, but cannot certify a block. */
+/** Backups that were edited by an attacker who can recompute every hash, but cannot certify a block. */
 public class BackupVerifierTest {
     private static final MockSigner GOVERNOR = MockSigner.numbered(100);
     private static final MockSigner RECOVERY_KEY = MockSigner.numbered(101);
