@@ -199,7 +199,10 @@ class FormerAuthorityIT {
                     .contains("Block 1,");
 
             InMemoryStorage misled = new InMemoryStorage();
-            try (Ledger branch = fresh(cluster, 0).storage(misled).open()) {
+            try (Ledger branch = fresh(cluster, 0)
+                    .storage(misled)
+                    .watermarks(directory.resolve("attacker-watermarks"))
+                    .open()) {
                 while (branch.head().height() <= checkpoint.height()) {
                     issue(branch);
                 }

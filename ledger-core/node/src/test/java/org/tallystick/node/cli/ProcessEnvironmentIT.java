@@ -155,7 +155,9 @@ class ProcessEnvironmentIT extends Terminal {
     private void aHugeArrayEndsOnlyItsQueryOrCall() {
         Typed query = type("a", "query notes Peek size=2147483647");
         assertThat(query.err()).contains("the code allocates more than", "Notes.java:");
-        assertThat(type("a", "call notes Grab size=2147483647").exit()).isEqualTo(Exit.UNKNOWN);
+        Typed call = type("a", "call notes Grab size=2147483647");
+        assertThat(call.exit()).isEqualTo(Exit.REJECTED);
+        assertThat(call.out() + call.err()).containsIgnoringCase("resource");
         ok("a", "call notes Grab size=1");
     }
 
