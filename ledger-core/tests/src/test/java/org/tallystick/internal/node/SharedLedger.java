@@ -1,5 +1,6 @@
 package org.tallystick.internal.node;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.MaxBytes;
+import org.tallystick.model.Parameters;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.testkit.MockSigner;
@@ -67,14 +69,9 @@ final class SharedLedger implements AutoCloseable {
         /** Reads the state a number of times. */
         public record Browse(int times) implements Call<Void> {}
 
-        /** Blocks execution until the test releases it. */
-        public record Pause() implements Call<Void> {}
-
         /** The reason of {@link Fail}. */
         public record Failed() implements Reason {}
 
-        final CompletableFuture<Void> paused = new CompletableFuture<>();
-        final CompletableFuture<Void> resumed = new CompletableFuture<>();
         private final StateMap<Long, Bytes> items = lookup("items", Long.class, Bytes.class);
 
         Shelf() {
@@ -89,6 +86,19 @@ final class SharedLedger implements AutoCloseable {
                     items.get(context, 0L);
                 }
             });
+        }
+    }
+
+    /** A separate contract, because the block after a slow call omits that call's contract. */
+    public static final class Barrier extends RecordContract {
+        /** Blocks execution until the test releases it. */
+        public record Pause() implements Call<Void> {}
+
+        final CompletableFuture<Void> paused = new CompletableFuture<>();
+        final CompletableFuture<Void> resumed = new CompletableFuture<>();
+
+        Barrier() {
+            super("barrier", 1);
             act(Pause.class, (pause, context) -> {
                 paused.complete(null);
                 resumed.join();
@@ -98,9 +108,17 @@ final class SharedLedger implements AutoCloseable {
 
     final Shelf shelf = new Shelf();
     final Ledger ledger;
+    private final Barrier barrier = new Barrier();
 
     SharedLedger(MempoolLimits limits, RecordContract... further) {
-        SoloLedger solo = new SoloLedger().contract(shelf).limits(limits);
+        Duration viewTimeout = Duration.ofSeconds(10); // the maximum, since it is also the deadline of a pause
+        SoloLedger solo = new SoloLedger()
+                .parameters(Parameters.DEFAULT.toBuilder()
+                        .viewTimeout(viewTimeout, viewTimeout)
+                        .build())
+                .contract(shelf)
+                .contract(barrier)
+                .limits(limits);
         List.of(further).forEach(solo::contract);
         BuiltInContracts.with(new GovernanceContract()).stream()
                 .filter(contract -> !List.of("fees", "staking", "token")
@@ -176,12 +194,12 @@ final class SharedLedger implements AutoCloseable {
 
     /** Keeps the node from making blocks until {@link #resume}. */
     void pause() {
-        var unused = submit(BREDA + CLERKS - 1, 999, 0, new Shelf.Pause());
-        shelf.paused.join();
+        var unused = submit(BREDA + CLERKS - 1, 999, 0, new Barrier.Pause());
+        barrier.paused.join();
     }
 
     void resume() {
-        shelf.resumed.complete(null);
+        barrier.resumed.complete(null);
     }
 
     @Override
