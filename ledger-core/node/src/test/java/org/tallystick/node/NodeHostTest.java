@@ -333,29 +333,30 @@ class NodeHostTest {
 
     @Test
     void aBackupWithARecoveryIsRestoredOnceTheTenantAcceptsIt() throws IOException {
-        us.createAlone("ede", template);
-        us.write("ede");
-        Ledger ledger = us.running("ede");
+        us.createAlone("zundert", template);
+        us.write("zundert");
+        Ledger ledger = us.running("zundert");
         BlockRef head = ledger.head();
         RecoveryStatement statement = new RecoveryStatement(
                 head.height(),
                 head.hash(),
                 head.timestamp().toEpochMilli() + 1,
                 ledger.config().next(ledger.config().validators().validators()));
-        Signer key = us.host.settings("ede").orElseThrow().account();
+        Signer key = us.host.settings("zundert").orElseThrow().account();
         ledger.governance()
                 .recover(RecoveryCertificate.of(
                         statement, List.of(RecoveryCertificate.sign(statement, ledger.chainId(), key))))
                 .join()
                 .resultOrThrow();
-        Path backup = directory.resolve("ede.backup");
+        Path backup = directory.resolve("zundert.backup");
         ledger.operations().backup(backup).join();
         String id = statement.id(ledger.chainId()).toHex();
 
-        assertThatThrownBy(() -> us.host.restore("ede", backup)).hasMessageContaining("contains the recovery " + id);
+        assertThatThrownBy(() -> us.host.restore("zundert", backup))
+                .hasMessageContaining("contains the recovery " + id);
 
-        us.host.configure("ede", Map.of("recoveries", id));
-        us.host.restore("ede", backup);
-        assertThat(us.running("ede").config().epoch()).isEqualTo(1);
+        us.host.configure("zundert", Map.of("recoveries", id));
+        us.host.restore("zundert", backup);
+        assertThat(us.running("zundert").config().epoch()).isEqualTo(1);
     }
 }
