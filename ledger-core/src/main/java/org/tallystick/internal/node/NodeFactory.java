@@ -269,6 +269,7 @@ public final class NodeFactory {
                 supervisor.meters().execution);
         committer = new BlockCommitter(
                 chain, tree, mempool, submissions, admission, driver::post, supervisor.meters().sync);
+        committer.addListener(step -> watermarkTracker.onFinalized(step.last()));
     }
 
     private RejoinPolicy rejoinPolicy() {

@@ -5,13 +5,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.internal.chain.RecoveryBlock;
+import org.tallystick.internal.execution.BlockState;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.storage.SigningPosition;
 import org.tallystick.spi.storage.SigningWatermark;
 import org.tallystick.spi.storage.WatermarkStore;
 
-/** The signing watermark of a running node. One thread at a time raises it; any thread may read it. */
+/** The signing watermark of a running node. Thread-safe. */
 final class WatermarkTracker {
     private static final Logger LOG = LoggerFactory.getLogger(WatermarkTracker.class);
     private static final int CODE_LENGTH = 12;
@@ -40,7 +42,14 @@ final class WatermarkTracker {
         return watermark;
     }
 
-    void raise(SigningPosition position) {
+    /** A recovery ends an epoch without a vote, and is acknowledged before the engine enters the next one. */
+    void onFinalized(BlockState block) {
+        if (RecoveryBlock.isRecovery(block.header())) {
+            raise(new SigningPosition(block.epochInfo().config().epoch(), 0, 0));
+        }
+    }
+
+    synchronized void raise(SigningPosition position) {
         if (position.isAfter(watermark.signed())) {
             write(watermark.raisedTo(position));
         }

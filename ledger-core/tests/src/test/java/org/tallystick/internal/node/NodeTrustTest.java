@@ -18,6 +18,7 @@ import org.tallystick.api.BlockRef;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.RecoveryResult;
+import org.tallystick.api.Retention;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.RecoveryCertificate;
@@ -92,6 +93,32 @@ class NodeTrustTest {
         }
     }
 
+    private static RecoveryCertificate recoveryOf(Ledger node) {
+        BlockRef head = node.head();
+        RecoveryStatement statement = new RecoveryStatement(
+                head.height(),
+                head.hash(),
+                head.timestamp().toEpochMilli() + 1,
+                node.config().next(node.config().validators().validators()));
+        return RecoveryCertificate.of(
+                statement, List.of(RecoveryCertificate.sign(statement, node.chainId(), RECOVERY_KEY)));
+    }
+
+    /** The engine learns of the new epoch later, or never if the node stops first. */
+    @Test
+    void aRecoveryRaisesTheWatermarkBeforeItIsAcknowledged() {
+        NodeConfig config = governed(0).config();
+        try (Ledger node = SoloLedger.open(config, Retention.ARCHIVE)) {
+            node.governance().recover(recoveryOf(node)).join().resultOrThrow();
+
+            assertThat(config.watermarks()
+                            .store()
+                            .read(node.chainId())
+                            .map(watermark -> watermark.signed().epoch()))
+                    .contains(1L);
+        }
+    }
+
     @Test
     void aNodeBelowItsCheckpointFinalizesNoBlockWithFormerKeys() {
         Checkpoint trusted = realCheckpoint();
@@ -103,16 +130,8 @@ class NodeTrustTest {
                             && node.operations().metrics().pending()
                                             + node.head().height()
                                     > 0);
-            BlockRef head = node.head();
-            RecoveryStatement statement = new RecoveryStatement(
-                    head.height(),
-                    head.hash(),
-                    head.timestamp().toEpochMilli() + 1,
-                    node.config().next(node.config().validators().validators()));
-            RecoveryCertificate certificate = RecoveryCertificate.of(
-                    statement, List.of(RecoveryCertificate.sign(statement, node.chainId(), RECOVERY_KEY)));
 
-            assertThat(node.governance().recover(certificate).join()).isInstanceOf(RecoveryResult.Rejected.class);
+            assertThat(node.governance().recover(recoveryOf(node)).join()).isInstanceOf(RecoveryResult.Rejected.class);
             assertThat(node.head().height()).isZero();
             assertThat(node.health().isRunning()).isFalse();
         }
