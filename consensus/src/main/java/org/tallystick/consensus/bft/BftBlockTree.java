@@ -24,6 +24,8 @@ final class BftBlockTree {
         VALID,
         /** The timestamp is still too far ahead of the local clock. */
         UNTIMELY,
+        /** Certified, but this node's execution failed; it is retried periodically. */
+        UNREPRODUCED,
         /** Invalid; the copy is dropped when a quorum votes for the block. */
         INVALID
     }
@@ -33,6 +35,7 @@ final class BftBlockTree {
         private Status status = Status.WAITING;
         private boolean certified;
         private boolean checkedAsCertified;
+        private boolean unreproduced; // stays set during a retry
         private boolean direct; // whether the copy came from the expected sender
         private ProposedBlock spare; // a direct copy, held while another is validated
         private int invalidCopies; // counts copies from other senders
@@ -130,6 +133,15 @@ final class BftBlockTree {
         return entry != null && entry.status == Status.VALID;
     }
 
+    /** Whether a block is, or descends from, a certified block that this node could not reproduce. */
+    boolean isUnreproduced(Hash block) {
+        Entry entry = entries.get(block);
+        while (entry != null && !entry.unreproduced && entry.status != Status.VALID) {
+            entry = entries.get(entry.block.header().parent());
+        }
+        return entry != null && entry.status != Status.VALID;
+    }
+
     /** Sets the epoch information after the last final block. */
     void setHeadEpochInfo(EpochInfo epochInfo) {
         headLeadsToBoundary = epochInfo.isEnding();
@@ -200,6 +212,10 @@ final class BftBlockTree {
             if (!entry.certified) {
                 out.timer(Timers.RECHECK, Math.max(1, Math.min(untimely.waitMillis(), 10_000)));
             }
+        } else if (result instanceof CheckResult.Unreproduced) {
+            entry.status = Status.UNREPRODUCED;
+            entry.unreproduced = true;
+            out.timer(Timers.RECHECK, Timers.RESEND_MAX);
         } else if (result instanceof CheckResult.Invalid) {
             entry.status = Status.INVALID;
             entry.invalidCopies += entry.direct ? 0 : 1;
@@ -224,7 +240,7 @@ final class BftBlockTree {
     /** Retries blocks whose validation was deferred. */
     void unpark() {
         for (Entry entry : entries.values()) {
-            if (entry.status == Status.UNTIMELY) {
+            if (entry.status == Status.UNTIMELY || entry.status == Status.UNREPRODUCED) {
                 entry.status = Status.WAITING;
             }
         }

@@ -100,7 +100,9 @@ final class Fetcher {
         if (target != null) {
             Subject subject = target.subject();
             Missing missing = core.blocks().firstUnready(subject.block(), subject.height());
-            if (missing != null && !missing.held()) {
+            if (core.blocks().isUnreproduced(subject.block())) {
+                catchUp = target; // block sync starts the rejoin
+            } else if (missing != null && !missing.held()) {
                 finalMissing = target;
                 if (missing.height() - core.views().headHeight() > Limits.MISSING_BEFORE_CATCH_UP) {
                     catchUp = target;

@@ -69,7 +69,9 @@ final class ParentRule {
             if (standing != null && core.blocks().isReady(standing.block())) {
                 return standing;
             }
-            boolean onItsWay = standing != null && core.blocks().holds(standing.block());
+            boolean onItsWay = standing != null
+                    && core.blocks().holds(standing.block())
+                    && !core.blocks().isUnreproduced(standing.block());
             if (onItsWay || !views.nullified(v)) {
                 return null;
             }

@@ -115,8 +115,15 @@ final class Proposer {
         triedStamp = workStamp;
         triedEmpty = empty;
         building = requests.getAsLong();
+        // Rule: Outvoted. The failed view may have lacked a validator that can only vote for an empty block.
+        boolean omitsTransactions = best.view() > core.views().decided() && best.view() < view - 1;
         core.out()
-                .emit(new Effect.Build(building, best.block(), core.committee().engineFields(), empty));
+                .emit(new Effect.Build(
+                        building,
+                        best.block(),
+                        core.committee().engineFields(),
+                        empty || omitsTransactions,
+                        omitsTransactions));
     }
 
     /** Whether nearly final blocks contain as many transactions as are ready, and so probably the same ones. */

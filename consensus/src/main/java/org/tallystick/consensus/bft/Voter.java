@@ -37,7 +37,7 @@ final class Voter {
         }
         ProposedBlock block = core.blocks().get(slot.proposal().block().hash());
         if (block == null
-                || !core.blocks().isValid(block.hash())
+                || !(core.blocks().isValid(block.hash()) || mayVoteWithoutExecuting(slot, block))
                 || !parents.allows(slot.view(), block)
                 || isNeedlesslyEmpty(block.header())) {
             return;
@@ -145,6 +145,23 @@ final class Voter {
                 && !slot.certified()
                 && slot.own(VoteKind.NOTARIZE) == null
                 && slot.own(VoteKind.NULLIFY) == null;
+    }
+
+    /**
+     * Rule: Outvoted. Helps to finalize a notarized block that this validator cannot reproduce, so that it can rejoin. More than f
+     * votes include one of an honest validator that has checked the proposal in full. The proposal must add no transaction, so
+     * every final transaction still has a quorum that voted for its result.
+     */
+    private boolean mayVoteWithoutExecuting(ViewSlot slot, ProposedBlock block) {
+        if (!core.blocks().isUnreproduced(block.hash())) {
+            return false;
+        }
+        boolean isProposedAgain = core.views().viewOf(block.hash()) >= 0;
+        boolean isEmptyChild = block.header().transactionCount() == 0
+                && !parents.isKnownFinal(block.header().parent());
+        return (isProposedAgain || isEmptyChild)
+                && slot.tally(VoteKind.NOTARIZE).power(slot.proposal().subject())
+                        > core.committee().maxFaulty();
     }
 
     /** Rule: The last block. An empty block on a parent known final needs a failed view, a heartbeat or an epoch's end. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.CheckResult;
 import org.tallystick.spi.consensus.Effect;
@@ -27,6 +29,23 @@ class VotingRulesTest {
         assertThat(leader.votes(VoteKind.NOTARIZE))
                 .as("the proposal is its vote")
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,0,1", "true,1,0", "false,0,0"})
+    void notarizeWithoutExecutingOnlyAnEmptyChildOfAnUnreproducedBlock(
+            boolean isOutvoted, int transactions, int votes) {
+        probe.autoCheck = false;
+        ProposedBlock parent = probe.notarized(1, 0, genesis, 5);
+        probe.handle(new EngineEvent.Checked(
+                parent.hash(), isOutvoted ? new CheckResult.Unreproduced("root") : new CheckResult.Invalid("body")));
+        ProposedBlock child = probe.block(2, parent, new long[transactions]);
+        probe.receive(2, probe.proposal(2, 1, child));
+        assertThat(probe.votes(VoteKind.NOTARIZE))
+                .as("the leader may be Byzantine")
+                .isEmpty();
+        probe.receive(0, probe.vote(0, Probe.notarize(2, child)));
+        assertThat(probe.votes(VoteKind.NOTARIZE)).hasSize(votes);
     }
 
     @Test

@@ -38,6 +38,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.spi.consensus.Effect;
 
 /**
  * Builds new blocks from the mempool. Not thread-safe.
@@ -113,6 +114,11 @@ public record BlockBuilder(
      *     block
      */
     public Optional<BlockState> build(BlockState parent, long now, Bytes engineFields, boolean evenIfEmpty) {
+        return build(parent, now, new Effect.Build(0, parent.hash(), engineFields, evenIfEmpty));
+    }
+
+    Optional<BlockState> build(BlockState parent, long now, Effect.Build wanted) {
+        boolean evenIfEmpty = wanted.evenIfEmpty();
         LedgerConfig config = parent.epochInfo().config();
         Optional<PublicKey> proposer = proposer(config.validators());
         if (proposer.isEmpty()) {
@@ -120,8 +126,9 @@ public record BlockBuilder(
         }
         sizeLimit.update(parent.height(), parent::hashAt);
         long timestamp = Math.max(now, parent.header().timestamp() + 1);
-        List<List<EncodedTransaction>> byPayer =
-                mempool.candidates(LOOK_AHEAD * config.parameters().maxBlockTransactions());
+        List<List<EncodedTransaction>> byPayer = wanted.omitsTransactions()
+                ? List.of()
+                : mempool.candidates(LOOK_AHEAD * config.parameters().maxBlockTransactions());
         double lead =
                 leadAfter(timestamp - parent.header().timestamp(), intervalMillis.applyAsInt(config.parameters()));
         Draft draft = fill(
@@ -156,7 +163,7 @@ public record BlockBuilder(
                 parent.history().root(),
                 parent.header().nextConfigHash(),
                 parent.configHashOf(executed.epochInfo()),
-                engineFields);
+                wanted.engineFields());
         Hash hash = HeaderCodec.hash(header);
         disputes.executed(parent, header, hash, draft.trace(), /* isRejected= */ false);
         Bytes body = BlockCodec.encodeBody(picked);

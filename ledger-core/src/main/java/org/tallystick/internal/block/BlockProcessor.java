@@ -150,8 +150,7 @@ public final class BlockProcessor {
             tree.find(wanted.parent()).filter(parent -> parent.height() == 0).ifPresent(this::requireVersions);
             Optional<BlockState> built = tree.find(wanted.parent())
                     .filter(this::canFollow)
-                    .flatMap(parent -> executions.time(
-                            () -> builder.build(parent, clock.host(), wanted.engineFields(), wanted.evenIfEmpty())));
+                    .flatMap(parent -> executions.time(() -> builder.build(parent, clock.host(), wanted)));
             built.ifPresent(tree::add);
             done.accept(new EngineEvent.Built(
                     wanted.request(),
@@ -377,7 +376,7 @@ public final class BlockProcessor {
             String difference,
             Consumer<CheckResult> done) {
         if (attestation != Attestation.FINAL) {
-            done.accept(new CheckResult.Invalid(difference));
+            done.accept(new CheckResult.Unreproduced(difference));
             return;
         }
         Consumer<Optional<String>> rejoin = suspects -> onLedgerThread(() -> {

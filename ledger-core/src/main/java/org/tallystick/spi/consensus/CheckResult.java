@@ -20,6 +20,13 @@ public sealed interface CheckResult {
     /** The block is permanently invalid. */
     record Invalid(String reason) implements CheckResult {}
 
+    /**
+     * The block is certified and its body matches its header, but this node cannot reproduce its execution. The node
+     * {@linkplain ConsensusEngine#certifiesHonestExecution rejoins} once the block is final. Until then, check it again
+     * periodically, since the cause may be temporary.
+     */
+    record Unreproduced(String reason) implements CheckResult {}
+
     /** The parent was not checked or is invalid; check the block again once the parent is valid. */
     record UnknownParent() implements CheckResult {}
 }

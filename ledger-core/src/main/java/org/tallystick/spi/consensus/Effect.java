@@ -78,8 +78,15 @@ public sealed interface Effect {
      *
      * @param engineFields the engine-specific header fields
      * @param evenIfEmpty whether to build an empty block if no transactions are pending
+     * @param omitsTransactions whether to treat the mempool as empty
      */
-    record Build(long request, Hash parent, Bytes engineFields, boolean evenIfEmpty) implements Effect {}
+    record Build(long request, Hash parent, Bytes engineFields, boolean evenIfEmpty, boolean omitsTransactions)
+            implements Effect {
+        /** Requests a block with the pending transactions. */
+        public Build(long request, Hash parent, Bytes engineFields, boolean evenIfEmpty) {
+            this(request, parent, engineFields, evenIfEmpty, false);
+        }
+    }
 
     /**
      * Validate a block's format, roots and timestamp; completes with {@link EngineEvent.Checked}. A valid block is cached until

@@ -54,6 +54,7 @@ class RejoinTest {
     private SimCluster cluster;
     private int accounts = 10_000;
     private int byzantineBroadcastsLeft = Integer.MAX_VALUE;
+    private boolean holdsVotesBack;
 
     /** The engine {@code bft}, whose Byzantine validator stops after a number of broadcasts. */
     private final class StoppingEngine implements SimEngine, ByzantineBehaviour {
@@ -86,6 +87,9 @@ class RejoinTest {
                     honest.handle(event, effect -> {
                         if (byzantineBroadcastsLeft > 0) {
                             byzantineBroadcastsLeft -= effect instanceof Effect.Broadcast ? 1 : 0;
+                            if (holdsVotesBack && byzantineBroadcastsLeft == 0) {
+                                cutLinksToValidatorOne();
+                            }
                             effects.accept(effect);
                         }
                     });
@@ -97,6 +101,10 @@ class RejoinTest {
                 }
             };
         }
+    }
+
+    private void cutLinksToValidatorOne() {
+        Stream.of(0, 2, 3, 4).forEach(from -> cluster.network().link(from, 1).setBlocked(true));
     }
 
     private void open(SimEngine engine, String... byzantine) {
@@ -197,6 +205,39 @@ class RejoinTest {
         awaitFinal(submit("aaab"));
         awaitFinal(submit("a"));
         assertThat(warnings()).hasSize(1);
+    }
+
+    /** Validator 0 notarizes the call and stops. Validator 1 times out before it sees the notarization. */
+    private CompletableFuture<SubmitResult> splitVotesOn(String call) {
+        byzantineBroadcastsLeft = 1;
+        holdsVotesBack = true;
+        CompletableFuture<SubmitResult> offender = submit(call);
+        cluster.run(3 * SECOND / 2);
+        cluster.crash(0);
+        holdsVotesBack = false;
+        cluster.healNetwork();
+        assertThat(offender).isNotDone();
+        return offender;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"aaab,false", "aaab,true", "aaaE,false"})
+    void votesSplitBetweenNullifyAndFinalizeDoNotHaltTheLedger(String call, boolean restarts) {
+        open(new StoppingEngine(), "stopping");
+        CompletableFuture<SubmitResult> offender = splitVotesOn(call);
+        CompletableFuture<SubmitResult> second = submit("aaba");
+        CompletableFuture<SubmitResult> honest = submit("a");
+        if (restarts) {
+            cluster.crash(3);
+            cluster.start(3);
+        }
+
+        awaitFinal(offender);
+        awaitFinal(honest);
+
+        assertThat(second).as("a call that no quorum has reproduced").isNotDone();
+        assertThat(warnings()).hasSize(1);
+        assertThat(cluster.checks().evidenceCount()).isZero();
     }
 
     @Test
