@@ -7,13 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.tallystick.consensus.internal.forkchoice.ForkContext;
 import org.tallystick.consensus.internal.forkchoice.ForkTimers;
 import org.tallystick.consensus.internal.forkchoice.ForkTree;
 import org.tallystick.consensus.internal.forkchoice.Producer;
 import org.tallystick.consensus.internal.forkchoice.SealedBlock;
+import org.tallystick.consensus.internal.forkchoice.SignedHeader;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.BlockHeader;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
@@ -45,6 +48,8 @@ final class Sealer implements Producer {
     private final PoaSettings settings;
     private final PoaEquivocationDetector equivocationDetector;
     private final Map<Integer, Long> reportedHeights = new TreeMap<>(); // fresh reports, by authority
+    private final Map<Integer, SignedHeader> highestSeals = new TreeMap<>(); // by authority
+    private final Map<Integer, SignedHeader> highestProposals = new TreeMap<>(); // by authority
     private long missingSeal; // the height of the watermark while the store lacks that block, else 0
     private Role role = Role.OBSERVER;
     private final Map<NodeId, ReportedHead> awaited = new HashMap<>(); // newly connected peers and their reported heads
@@ -171,9 +176,37 @@ final class Sealer implements Producer {
     @Override
     public void sealSeen(SealedBlock block) {
         equivocationDetector.seen(block);
+        SignedHeader seal = new SignedHeader(block.header(), false, block.seal());
+        core.validators()
+                .indexOf(block.header().proposer())
+                .ifPresent(authority -> highestSeals.merge(authority, seal, Sealer::higher));
         if (isOwn(block)) {
             core.own().raise(block.height()); // sealed by this authority, whatever its journal says
         }
+    }
+
+    @Override
+    public void proposalSeen(NodeId peer, SignedHeader signed) {
+        core.validators()
+                .indexOf(peer)
+                .ifPresent(authority -> highestProposals.merge(authority, signed, Sealer::higher));
+    }
+
+    private static SignedHeader higher(SignedHeader known, SignedHeader next) {
+        return next.header().height() > known.header().height() ? next : known;
+    }
+
+    @Override
+    public List<SignedHeader> signedBy(NodeId peer, long above) {
+        int authority = core.validators().indexOf(peer).orElse(-1);
+        return Stream.of(highestSeals.get(authority), highestProposals.get(authority))
+                .filter(signed -> signed != null && signed.header().height() > above)
+                .toList();
+    }
+
+    @Override
+    public void lostSignature(long height) {
+        core.own().raise(height);
     }
 
     @Override
@@ -332,7 +365,7 @@ final class Sealer implements Producer {
         } else if (proposal.header().transactionCount() == 0 || isAcknowledged()) {
             sealProposal();
         } else {
-            core.propose(proposal);
+            core.propose(proposal, sign(proposal.header(), SignedHeader.proposalDigest(proposal.hash())));
             Parameters parameters = core.node().parameters();
             core.out()
                     .timer(
@@ -391,17 +424,17 @@ final class Sealer implements Producer {
     }
 
     private void sealProposal() {
-        SealedBlock sealed = seal(takeProposal());
+        ProposedBlock block = takeProposal();
+        SealedBlock sealed = new SealedBlock(block, sign(block.header(), block.hash()));
         equivocationDetector.seen(sealed);
         raiseWatermark(sealed.height());
         core.publish(sealed);
         tree.offerBuilt(sealed);
     }
 
-    private SealedBlock seal(ProposedBlock block) {
+    private Bytes sign(BlockHeader header, Hash digest) {
         Signer signer = core.node().signer().orElseThrow();
-        BlockHeader header = block.header();
-        return new SealedBlock(block, signer.sign(rules.sealMessage(header, block.hash())));
+        return signer.sign(rules.sealMessage(header, digest));
     }
 
     @Override
@@ -418,6 +451,10 @@ final class Sealer implements Producer {
         int due =
                 PoaHeaderFields.inTurn(tree.headHeight() + 1, core.validators().size());
         return "the next block is due from " + core.validators().get(due).name()
+                + (core.own().highest() > tree.headHeight()
+                        ? "; it may have sealed up to height " + core.own().highest()
+                                + " before, and seals only above it"
+                        : "")
                 + (role == Role.CONFIRMING ? "; querying the other authorities for blocks that it sealed before" : "");
     }
 }

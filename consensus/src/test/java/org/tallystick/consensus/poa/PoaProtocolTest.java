@@ -308,6 +308,64 @@ class PoaProtocolTest {
         assertThat(probe.published()).isEmpty();
     }
 
+    /** Has authority 1 propose block 1 to a peer, which receives no seal. */
+    private ForkProbe proposingTo(ForkProbe peer) {
+        ForkProbe proposer = ready(1);
+        proposer.acknowledges = false;
+        proposer.handle(new EngineEvent.PendingTransactions(1));
+        proposer.fire(SEAL);
+        peer.receiveFrom(proposer);
+        return proposer;
+    }
+
+    /** Restarts authority 1. It hears from authority 2, and from two that know nothing. */
+    private static boolean sealsAfterRestart(ForkProbe probe, ForkProbe peer) {
+        reportGenesis(probe.start(), 0, 3);
+        probe.handle(new EngineEvent.PeerConnected(ForkProbe.node(2)));
+        peer.receiveFrom(probe);
+        probe.receiveFrom(peer);
+        probe.fire(SETTLE);
+        probe.handle(new EngineEvent.PendingTransactions(1));
+        assertThat(probe.status().role()).isEqualTo(Role.VALIDATOR);
+        return probe.timers.containsKey(SEAL);
+    }
+
+    @Test
+    void aWipedOrRolledBackAuthoritySkipsTheHeightOfAProposalThatOnePeerKnows() {
+        for (ForkProbe probe : List.of(probe(FOUR, 1), ready(1))) {
+            ForkProbe peer = ready(2);
+            proposingTo(peer);
+            assertThat(sealsAfterRestart(probe, peer)).isFalse();
+            probe.deliver(2, block(ForkProbe.genesis(), 2, 1));
+            assertThat(sealed(probe).height()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aWipedOrRolledBackAuthoritySkipsTheHeightOfASealThatIsOnNoPeersChain() {
+        for (ForkProbe probe : List.of(probe(FOUR, 1), ready(1))) {
+            ForkProbe peer = ready(2);
+            peer.checks = check -> null;
+            peer.deliver(1, block(ForkProbe.genesis(), 1, 1));
+            assertThat(sealsAfterRestart(probe, peer)).isFalse();
+        }
+    }
+
+    @Test
+    void anAuthorityThatCrashedBeforeItSealedProposesAgain() {
+        ForkProbe peer = ready(2);
+        assertThat(sealsAfterRestart(proposingTo(peer), peer)).isTrue();
+    }
+
+    @Test
+    void aForgedProposalDoesNotStopAnAuthority() {
+        for (int proposer : new int[] {1, 2}) {
+            ForkProbe peer = ready(2);
+            peer.propose(1, seal(rules, block(ForkProbe.genesis(), proposer, 1).header(), 2));
+            assertThat(sealsAfterRestart(ready(1), peer)).isTrue();
+        }
+    }
+
     @Test
     void aFalseHeightOnlyDelaysAnAuthorityWithAnEmptyJournal() {
         ForkProbe probe = probe(FOUR, 1);

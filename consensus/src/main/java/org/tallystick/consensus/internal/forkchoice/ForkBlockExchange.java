@@ -109,11 +109,11 @@ final class ForkBlockExchange {
     }
 
     private ForkMessage.Head head(ReplyMode ask) {
-        return head(ask, nonce);
+        return head(ask, nonce, List.of());
     }
 
-    private ForkMessage.Head head(ReplyMode ask, long requestNonce) {
-        return new ForkMessage.Head(ask, tree.headHash(), tree.headHeight(), tree.rootHeight(), requestNonce);
+    private ForkMessage.Head head(ReplyMode ask, long requestNonce, List<SignedHeader> signed) {
+        return new ForkMessage.Head(ask, tree.headHash(), tree.headHeight(), tree.rootHeight(), requestNonce, signed);
     }
 
     /** Handles a newly connected peer, which may have missed any message. */
@@ -130,8 +130,8 @@ final class ForkBlockExchange {
                 && responseCounts.merge(peer, 1, Integer::sum) <= ForkLimits.MAX_RESPONSES;
     }
 
-    /** Handles a peer's height report. */
-    void head(ForkMessage.Head head, NodeId from) {
+    /** Handles a peer's height report. A response includes the headers that the peer has signed above that height. */
+    void head(ForkMessage.Head head, NodeId from, List<SignedHeader> signed) {
         if (head.finalHeight() > tree.rootHeight() && (ahead == null || head.finalHeight() > aheadHeight)) {
             ahead = from;
             aheadHeight = head.finalHeight();
@@ -140,12 +140,13 @@ final class ForkBlockExchange {
         if (!known && tree.isWithinWindow(head.height())) {
             want(head.hash(), head.height(), from);
         }
-        boolean behind = head.height() < tree.headHeight()
+        boolean behind = !signed.isEmpty()
+                || head.height() < tree.headHeight()
                 || head.finalHeight() < tree.rootHeight()
                 || (known && !head.hash().equals(tree.headHash()));
         if ((head.replyMode() == ReplyMode.ALL || (head.replyMode() == ReplyMode.OTHERS && (behind || !known)))
                 && mayRespond(from)) {
-            out.send(from, head(ReplyMode.NONE, head.nonce()));
+            out.send(from, head(ReplyMode.NONE, head.nonce(), signed));
         }
     }
 

@@ -57,11 +57,15 @@ public final class ForkCodec {
                     .hash(head.hash())
                     .u64(head.height())
                     .u64(head.finalHeight())
-                    .u64(head.nonce());
+                    .u64(head.nonce())
+                    .u8(head.signed().size());
+            for (SignedHeader signed : head.signed()) {
+                writeSealed(signed.header(), signed.signature(), out.u8(signed.isProposal() ? PROPOSAL : BLOCKS));
+            }
         } else if (message instanceof ForkMessage.Request request) {
             out.u8(REQUEST).hash(request.hash()).u64(request.above());
         } else if (message instanceof ForkMessage.Proposal proposal) {
-            write(new SealedBlock(proposal.block(), Bytes.EMPTY), out.u8(PROPOSAL));
+            write(new SealedBlock(proposal.block(), proposal.signature()), out.u8(PROPOSAL));
         } else if (message instanceof ForkMessage.Acknowledgement acknowledgement) {
             out.u8(ACKNOWLEDGEMENT).hash(acknowledgement.block());
         }
@@ -100,13 +104,15 @@ public final class ForkCodec {
                             in.hash("head"),
                             in.u64("height"),
                             in.u64("final height"),
-                            in.u64("nonce"));
+                            in.u64("nonce"),
+                            readSignedHeaders(in));
                 }
                 case REQUEST -> {
                     return new ForkMessage.Request(in.hash("block"), in.u64("above"));
                 }
                 case PROPOSAL -> {
-                    return new ForkMessage.Proposal(readBlock(in).block());
+                    SealedBlock signed = readBlock(in);
+                    return new ForkMessage.Proposal(signed.block(), signed.seal());
                 }
                 case ACKNOWLEDGEMENT -> {
                     return new ForkMessage.Acknowledgement(in.hash("block"));
@@ -116,6 +122,20 @@ public final class ForkCodec {
         } catch (IllegalArgumentException e) {
             throw new MalformedException(e.getMessage(), e);
         }
+    }
+
+    private static List<SignedHeader> readSignedHeaders(CanonicalReader in) throws MalformedException {
+        int count = in.u8("number of signed headers");
+        List<SignedHeader> all = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            int kind = in.u8("kind of signature");
+            if (count > 2 || (kind != BLOCKS && kind != PROPOSAL)) {
+                throw new MalformedException("a head has at most two signed headers, each of kind 1 or 4");
+            }
+            BlockHeader header = readHeader(in.bytes16("header", ForkLimits.MAX_HEADER));
+            all.add(new SignedHeader(header, kind == PROPOSAL, in.bytes16("signature", ForkLimits.MAX_SEAL)));
+        }
+        return List.copyOf(all);
     }
 
     static void write(SealedBlock block, CanonicalWriter out) {

@@ -1,5 +1,6 @@
 package org.tallystick.consensus.internal.forkchoice;
 
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.EngineContext;
@@ -83,8 +84,9 @@ public final class ForkContext {
     }
 
     /** Asks the other validators to execute and acknowledge a block that is not sealed yet. */
-    public void propose(ProposedBlock block) {
-        out.broadcast(new ForkMessage.Proposal(block));
+    public void propose(ProposedBlock block, Bytes signature) {
+        own.addProposal(block.header().height());
+        out.broadcast(new ForkMessage.Proposal(block, signature));
     }
 
     /** Abandons a branch that too few nodes can execute, which would otherwise split them permanently. */

@@ -25,6 +25,7 @@ public final class ForkJournal {
     private static final int BLOCK = 2;
     private static final int ADOPTED = 3;
     private static final int ADOPTED_UNCONFIRMED = 4;
+    private static final int PROPOSED = 5;
 
     private final long epoch;
     private final ForkEffects out;
@@ -33,6 +34,7 @@ public final class ForkJournal {
     private final Map<Hash, Long> recorded = new HashMap<>(); // with their heights
     private boolean empty = true;
     private long highest;
+    private long highestProposed;
 
     ForkJournal(long epoch, ForkEffects out) {
         this.epoch = epoch;
@@ -55,16 +57,18 @@ public final class ForkJournal {
         int kind = in.u8("kind");
         long of = in.u64("epoch");
         long upTo = in.u64("highest");
-        if (kind < CONFIRMED || kind > ADOPTED_UNCONFIRMED) {
+        if (kind < CONFIRMED || kind > PROPOSED) {
             throw new MalformedException("unknown record kind " + kind);
         }
-        SealedBlock block = kind == CONFIRMED ? null : ForkCodec.readBlock(in);
+        SealedBlock block = kind == CONFIRMED || kind == PROPOSED ? null : ForkCodec.readBlock(in);
+        long proposed = kind == PROPOSED ? in.u64("proposed height") : 0;
         in.end("journal record");
         if (of != epoch) {
             return;
         }
         empty &= kind == ADOPTED_UNCONFIRMED;
         highest = Math.max(highest, upTo);
+        highestProposed = Math.max(highestProposed, proposed);
         if (block != null) {
             replayed.add(block);
             recorded.put(block.hash(), block.height());
@@ -94,6 +98,19 @@ public final class ForkJournal {
     /** Records that peers know a block produced by this node at up to this height. */
     public void raise(long height) {
         highest = Math.max(highest, height);
+    }
+
+    /** Records the height of a proposal, which may be sent in the same event. */
+    void addProposal(long height) {
+        if (height > highestProposed) {
+            highestProposed = height;
+            write(PROPOSED, height, null);
+        }
+    }
+
+    /** Whether a signature of this node is later than the journal, which may then also have lost a seal at that height. */
+    boolean lacks(SignedHeader signed) {
+        return signed.header().height() > Math.max(highest, signed.isProposal() ? highestProposed : 0);
     }
 
     /** Stops resending abandoned blocks. Their heights remain used. */
@@ -135,6 +152,8 @@ public final class ForkJournal {
                 .u64(highest);
         if (block != null) {
             ForkCodec.write(block, record);
+        } else if (kind == PROPOSED) {
+            record.u64(position);
         }
         out.emit(new Effect.Persist(position, record.toBytes()));
     }

@@ -3,6 +3,7 @@ package org.tallystick.consensus.internal.forkchoice;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.BlockHeader;
@@ -85,6 +86,7 @@ public final class ForkProtocol implements ConsensusProtocol {
         core.own().replay(start.journal());
         core.own().prune(tree.rootHeight());
         for (SealedBlock block : core.own().takeReplayed()) {
+            producer.sealSeen(block);
             insert(block, null);
         }
         exchange.start(start.nonce());
@@ -130,15 +132,36 @@ public final class ForkProtocol implements ConsensusProtocol {
         } else if (received.relayed()) {
             return;
         } else if (decoded instanceof ForkMessage.Head peerHead) {
-            producer.onPeerHead(from, peerHead.hash(), peerHead.height(), exchange.isFresh(peerHead));
-            exchange.head(peerHead, from);
+            onPeerHead(peerHead, from, 0);
         } else if (decoded instanceof ForkMessage.Request request) {
             exchange.request(request, from);
         } else if (decoded instanceof ForkMessage.Proposal proposal) {
+            producer.proposalSeen(from, new SignedHeader(proposal.block().header(), true, proposal.signature()));
             proposalChecker.received(from, proposal.block());
         } else if (decoded instanceof ForkMessage.Acknowledgement acknowledgement) {
             producer.acknowledged(from, acknowledgement.block());
         }
+    }
+
+    /** Verifies a head's signed headers from an index on. The head counts only afterwards, since it may permit sealing. */
+    private void onPeerHead(ForkMessage.Head peerHead, NodeId from, int index) {
+        if (index == peerHead.signed().size()) {
+            producer.onPeerHead(from, peerHead.hash(), peerHead.height(), exchange.isFresh(peerHead));
+            exchange.head(peerHead, from, producer.signedBy(from, peerHead.height()));
+            return;
+        }
+        SignedHeader signed = peerHead.signed().get(index);
+        boolean isOwn = core.validators().indexOf(signed.header().proposer()).equals(OptionalInt.of(core.self()));
+        if (!isOwn || !core.own().lacks(signed)) {
+            onPeerHead(peerHead, from, index + 1);
+            return;
+        }
+        sealVerifier.check(signed.forVerification(), from, good -> {
+            if (good) {
+                producer.lostSignature(signed.header().height());
+            }
+            onPeerHead(peerHead, from, index + 1);
+        });
     }
 
     private void offered(SealedBlock block, NodeId from) {

@@ -1,5 +1,6 @@
 package org.tallystick.consensus.internal.forkchoice;
 
+import java.util.List;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
@@ -42,8 +43,19 @@ public interface Producer {
     /** Called when a peer reports its height, which is unverified. A fresh report echoes this start's nonce. */
     default void onPeerHead(NodeId peer, Hash head, long height, boolean isFresh) {}
 
-    /** A validly sealed block was received; it may be known or invalid. */
+    /** A validly sealed block was received or replayed; it may be known or invalid. */
     default void sealSeen(SealedBlock block) {}
+
+    /** A peer has sent a proposal, which is unverified. */
+    default void proposalSeen(NodeId peer, SignedHeader proposal) {}
+
+    /** Returns the highest known seal and proposal of a peer, if they are above a height. */
+    default List<SignedHeader> signedBy(NodeId peer, long above) {
+        return List.of();
+    }
+
+    /** A peer has proven that this node proposed or sealed at a height of which its journal has no record. */
+    default void lostSignature(long height) {}
 
     /** A validly sealed block violates the rules for following its known parent. */
     default void onViolation(SealedBlock block) {}

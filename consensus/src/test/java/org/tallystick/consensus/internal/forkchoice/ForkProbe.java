@@ -199,20 +199,31 @@ public final class ForkProbe {
     }
 
     public void propose(int from, SealedBlock block) {
-        send(from, new ForkMessage.Proposal(block.block()));
+        send(from, new ForkMessage.Proposal(block.block(), block.seal()));
     }
 
     public void announceHead(int from, Hash hash, long height, long finalHeight) {
-        send(from, new ForkMessage.Head(ForkMessage.Head.ReplyMode.NONE, hash, height, finalHeight, 0));
+        send(from, new ForkMessage.Head(ForkMessage.Head.ReplyMode.NONE, hash, height, finalHeight, 0, List.of()));
     }
 
     private void send(int from, ForkMessage message) {
         handle(new EngineEvent.Received(node(from), new ForkCodec(CHAIN, 0).encode(message)));
     }
 
+    /** Delivers everything that another probe has broadcast or sent to this one since it started. */
+    public void receiveFrom(ForkProbe sender) {
+        for (Effect effect : sender.effects) {
+            if (effect instanceof Effect.Broadcast broadcast) {
+                handle(new EngineEvent.Received(node(sender.self), broadcast.message()));
+            } else if (effect instanceof Effect.Send send && send.to().equals(node(self))) {
+                handle(new EngineEvent.Received(node(sender.self), send.message()));
+            }
+        }
+    }
+
     /** Simulates a peer relaying another node's head announcement. */
     public void relayHead(int by, Hash hash, long height) {
-        ForkMessage told = new ForkMessage.Head(ForkMessage.Head.ReplyMode.ALL, hash, height, 0, 0);
+        ForkMessage told = new ForkMessage.Head(ForkMessage.Head.ReplyMode.ALL, hash, height, 0, 0, List.of());
         handle(new EngineEvent.Received(node(by), new ForkCodec(CHAIN, 0).encode(told), true));
     }
 
