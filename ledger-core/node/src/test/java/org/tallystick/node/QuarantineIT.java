@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
 import org.tallystick.api.SubmitResult;
@@ -183,9 +185,10 @@ class QuarantineIT {
         assertThat(submit("abcd").get()).isInstanceOf(SubmitResult.Rejected.class);
     }
 
-    @Test
-    void anOutvotedValidatorRejoinsAndCompletesTheQuorum() throws Exception {
-        Hash offender = submit("aaab").get().receiptOrThrow().transactionId();
+    @ParameterizedTest
+    @ValueSource(strings = {"aaab", "aaaS"})
+    void anOutvotedValidatorRejoinsAndCompletesTheQuorum(String call) throws Exception {
+        Hash offender = submit(call).get().receiptOrThrow().transactionId();
         ledgers.get(1).close();
 
         assertThat(submit("a").get().receiptOrThrow().succeeded()).isTrue();

@@ -1,8 +1,11 @@
 package org.tallystick.internal.block;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -15,6 +18,7 @@ import org.tallystick.internal.block.BlockValidator.Verdict;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.execution.CallWatchdog;
 import org.tallystick.internal.execution.ExecutionTrace;
 import org.tallystick.internal.lifecycle.DurationMeter;
 import org.tallystick.internal.lifecycle.LedgerClock;
@@ -53,6 +57,16 @@ public final class BlockProcessor {
         FINAL
     }
 
+    /**
+     * A certified block that exceeded its deadline. The ledger thread then stays free for a snapshot for as long as the next
+     * attempt may take. Each attempt has twice the time, so a block that is merely slow is executed in the end.
+     */
+    private record TimedOutBlock(Health.UnreproducedBlock warning, Duration nextLimit, long timedOutAtMillis) {
+        boolean mayRetry(long nowMillis) {
+            return nowMillis - timedOutAtMillis >= nextLimit.toMillis();
+        }
+    }
+
     private final LedgerClock clock;
     private final LedgerThread ledgerThread;
     private final NodeLifecycle lifecycle;
@@ -67,6 +81,8 @@ public final class BlockProcessor {
     private final boolean judged;
     private final RejoinPolicy rejoinPolicy;
     private final PreparedBlockCache prepared = new PreparedBlockCache(MAX_PREPARED_BYTES);
+    private final Map<Hash, TimedOutBlock> timedOutBlocks =
+            new ConcurrentSkipListMap<>(); // until their height is final
     private volatile Optional<Health.MissingVersion> missingVersion = Optional.empty();
     private volatile Optional<DivergedResults> diverged = Optional.empty();
     private volatile long nextDryRunMillis = Long.MIN_VALUE;
@@ -123,7 +139,20 @@ public final class BlockProcessor {
                     new Health.Notice("Contract " + contract + " is suspended on this node until its abandoned calls"
                             + " return. Pause the contract, then restart the node's process."));
         }
+        pruneTimedOutBlocks();
+        for (TimedOutBlock timedOut : timedOutBlocks.values()) {
+            warnings.add(
+                    new Health.Notice("Certified block " + timedOut.warning().height() + " timed out on this node, at "
+                            + timedOut.warning().suspects()
+                            + ". The node will skip it by snapshot sync, or execute it with more time."));
+        }
         return warnings;
+    }
+
+    private void pruneTimedOutBlocks() {
+        timedOutBlocks
+                .values()
+                .removeIf(timedOut -> timedOut.warning().height() <= disputes().finalHeight());
     }
 
     /** Returns the last missing version that prevented building or validating a block. It may be from an earlier height. */
@@ -321,14 +350,56 @@ public final class BlockProcessor {
             done.accept(new CheckResult.Invalid("its execution has already failed on this node"));
             return;
         }
-        ExecutionTrace trace = blockValidator.newTrace(parent.get(), certified);
-        Verdict verdict =
-                executions.time(() -> blockValidator.execute(block, parent.get(), transactions, certified, trace));
+        TimedOutBlock earlier = certified ? timedOutBlocks.get(block.hash()) : null;
+        if (earlier != null && !earlier.mayRetry(clock.monotonicMillis())) {
+            skipTimedOut(earlier, attestation, done);
+            return;
+        }
+        LedgerConfig config = parent.get().epochInfo().config();
+        Duration limit = earlier == null ? CallWatchdog.certifiedLimit(config.parameters()) : earlier.nextLimit();
+        ExecutionTrace trace = (certified && rejoinPolicy.allowsRejoin(config.validators()))
+                ? new ExecutionTrace(builder.watchdog().certifiedTimer(limit))
+                : blockValidator.newTrace(parent.get(), certified);
+        Verdict verdict = executions.time(() -> blockValidator.execute(block, parent.get(), transactions, trace));
         disputes().executed(parent.get(), block.header(), block.hash(), trace, !(verdict instanceof Verdict.Valid));
         if (verdict instanceof Verdict.Valid good) {
+            if (earlier != null) {
+                timedOutBlocks.remove(block.hash());
+                rejoinPolicy.onReproduced(block.header().height());
+            }
             tree.add(good.state());
             done.accept(checkTimestamp(good.state(), attestation));
-        } else if (certified && maySkip(parent.get(), trace, verdict)) {
+        } else if (certified && trace.timer().isExpired()) {
+            TimedOutBlock timedOut = new TimedOutBlock(
+                    new Health.UnreproducedBlock(block.header().height(), difference(verdict), trace.describeTimeout()),
+                    limit.multipliedBy(2),
+                    clock.monotonicMillis());
+            pruneTimedOutBlocks();
+            timedOutBlocks.put(block.hash(), timedOut);
+            skipTimedOut(timedOut, attestation, done);
+        } else {
+            onExecutionFailed(block, parent.get(), attestation, trace, verdict, done);
+        }
+    }
+
+    private void skipTimedOut(TimedOutBlock timedOut, Attestation attestation, Consumer<CheckResult> done) {
+        if (attestation == Attestation.FINAL) {
+            rejoinPolicy.rejoin(timedOut.warning(), Optional.of(timedOut.nextLimit()));
+            done.accept(new CheckResult.UnknownParent()); // ends the import without blaming the peer
+        } else {
+            done.accept(new CheckResult.Unreproduced(timedOut.warning().difference()));
+        }
+    }
+
+    private void onExecutionFailed(
+            ProposedBlock block,
+            BlockState parent,
+            Attestation attestation,
+            ExecutionTrace trace,
+            Verdict verdict,
+            Consumer<CheckResult> done) {
+        boolean certified = attestation != Attestation.NONE;
+        if (certified && maySkip(parent, trace, verdict)) {
             skip(block, attestation, trace, difference(verdict), done);
         } else if (verdict instanceof Verdict.ResultMismatch other && certified) {
             disputes()
@@ -345,7 +416,7 @@ public final class BlockProcessor {
                                 done.accept(new CheckResult.Invalid("this node has diverged"));
                             }));
         } else if (verdict instanceof Verdict.ResultMismatch other) {
-            ValidatorSet validators = parent.get().epochInfo().config().validators();
+            ValidatorSet validators = parent.epochInfo().config().validators();
             validators
                     .indexOf(block.header().proposer())
                     .ifPresent(proposer -> diverged = Optional.of(new DivergedResults(
@@ -380,8 +451,10 @@ public final class BlockProcessor {
             return;
         }
         Consumer<Optional<String>> rejoin = suspects -> onLedgerThread(() -> {
-            rejoinPolicy.rejoin(new Health.UnreproducedBlock(
-                    block.header().height(), difference, suspects.orElse("any of its transactions")));
+            rejoinPolicy.rejoin(
+                    new Health.UnreproducedBlock(
+                            block.header().height(), difference, suspects.orElse("any of its transactions")),
+                    Optional.empty());
             done.accept(new CheckResult.UnknownParent()); // ends the import without blaming the peer
         });
         disputes().diagnose(block.hash(), trace, rejoin);

@@ -164,22 +164,18 @@ public record BlockValidator(
      */
     public Verdict execute(
             ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions, boolean certified) {
-        return execute(block, parent, transactions, certified, newTrace(parent, certified));
+        return execute(block, parent, transactions, newTrace(parent, certified));
     }
 
-    /** Overload that records the execution in an empty trace from {@link #newTrace}. */
+    /** Overload that records the execution in an empty trace, under that trace's timer. */
     Verdict execute(
-            ProposedBlock block,
-            BlockState parent,
-            List<EncodedTransaction> transactions,
-            boolean certified,
-            ExecutionTrace trace) {
+            ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions, ExecutionTrace trace) {
         BlockHeader header = block.header();
         if (!parent.history().root().equals(header.historyRoot())) {
             return new Verdict.Invalid("the history root does not match the parent's chain");
         }
         Execution execution = new Execution(contracts.executing(parent), parent, header.timestamp());
-        Optional<Verdict> failure = certified
+        Optional<Verdict> failure = !trace.timer().isLimited()
                 ? addAllUnsupervised(execution, transactions, trace)
                 : watchdog.run(contracts.executing(parent), trace.timer(), () -> addAll(execution, transactions, trace))
                         .orElseGet(() -> Optional.of(timedOut(trace)));

@@ -106,6 +106,10 @@ public final class DisputeResolver {
         this.nanoTime = nanoTime;
     }
 
+    long finalHeight() {
+        return head.get().height();
+    }
+
     CallQuarantine quarantine() {
         return quarantine;
     }

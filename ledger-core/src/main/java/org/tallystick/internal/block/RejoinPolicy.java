@@ -1,5 +1,7 @@
 package org.tallystick.internal.block;
 
+import java.time.Duration;
+import java.util.Optional;
 import org.tallystick.api.Health.UnreproducedBlock;
 import org.tallystick.model.ValidatorSet;
 
@@ -8,6 +10,13 @@ public interface RejoinPolicy {
     /** Returns whether this node may skip a block that these validators have certified. */
     boolean allowsRejoin(ValidatorSet validators);
 
-    /** Starts snapshot sync to a final block or a later one. */
-    void rejoin(UnreproducedBlock block);
+    /**
+     * Starts snapshot sync to a final block or a later one.
+     *
+     * @param retryAfter when to import the block again if no peer offers a snapshot; empty for never
+     */
+    void rejoin(UnreproducedBlock block, Optional<Duration> retryAfter);
+
+    /** Withdraws the warning about a block, if any, because a later attempt has reproduced it. */
+    void onReproduced(long height);
 }

@@ -1,5 +1,6 @@
 package org.tallystick.internal.execution;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Parameters;
 
 /**
- * Enforces deadlines on application contracts outside certified blocks. Instrumented code stops at its next step after a
+ * Enforces deadlines on application contracts. Instrumented code stops at its next step after a
  * timeout. Other code cannot be stopped, so its thread is abandoned, and their number is limited. Thread-safe.
  */
 public final class CallWatchdog {
@@ -41,6 +42,12 @@ public final class CallWatchdog {
 
     private static final int VOTER_CALL_FACTOR = 2;
     private static final int BLOCK_FACTOR = 3;
+
+    /** Four times what the voters of a block had for it. */
+    private static final int CERTIFIED_BLOCK_FACTOR = 20;
+
+    /** Certified blocks have no deadline while this many abandoned calls are still running. */
+    private static final int MAX_ABANDONED_IN_TOTAL = 32;
 
     private record AbandonedCall(ContractId contract, AtomicBoolean hasEnded) {}
 
@@ -72,6 +79,20 @@ public final class CallWatchdog {
     public CallTimer voterTimer(ContractSet contracts, Parameters parameters) {
         long limit = limitNanos(parameters);
         return timer(contracts, contract -> VOTER_CALL_FACTOR * limit, limit);
+    }
+
+    /** Returns the time for the first attempt to execute a certified block that this node could skip. */
+    public static Duration certifiedLimit(Parameters parameters) {
+        return Duration.ofNanos(CERTIFIED_BLOCK_FACTOR * limitNanos(parameters));
+    }
+
+    /** Returns a timer with one limit for all calls of a certified block, including those of suspended contracts. */
+    public CallTimer certifiedTimer(Duration limit) {
+        abandoned.removeIf(call -> call.hasEnded().get());
+        long nanos = limit.toNanos();
+        return abandoned.size() < MAX_ABANDONED_IN_TOTAL
+                ? new CallTimer(contract -> nanos, nanos)
+                : CallTimer.unlimited();
     }
 
     private CallTimer timer(ContractSet contracts, ToLongFunction<ContractId> callLimits, long limit) {

@@ -76,6 +76,12 @@ public final class ExecutionTrace {
         calls.add(new TracedCall(current, timer.contracts(), new StateOverlay.AccessLog(List.of(), List.of()), null));
     }
 
+    /** Names the transaction and the contract that were running when the timer expired. */
+    public String describeTimeout() {
+        return "transaction " + current.id() + " in contract "
+                + timer.contracts().get(0);
+    }
+
     /** Forgets the transaction that was recorded last. */
     public void removeLast() {
         calls.remove(calls.size() - 1);

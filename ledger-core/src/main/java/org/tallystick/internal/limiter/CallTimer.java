@@ -17,6 +17,8 @@ public final class CallTimer {
     /** Extra time for each resource unit of cryptography, which is already bounded by its price. */
     private static final long NANOS_PER_UNIT = 2_000;
 
+    private static final long UNLIMITED = Long.MAX_VALUE / 2; // extensions must not overflow
+
     private static final ThreadLocal<CallTimer> CURRENT = new ThreadLocal<>();
 
     /** The reason why the timer stopped a call. */
@@ -47,6 +49,7 @@ public final class CallTimer {
     }
 
     private final ToLongFunction<ContractId> callLimits;
+    private final boolean limited;
     private volatile boolean expired;
     private long totalLeft; // guarded by this, like all following fields
     private long callNanos;
@@ -65,11 +68,17 @@ public final class CallTimer {
     public CallTimer(ToLongFunction<ContractId> callLimits, long totalNanos) {
         this.callLimits = callLimits;
         this.totalLeft = totalNanos;
+        this.limited = totalNanos != UNLIMITED;
     }
 
     /** Creates a timer that stops no call, and only records the contracts that are reached. */
     public static CallTimer unlimited() {
-        return new CallTimer(contract -> Long.MAX_VALUE, Long.MAX_VALUE / 2); // extensions must not overflow
+        return new CallTimer(contract -> Long.MAX_VALUE, UNLIMITED);
+    }
+
+    /** Returns whether the timer can expire, and so needs a thread that reports the elapsed time. */
+    public boolean isLimited() {
+        return limited;
     }
 
     /** Runs a task on this thread under this timer. */

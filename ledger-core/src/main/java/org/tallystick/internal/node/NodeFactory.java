@@ -1,7 +1,9 @@
 package org.tallystick.internal.node;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -283,9 +285,14 @@ public final class NodeFactory {
             }
 
             @Override
-            public void rejoin(UnreproducedBlock block) {
+            public void rejoin(UnreproducedBlock block, Optional<Duration> retryAfter) {
                 synchronizer.skipBlock(
-                        block.height(), supervisor.meters().rejoins.record(block));
+                        block.height(), supervisor.meters().rejoins.record(block), retryAfter);
+            }
+
+            @Override
+            public void onReproduced(long height) {
+                supervisor.meters().rejoins.withdraw(height);
             }
         };
     }

@@ -32,6 +32,7 @@ final class RejoinTracker {
     /** Records a block, and returns the delay before snapshot sync. */
     synchronized Duration record(UnreproducedBlock block) {
         LOG.error("{}", SafeText.line(block.suggestion()));
+        withdraw(block.height());
         warnings.add(block);
         if (warnings.size() > MAX_WARNINGS) {
             warnings.remove(1); // the first one shows since when the state is unverified
@@ -42,6 +43,10 @@ final class RejoinTracker {
         recordedAt = now;
         count++;
         return Duration.ofSeconds(delaySeconds);
+    }
+
+    synchronized void withdraw(long height) {
+        warnings.removeIf(warning -> warning.height() == height);
     }
 
     synchronized List<UnreproducedBlock> warnings() {

@@ -145,6 +145,7 @@ public final class ChainSynchronizer {
     private volatile boolean blocksRemoved;
     private volatile long unreproducedHeight; // of the last final block that only a snapshot can pass
     private long rejoinHeight; // on the thread; equals unreproducedHeight once its delay has passed
+    private long retryHeight; // on the thread; equals unreproducedHeight once that block may be imported again
     private volatile Optional<String> lastSnapshotProblem = Optional.empty(); // of an attempt that is being repeated
     private volatile SnapshotDownloader snapshotDownloader;
 
@@ -213,9 +214,14 @@ public final class ChainSynchronizer {
         });
     }
 
-    /** Stops importing blocks and, after a delay, downloads a snapshot at or above a final block that this node cannot reproduce. */
-    public void skipBlock(long height, Duration delay) {
+    /**
+     * Stops importing blocks and, after a delay, downloads a snapshot at or above a final block that this node cannot reproduce.
+     *
+     * @param retryAfter when to resume importing if no peer offers a snapshot; empty for never
+     */
+    public void skipBlock(long height, Duration delay, Optional<Duration> retryAfter) {
         unreproducedHeight = height;
+        retryAfter.ifPresent(wait -> later(wait, () -> retryHeight = Math.max(retryHeight, height)));
         later(delay, () -> {
             rejoinHeight = Math.max(rejoinHeight, height);
             fetch();
@@ -411,6 +417,10 @@ public final class ChainSynchronizer {
 
         @Override
         public void onNoOffer() {
+            if (isRejoining() && retryHeight == unreproducedHeight) {
+                unreproducedHeight = 0;
+                retryHeight = 0;
+            }
             LOG.info(
                     (isBelowCheckpoint() || isRejoining())
                             ? "no peer offers a snapshot that follows from the trusted block; retrying"

@@ -209,9 +209,13 @@ class RejoinTest {
 
     /** Validator 0 notarizes the call and stops. Validator 1 times out before it sees the notarization. */
     private CompletableFuture<SubmitResult> splitVotesOn(String call) {
+        return splitVotesOn(UncheckedContract.ID, call);
+    }
+
+    private CompletableFuture<SubmitResult> splitVotesOn(ContractId contract, String call) {
         byzantineBroadcastsLeft = 1;
         holdsVotesBack = true;
-        CompletableFuture<SubmitResult> offender = submit(call);
+        CompletableFuture<SubmitResult> offender = submit(contract, call);
         cluster.run(3 * SECOND / 2);
         cluster.crash(0);
         holdsVotesBack = false;
@@ -238,6 +242,79 @@ class RejoinTest {
         assertThat(second).as("a call that no quorum has reproduced").isNotDone();
         assertThat(warnings()).hasSize(1);
         assertThat(cluster.checks().evidenceCount()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCertifiedCallThatNeverReturnsIsSkipped(boolean splitsVotes) {
+        open(new StoppingEngine(), "stopping");
+        CompletableFuture<SubmitResult> offender = splitsVotes ? splitVotesOn("aaaS") : submit("aaaS");
+        await(offender::isDone, 60);
+        cluster.crash(0);
+
+        CompletableFuture<SubmitResult> honest = submit("a");
+        await(honest::isDone, 60);
+
+        awaitFinal(honest);
+        assertThat(warnings())
+                .singleElement()
+                .extracting(UnreproducedBlock::suggestion)
+                .asString()
+                .contains("deadline", awaitFinal(offender).transactionId() + " in contract unchecked");
+    }
+
+    /** Opens a ledger whose token contract computes for the seconds that the array then has. */
+    private void openWithCost(long[] seconds) {
+        SimEngine engine = new StoppingEngine();
+        LedgerNodes nodes = new LedgerNodes(
+                engine,
+                machine -> new RawContract(TokenContract.ID, (call, context) -> {
+                    cluster.machine(machine).runtime().compute(seconds[0] * SECOND);
+                    return Bytes.EMPTY;
+                }));
+        open(engine, nodes.withAutoRejoin(true), "stopping");
+        cluster.setFaultyContract(TokenContract.ID);
+    }
+
+    @Test
+    void aNotarizedCallThatBecomesSlowOnAllNodesIsExecutedWithMoreTime() {
+        long[] seconds = {0};
+        openWithCost(seconds);
+        cluster.crash(4);
+        cluster.crash(3);
+        splitVotesOn(TokenContract.ID, "slow");
+        seconds[0] = 30;
+        Stream.of(1, 2).forEach(cluster::crash);
+        Stream.of(1, 2, 3).forEach(cluster::start);
+
+        await(() -> ledger(2).health().describe().contains("block 2 timed out on this node, at transaction"), 60);
+        await(
+                () -> Stream.of(1, 2, 3)
+                        .allMatch(machine -> ledger(machine).head().height() >= 2),
+                200);
+
+        awaitFinal(submit("a"));
+        assertThat(ledger(2).health().describe()).doesNotContain("timed out on this node");
+    }
+
+    @Test
+    void aSlowFinalCallIsImportedAgainIfNoPeerOffersASnapshot() {
+        long[] seconds = {0};
+        openWithCost(seconds);
+        cluster.crash(3);
+        long height = awaitFinal(submit(TokenContract.ID, "slow")).height();
+        cluster.run(SECOND);
+        seconds[0] = 30;
+        cluster.start(3);
+        await(() -> ledger(3).health() instanceof Health.SnapshotSync, 60);
+        cluster.partition(true, new int[] {0, 1, 2, 4}, new int[] {3});
+        cluster.run(90 * SECOND);
+        cluster.healNetwork();
+
+        cluster.run(60 * SECOND);
+
+        assertThat(ledger(3).head().height()).isGreaterThanOrEqualTo(height);
+        assertThat(warnings()).as("executed, not skipped").isEmpty();
     }
 
     @Test
