@@ -9,6 +9,7 @@ import static org.tallystick.examples.embedded.TokenLedger.grant;
 import static org.tallystick.examples.embedded.TokenLedger.newKey;
 import static org.tallystick.examples.embedded.TokenLedger.rejection;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -37,6 +38,7 @@ import org.tallystick.api.Keeper;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
 import org.tallystick.api.LedgerGovernance;
+import org.tallystick.api.LedgerStores;
 import org.tallystick.api.Preview;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.Rejection;
@@ -216,6 +218,8 @@ class GovernedLedgerIT {
         Ledger ledger = cluster.node(0);
         AccountClient alice = newAccount(0);
         call(alice, new Visits.Visit(1));
+        Path backup = directory.resolve("backup");
+        awaitSynchronized(3).operations().backup(backup).get();
         long height = ledger.head().height() + 30;
 
         ContractCode second = LedgerGovernance.codeOf(new VisitsV2());
@@ -253,6 +257,13 @@ class GovernedLedgerIT {
                 .orElseThrow();
         AccountClient lateGovernor = late.account(cluster.governorKey(3));
         call(lateGovernor, new GovernanceContract.Approve(lateGovernor.id(), proposal));
+        assertThat(awaitSynchronized(3).query(new Visits.VisitorsOf(1)).get()).isEqualTo(10);
+
+        // A restored node reaches the activation before the block with its governor's approval.
+        cluster.stop(3);
+        Files.move(cluster.directory(3).resolve("store"), directory.resolve("old store"));
+        LedgerStores.restore(backup, cluster.storage(3), cluster.genesis(), new BftEngine());
+        cluster.start(3, builder -> builder.contract(new Visits()));
         assertThat(awaitSynchronized(3).query(new Visits.VisitorsOf(1)).get()).isEqualTo(10);
 
         ContractCode third = cluster.release(new VisitsV2(new VisitsV2.Settings(3)));

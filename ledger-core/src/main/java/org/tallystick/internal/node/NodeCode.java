@@ -46,7 +46,7 @@ final class NodeCode {
         this.clientCodecs = new ClientCodecs(
                 config.genesis(), config.contracts(), config.code().hostCopies());
         this.consent = new OperatorConsent(
-                config.code(), config.genesis(), new NodeId(config.nodeKey().publicKey()));
+                config.code(), config.genesis(), new NodeId(config.nodeKey().publicKey()), config.watermarks().directory());
         this.snapshotFallback = new SnapshotFallback(config.syncLimits());
     }
 

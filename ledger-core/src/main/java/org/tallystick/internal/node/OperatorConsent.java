@@ -1,5 +1,8 @@
 package org.tallystick.internal.node;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,8 +12,11 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.Contract;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.chain.Backup;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.execution.CodeConsent;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
@@ -23,20 +29,27 @@ import org.tallystick.spi.storage.WriteBatch;
 /**
  * The operator's consent to released code. Consent that cannot be derived from the state is persisted on first use, so a node
  * that restarts with another application build, or without a setting, still runs the same code.
+ *
+ * <p>A marker file outside the store preserves that consent across a restore. The chain cannot: a node that replays it needs the
+ * code before it reaches an approval that followed the activation.
  */
 final class OperatorConsent {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorConsent.class);
 
     private final CodePolicy policy;
+    private final Hash chainId;
     private final NodeId self;
+    private final Optional<Path> markerDirectory;
     private final Optional<AccountId> governor;
     private final Set<Hash> accepted = ConcurrentHashMap.newKeySet();
     /** Code hashes of the host's copies, by index; empty if a copy cannot be packaged. */
     private final Map<Integer, Optional<Hash>> hashesOfCopies = new ConcurrentHashMap<>();
 
-    OperatorConsent(CodePolicy policy, Genesis genesis, NodeId self) {
+    OperatorConsent(CodePolicy policy, Genesis genesis, NodeId self, Optional<Path> markerDirectory) {
         this.policy = policy;
+        this.chainId = GenesisCodec.chainId(genesis);
         this.self = self;
+        this.markerDirectory = markerDirectory;
         this.governor = policy.governorOf(self, genesis);
         accepted.addAll(policy.accepted());
     }
@@ -47,7 +60,7 @@ final class OperatorConsent {
             if (governor.filter(approvers::contains).isPresent() || store.get(ColumnFamily.META, key(code)) != null) {
                 return true;
             }
-            boolean consents = policy.acceptsAll() || accepted.contains(code) || isOfHost(name, version, code);
+            boolean consents = policy.acceptsAll() || accepted.contains(code) || marker(code).filter(Files::exists).isPresent() || isOfHost(name, version, code);
             if (consents) {
                 persist(code, store);
             }
@@ -71,6 +84,26 @@ final class OperatorConsent {
 
     private void persist(Hash code, LedgerStore store) {
         store.commit(new WriteBatch().put(ColumnFamily.META, key(code), new byte[] {1}));
+        marker(code).ifPresent(this::createMarker);
+    }
+
+    private Optional<Path> marker(Hash code) {
+        return markerDirectory.map(directory ->
+                directory.resolve(chainId.toHex() + "." + Sha256.hash(key(code)).toHex() + ".consent"));
+    }
+
+    /** A failure is not fatal: the store has the consent, and an observer needs no writable directory outside it. */
+    private synchronized void createMarker(Path file) {
+        try {
+            if (!Files.isDirectory(file.getParent())) {
+                OwnerOnlyFile.directory(file.getParent());
+            }
+            if (!Files.exists(file)) {
+                OwnerOnlyFile.create(file, file.resolveSibling(file.getFileName() + ".tmp"), out -> {});
+            }
+        } catch (IOException e) {
+            LOG.warn("consent to code will not survive a restore, since {} cannot be written: {}", file, e.toString());
+        }
     }
 
     /** The key includes the node id, so that copying another operator's store does not copy its consent. */

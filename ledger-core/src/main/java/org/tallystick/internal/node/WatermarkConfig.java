@@ -3,6 +3,7 @@ package org.tallystick.internal.node;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -22,6 +23,11 @@ public record WatermarkConfig(WatermarkStore store, Set<String> declaredLosses) 
 
     public WatermarkConfig {
         declaredLosses = Set.copyOf(declaredLosses);
+    }
+
+    /** Returns the watermark's directory, which a restore leaves intact; empty for a custom or in-memory store. */
+    Optional<Path> directory() {
+        return store instanceof FileWatermarkStore files ? Optional.of(files.directory()) : Optional.empty();
     }
 
     static WatermarkConfig inMemory() {

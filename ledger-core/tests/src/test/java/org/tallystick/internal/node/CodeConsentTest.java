@@ -326,7 +326,7 @@ class CodeConsentTest {
     }
 
     @Test
-    void aRestoredNodeRunsAcceptedCodeOnlyAfterItIsAcceptedAgain(@TempDir Path directory) {
+    void aNodeRestoredWithoutItsWatermarkDirectoryMustAcceptCodeAgain(@TempDir Path directory) {
         Ledger before = fees.open();
         fees.outvote(second);
         before.governance().acceptCode(second.hash()).join();

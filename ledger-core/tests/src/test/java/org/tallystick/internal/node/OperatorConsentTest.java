@@ -2,11 +2,15 @@ package org.tallystick.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -34,7 +38,11 @@ class OperatorConsentTest {
 
     /** A node that has just been started with a policy. */
     private static OperatorConsent started(CodePolicy policy) {
-        return new OperatorConsent(policy, GENESIS, SELF);
+        return new OperatorConsent(policy, GENESIS, SELF, Optional.empty());
+    }
+
+    private static OperatorConsent startedIn(Path directory, Genesis genesis, NodeId node) {
+        return new OperatorConsent(CodePolicy.DEFAULT, genesis, node, Optional.of(directory));
     }
 
     private boolean covers(OperatorConsent consent, Hash code, AccountId... approvers) {
@@ -72,9 +80,32 @@ class OperatorConsentTest {
     }
 
     @Test
+    void consentOutlastsTheStoreOnlyForTheSameNodeChainAndCode(@TempDir Path parent) {
+        Path directory = parent.resolve("watermarks");
+        try (LedgerStore lost = new InMemoryStorage().open(Hash.ZERO, 1)) {
+            startedIn(directory, GENESIS, SELF).accept(CODE, lost);
+        }
+        NodeId otherNode = new NodeId(MockSigner.numbered(99).publicKey());
+        Genesis otherChain = new SoloLedger().code(FeeLedger.code(1, 1)).genesis();
+
+        assertThat(covers(startedIn(directory, GENESIS, otherNode), CODE)).isFalse();
+        assertThat(covers(startedIn(directory, otherChain, SELF), CODE)).isFalse();
+        assertThat(covers(startedIn(directory, GENESIS, SELF), OTHER_CODE)).isFalse();
+        assertThat(covers(startedIn(directory, GENESIS, SELF), CODE)).isTrue();
+    }
+
+    @Test
+    void anUnwritableDirectoryDoesNotPreventConsent(@TempDir Path parent) throws IOException {
+        Path occupied = Files.createFile(parent.resolve("watermarks"));
+        startedIn(occupied, GENESIS, SELF).accept(CODE, store);
+
+        assertThat(covers(startedIn(occupied, GENESIS, SELF), CODE)).isTrue();
+    }
+
+    @Test
     void theStoreOfAnotherNodeBringsNoConsentAlong() {
         NodeId other = new NodeId(MockSigner.numbered(99).publicKey());
-        new OperatorConsent(CodePolicy.DEFAULT, GENESIS, other).accept(CODE, store);
+        new OperatorConsent(CodePolicy.DEFAULT, GENESIS, other, Optional.empty()).accept(CODE, store);
 
         assertThat(covers(started(CodePolicy.DEFAULT), CODE)).isFalse();
     }
