@@ -274,6 +274,42 @@ class GovernedLedgerIT {
     }
 
     @Test
+    void aNodeThatWasDownDuringAReleaseResumesWhenItsGovernorApproves() throws Exception {
+        cluster = TokenLedger.in(directory)
+                .validators(4)
+                .separateOperators()
+                .timeout(TIMEOUT)
+                .genesis(genesis -> genesis.contract(new Visits().ref()))
+                .found();
+        IntStream.range(0, 4).forEach(node -> cluster.start(node, builder -> builder.contract(new Visits())));
+        Ledger ledger = cluster.node(0);
+        AccountClient alice = newAccount(0);
+        call(alice, new Visits.Visit(1));
+        awaitSynchronized(3);
+        cluster.stop(3);
+        ContractCode second = LedgerGovernance.codeOf(new VisitsV2());
+        Release release = ledger.governance()
+                .upload(ledger.account(cluster.governorKey(0)), second)
+                .get();
+        cluster.decide(release.withGracePeriod(Duration.ZERO));
+        await().atMost(TIMEOUT)
+                .until(() ->
+                        ledger.query(new RegistryContract.AllVersions()).get().versionOf("visits") == 2);
+        call(alice, new Visits.Visit(1));
+
+        Ledger late = cluster.start(3, builder -> builder.contract(new Visits()));
+        await().atMost(TIMEOUT).until(() -> late.health().code().equals("VersionNeeded"));
+        assertThat(late.governance().code(second.hash()).get()).contains(second);
+        Hash proposal = late.query(new RegistryContract.ProposalOfCode(second.hash()))
+                .get()
+                .orElseThrow();
+        AccountClient governor = late.account(cluster.governorKey(3));
+        call(governor, new GovernanceContract.Approve(governor.id(), proposal));
+
+        assertThat(awaitSynchronized(3).query(new Visits.VisitorsOf(1)).get()).isEqualTo(2);
+    }
+
+    @Test
     void aContractIsAddedAndTheProtocolRaisedUpToWhatTheNodesKnow() throws Exception {
         createNetwork(1, 1, genesis -> {});
         Ledger ledger = daysLater(0);

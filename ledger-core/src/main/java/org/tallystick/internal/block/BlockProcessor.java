@@ -235,6 +235,13 @@ public final class BlockProcessor {
         }
     }
 
+    /** Whether a block has been executed, and this node lacks a version for its successor. Call only on the ledger thread. */
+    boolean lacksVersionAfter(Hash block) {
+        return tree.find(block)
+                .flatMap(blockValidator.contracts()::missingAfter)
+                .isPresent();
+    }
+
     /** Stops the node if it lacks the versions needed to execute the successor of a final block. */
     public void requireVersions(BlockState block) {
         blockValidator

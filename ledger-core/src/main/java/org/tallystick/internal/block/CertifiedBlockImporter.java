@@ -35,7 +35,7 @@ public final class CertifiedBlockImporter implements BlockImporter {
     private Hash beingWritten = Hash.ZERO; // confined to the ledger thread
 
     /** Blocks finalized by one certificate. */
-    private record Part(List<ProposedBlock> blocks, Bytes certificate, Consumer<Result> done) {
+    private record Part(List<ProposedBlock> blocks, Bytes certificate, Certificates earlier, Consumer<Result> done) {
         ProposedBlock last() {
             return blocks.get(blocks.size() - 1);
         }
@@ -62,9 +62,10 @@ public final class CertifiedBlockImporter implements BlockImporter {
     }
 
     @Override
-    public void importFinal(List<ProposedBlock> blocks, Bytes certificate, Consumer<Result> done) {
+    public void importFinal(
+            List<ProposedBlock> blocks, Bytes certificate, Certificates earlier, Consumer<Result> done) {
         thread.executePipelined(() -> {
-            waiting.add(new Part(blocks, certificate, done));
+            waiting.add(new Part(blocks, certificate, earlier, done));
             startNext();
         });
     }
@@ -126,17 +127,38 @@ public final class CertifiedBlockImporter implements BlockImporter {
             onFork.accept(new Failure.Diverged(
                     head.height(), "final block", block.header().parent(), head.hash()));
             complete(part, new Result.Invalid("a different block is final on this node"));
-        } else {
-            processor.checkPipelined(block, result -> {
-                if (result instanceof CheckResult.Valid) {
-                    execute(part, index + 1);
-                } else if (result instanceof CheckResult.UnknownParent) {
-                    complete(part, new Result.Done()); // consensus was faster; the synchronizer rechecks
-                } else {
-                    complete(part, new Result.Invalid(result.toString()));
-                }
+        } else if (index > 0 && processor.lacksVersionAfter(block.header().parent())) {
+            thread.execute(() -> {
+                finalizeBefore(part, index);
+                check(part, index); // stops the node, unless its operator has just consented
             });
+        } else {
+            check(part, index);
         }
+    }
+
+    /** Stores the executed blocks of a part, so that a stalled node has the release for its governor to review and approve. */
+    private void finalizeBefore(Part part, int index) {
+        for (int i = index - 1; i >= 0; i--) {
+            ProposedBlock block = part.blocks().get(i);
+            Optional<Bytes> certificate = part.earlier().verified(block);
+            if (certificate.isPresent()) {
+                committer.finalizeBlock(block.hash(), certificate.get());
+                return;
+            }
+        }
+    }
+
+    private void check(Part part, int index) {
+        processor.checkPipelined(part.blocks().get(index), result -> {
+            if (result instanceof CheckResult.Valid) {
+                execute(part, index + 1);
+            } else if (result instanceof CheckResult.UnknownParent) {
+                complete(part, new Result.Done()); // consensus was faster; the synchronizer rechecks
+            } else {
+                complete(part, new Result.Invalid(result.toString()));
+            }
+        });
     }
 
     private void finalizePart(Part part) {

@@ -46,7 +46,10 @@ final class NodeCode {
         this.clientCodecs = new ClientCodecs(
                 config.genesis(), config.contracts(), config.code().hostCopies());
         this.consent = new OperatorConsent(
-                config.code(), config.genesis(), new NodeId(config.nodeKey().publicKey()), config.watermarks().directory());
+                config.code(),
+                config.genesis(),
+                new NodeId(config.nodeKey().publicKey()),
+                config.watermarks().directory());
         this.snapshotFallback = new SnapshotFallback(config.syncLimits());
     }
 

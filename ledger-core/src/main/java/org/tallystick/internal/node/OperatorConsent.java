@@ -60,7 +60,10 @@ final class OperatorConsent {
             if (governor.filter(approvers::contains).isPresent() || store.get(ColumnFamily.META, key(code)) != null) {
                 return true;
             }
-            boolean consents = policy.acceptsAll() || accepted.contains(code) || marker(code).filter(Files::exists).isPresent() || isOfHost(name, version, code);
+            boolean consents = policy.acceptsAll()
+                    || accepted.contains(code)
+                    || marker(code).filter(Files::exists).isPresent()
+                    || isOfHost(name, version, code);
             if (consents) {
                 persist(code, store);
             }

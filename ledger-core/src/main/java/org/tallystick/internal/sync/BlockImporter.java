@@ -1,6 +1,7 @@
 package org.tallystick.internal.sync;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.tallystick.api.Health.Failure;
 import org.tallystick.internal.chain.Snapshot;
@@ -19,14 +20,22 @@ public interface BlockImporter {
         record Invalid(String reason) implements Result {}
     }
 
+    /** The certificates that a peer sent with a run of blocks, verified on demand. Thread-safe. */
+    @FunctionalInterface
+    interface Certificates {
+        /** Returns the certificate of a block of the run; empty if it is absent or invalid. */
+        Optional<Bytes> verified(ProposedBlock block);
+    }
+
     /**
      * Imports a run of blocks ending in one that is proven final.
      *
      * @param blocks consecutive blocks, in chain order
      * @param certificate the last block's certificate
+     * @param earlier the other blocks' certificates, for a node that must stop within the run
      * @param done receives the result on an unspecified thread
      */
-    void importFinal(List<ProposedBlock> blocks, Bytes certificate, Consumer<Result> done);
+    void importFinal(List<ProposedBlock> blocks, Bytes certificate, Certificates earlier, Consumer<Result> done);
 
     /** Stops the node because a certified history conflicts with its final blocks. */
     void onFork(Failure failure);

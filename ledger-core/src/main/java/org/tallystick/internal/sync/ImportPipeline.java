@@ -1,5 +1,6 @@
 package org.tallystick.internal.sync;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -109,12 +110,13 @@ final class ImportPipeline {
             dependencies.sender().penalize(active.peer(), "an invalid certificate");
             drop("an invalid certificate");
         } else {
-            submit(part.get(), from);
+            submit(part.get(), from, activeConfig);
         }
         return true;
     }
 
-    private void submit(Range.Part part, long from) {
+    private void submit(Range.Part part, long from, LedgerConfig config) {
+        Range range = active;
         NodeId peer = active.peer();
         BlockHeader last = part.last().header();
         inFlight++;
@@ -126,6 +128,9 @@ final class ImportPipeline {
                 .importFinal(
                         part.blocks(),
                         part.certificate(),
+                        block -> range.certificateOf(block)
+                                .filter(certificate ->
+                                        isFinal.test(new Range.Part(List.of(block), certificate), config)),
                         result -> thread.execute(() -> onImported(peer, last.height(), result)));
     }
 

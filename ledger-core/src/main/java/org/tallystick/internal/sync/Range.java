@@ -67,6 +67,12 @@ record Range(NodeId peer, List<ProposedBlock> blocks, List<Bytes> certificates, 
         return blocks.get(0).header().height();
     }
 
+    /** Returns the unverified certificate of one of the blocks, if it has one. */
+    Optional<Bytes> certificateOf(ProposedBlock block) {
+        return Optional.of(certificates.get((int) (block.header().height() - first())))
+                .filter(certificate -> certificate.size() > 0);
+    }
+
     long last() {
         return blocks.get(blocks.size() - 1).header().height();
     }

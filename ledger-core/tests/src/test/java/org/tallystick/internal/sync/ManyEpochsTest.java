@@ -210,7 +210,11 @@ class ManyEpochsTest {
         }
 
         @Override
-        public void importFinal(List<ProposedBlock> blocks, Bytes certificate, Consumer<BlockImporter.Result> done) {
+        public void importFinal(
+                List<ProposedBlock> blocks,
+                Bytes certificate,
+                Certificates earlier,
+                Consumer<BlockImporter.Result> done) {
             throw new AssertionError("these blocks are pruned");
         }
 

@@ -99,7 +99,8 @@ abstract class SynchronizerTestBase {
 
     private final class Importer implements BlockImporter {
         @Override
-        public void importFinal(List<ProposedBlock> blocks, Bytes certificate, Consumer<Result> done) {
+        public void importFinal(
+                List<ProposedBlock> blocks, Bytes certificate, Certificates earlier, Consumer<Result> done) {
             imported.add(blocks);
             if (importsImmediately) {
                 done.accept(new Result.Done());
