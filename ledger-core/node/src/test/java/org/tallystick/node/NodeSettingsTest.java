@@ -28,6 +28,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.model.PublicKey;
 
 class NodeSettingsTest {
@@ -70,6 +71,27 @@ class NodeSettingsTest {
         }
         assertThatThrownBy(() -> holdingFor("Assen # not Breda").builder(List.of()))
                 .hasMessageContaining("change hold-for");
+    }
+
+    /** No contract that the builder accepts is known to diverge, so this inspects the node; {@code RejoinTest} has the effect. */
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    @Tag("slow")
+    void autoRejoinReachesTheNodeThroughTheBuilder(boolean enabled) {
+        NodeSettings settings = with(Map.of(
+                Setting.DEVELOPMENT,
+                "true",
+                Setting.LISTEN,
+                "127.0.0.1:0",
+                Setting.AUTO_REJOIN,
+                String.valueOf(enabled)));
+        try (Ledger ledger = settings.builder(List.of()).open()) {
+            assertThat(ledger)
+                    .extracting("supervisor.config.syncLimits")
+                    .isInstanceOfSatisfying(
+                            SyncLimits.class,
+                            limits -> assertThat(limits.allowsRejoin()).isEqualTo(enabled));
+        }
     }
 
     private NodeSettings with(Map<Setting, String> given) {

@@ -126,9 +126,8 @@ public record BlockBuilder(
         }
         sizeLimit.update(parent.height(), parent::hashAt);
         long timestamp = Math.max(now, parent.header().timestamp() + 1);
-        List<List<EncodedTransaction>> byPayer = wanted.omitsTransactions()
-                ? List.of()
-                : mempool.candidates(LOOK_AHEAD * config.parameters().maxBlockTransactions());
+        List<List<EncodedTransaction>> byPayer =
+                wanted.omitsTransactions() ? List.of() : candidates(config.parameters());
         double lead =
                 leadAfter(timestamp - parent.header().timestamp(), intervalMillis.applyAsInt(config.parameters()));
         Draft draft = fill(
@@ -173,10 +172,18 @@ public record BlockBuilder(
         return Optional.of(new BlockState(parent, header, hash, body, picked, executed));
     }
 
+    private List<List<EncodedTransaction>> candidates(Parameters parameters) {
+        int max = LOOK_AHEAD * parameters.maxBlockTransactions();
+        CallTimeShares timeShares = disputes.timeShares();
+        return timeShares.isContended()
+                ? timeShares.order(mempool.candidates(Integer.MAX_VALUE), parameters, max)
+                : mempool.candidates(max);
+    }
+
     /**
      * Applies the first filter that yields a transaction. After a timeout it starts again, and postpones the remaining calls of
-     * that contract; after a second one, all application contracts. If the very first call times out, the others get one more
-     * attempt under the reduced limit.
+     * that contract; after a second one, those of all application contracts; after a third, also the completed ones. If the
+     * very first call times out, the others get one more attempt under the reduced limit.
      */
     private Draft fill(
             BlockState parent,
@@ -189,7 +196,7 @@ public record BlockBuilder(
         BiPredicate<EncodedTransaction, ContractId> timely = (transaction, contract) -> true;
         Set<ContractId> throttled = watchdog.throttled();
         boolean hasRetried = false;
-        boolean hasTimedOut = false;
+        int timeouts = 0;
         while (true) {
             BlockFilter filter = filters.element();
             Draft draft = attempt(
@@ -205,10 +212,12 @@ public record BlockBuilder(
                 List<ContractId> slow = draft.trace().timer().contracts();
                 Set<Hash> completed =
                         draft.picked().stream().map(EncodedTransaction::id).collect(Collectors.toSet());
-                timely = hasTimedOut
-                        ? (transaction, contract) -> false
-                        : (transaction, contract) -> !slow.contains(contract) || completed.contains(transaction.id());
-                hasTimedOut = true;
+                timely = switch (++timeouts) {
+                    case 1 ->
+                        (transaction, contract) -> !slow.contains(contract) || completed.contains(transaction.id());
+                    case 2 -> (transaction, contract) -> completed.contains(transaction.id());
+                    default -> (transaction, contract) -> false;
+                };
             } else if (draft.picked().isEmpty() && filters.size() > 1) {
                 filters.remove();
             } else {
@@ -241,6 +250,7 @@ public record BlockBuilder(
         });
         if (filled.isEmpty() && trace.timer().isStoppedBy(CallTimer.Stop.CALL_TIMEOUT)) {
             trace.recordTimeout();
+            disputes.timeShares().record(trace, parameters);
             QuarantinedCall call = trace.describe(trace.size() - 1, QuarantinedCall.Cause.TIMEOUT);
             ContractId contract = call.contracts().get(0);
             quarantine.markSlow(call.transaction(), contract);

@@ -76,6 +76,7 @@ public final class DisputeResolver {
     private final Consumer<EngineEvent> engine;
     private final ToIntFunction<ValidatorSet> requiredOnline;
     private final LongSupplier nanoTime;
+    private final CallTimeShares timeShares;
     private final Map<Hash, ResultComparison> comparisons = new LinkedHashMap<>(); // guarded by this
     private final Map<NodeId, Deque<ResultReport>> earlyReports = new LinkedHashMap<>(); // guarded by this
     private final Map<Hash, Long> deferredSince = new HashMap<>(); // guarded by this; accused in own proposals
@@ -104,6 +105,11 @@ public final class DisputeResolver {
         this.engine = engine;
         this.requiredOnline = requiredOnline;
         this.nanoTime = nanoTime;
+        this.timeShares = new CallTimeShares(nanoTime);
+    }
+
+    CallTimeShares timeShares() {
+        return timeShares;
     }
 
     long finalHeight() {
@@ -127,6 +133,7 @@ public final class DisputeResolver {
             return;
         }
         expire();
+        timeShares.record(trace, parent.epochInfo().config().parameters());
         ResultComparison comparison =
                 new ResultComparison(header, block, trace, validators, isRejected, nanoTime.getAsLong());
         comparisons.put(block, comparison);

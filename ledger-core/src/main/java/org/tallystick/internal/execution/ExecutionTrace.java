@@ -36,7 +36,11 @@ public final class ExecutionTrace {
 
     /** One transaction; its receipt is null if it has no result. */
     private record TracedCall(
-            EncodedTransaction transaction, List<ContractId> contracts, StateOverlay.AccessLog log, Receipt receipt) {}
+            EncodedTransaction transaction,
+            List<ContractId> contracts,
+            StateOverlay.AccessLog log,
+            Receipt receipt,
+            long nanos) {}
 
     private final CallTimer timer;
     private final List<TracedCall> calls = new ArrayList<>();
@@ -67,13 +71,18 @@ public final class ExecutionTrace {
         execution.overlay().recordIn(null);
 
         calls.add(new TracedCall(
-                transaction, timer.contracts(), log, violation.isEmpty() ? execution.lastReceipt() : null));
+                transaction,
+                timer.contracts(),
+                log,
+                violation.isEmpty() ? execution.lastReceipt() : null,
+                timer.callNanos()));
         return violation;
     }
 
     /** Records the transaction that was running when the timer expired. */
     public void recordTimeout() {
-        calls.add(new TracedCall(current, timer.contracts(), new StateOverlay.AccessLog(List.of(), List.of()), null));
+        calls.add(new TracedCall(
+                current, timer.contracts(), new StateOverlay.AccessLog(List.of(), List.of()), null, timer.callNanos()));
     }
 
     /** Names the transaction and the contract that were running when the timer expired. */
@@ -101,6 +110,11 @@ public final class ExecutionTrace {
         return reached.isEmpty()
                 ? List.of(transaction(index).transaction().body().contract())
                 : reached;
+    }
+
+    /** Returns the sampled time that a transaction spent in application contracts; 0 without a deadline. */
+    public long nanos(int index) {
+        return calls.get(index).nanos();
     }
 
     /** Returns whether any recorded transaction reached an application contract. */

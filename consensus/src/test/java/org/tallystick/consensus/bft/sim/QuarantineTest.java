@@ -395,6 +395,41 @@ class QuarantineTest {
         }
     }
 
+    /** Slow calls arrive directly and in batches, from new accounts; optionally, a second contract is flooded too. */
+    @ParameterizedTest
+    @CsvSource({"100,false", "5000,false", "600,true", "5000,true"})
+    void aFloodOfSlowCallsDoesNotStarveOtherMethodsOfTheContract(long millis, boolean floodsTwo) {
+        SimEngine engine = new BftSimEngine();
+        EncodedCall slow = new EncodedCall(TokenContract.ID.name(), Bytes.utf8("Slow\0"));
+        open(
+                engine,
+                1,
+                List.of(),
+                new LedgerNodes(
+                        engine,
+                        machine -> new RawContract(TokenContract.ID, (call, context) -> {
+                            cluster.machine(machine)
+                                    .runtime()
+                                    .compute(call.equals(slow.call()) ? millis * 1_000_000 : 0);
+                            return Bytes.EMPTY;
+                        })));
+        cluster.setFaultyContract(TokenContract.ID, UncheckedContract.ID);
+        BatchContract.Part part = new BatchContract.Part(slow.contract(), slow.call());
+        for (int i = 0; i < 100; i++) {
+            submit(OBSERVER, newAccount(), 0, slow);
+            if (floodsTwo) {
+                submit("S");
+            }
+            submit(OBSERVER, newAccount(), 0, SimContracts.encode(new BatchContract.Batch(List.of(part))));
+        }
+        cluster.run(TEN_TIMEOUTS);
+        for (int i = 0; i < 4; i++) {
+            EncodedCall quick = new EncodedCall(slow.contract(), Bytes.utf8("Quick\0"));
+            // The observer has accepted the flood, so it may shed load.
+            assertFinal(List.of(submit(0, newAccount(), 0, quick)), (floodsTwo ? 2 : 1) * TEN_TIMEOUTS);
+        }
+    }
+
     @Test
     void aCallThatExceedsOnlyTheReducedLimitIsDeferredButNotQuarantined() {
         long[] cost = {100 * SECOND};

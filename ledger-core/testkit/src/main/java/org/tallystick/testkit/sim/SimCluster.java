@@ -70,7 +70,7 @@ public final class SimCluster {
     private final SimChecks checks;
     private final List<SimMachine> machines = new ArrayList<>();
     private final Genesis genesis;
-    private ContractId faultyContract = UncheckedContract.ID;
+    private List<ContractId> faultyContracts = List.of(UncheckedContract.ID);
     private long maxSteps = 20_000_000;
     private long nextHealthCheck;
     private SimProbe probe;
@@ -452,9 +452,9 @@ public final class SimCluster {
         maxSteps = steps;
     }
 
-    /** Sets the only contract whose calls may be quarantined; by default, the {@link UncheckedContract}. */
-    public void setFaultyContract(ContractId contract) {
-        faultyContract = contract;
+    /** Sets the only contracts whose calls may be quarantined; by default, the {@link UncheckedContract}. */
+    public void setFaultyContract(ContractId... contracts) {
+        faultyContracts = List.of(contracts);
     }
 
     /** An honest node may fail only if its disk failed, or if forks are possible and it encountered another branch. */
@@ -469,7 +469,7 @@ public final class SimCluster {
             Health health = machine.ledger().health();
             if (genesis.lists(UncheckedContract.ID)) {
                 health.warningsOf(Health.QuarantinedCall.class).stream()
-                        .filter(call -> !call.contracts().contains(faultyContract))
+                        .filter(call -> call.contracts().stream().noneMatch(faultyContracts::contains))
                         .forEach(call ->
                                 checks.violation("n" + machine.number() + " quarantined an honest call: " + call));
             }
