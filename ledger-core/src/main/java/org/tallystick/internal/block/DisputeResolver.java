@@ -326,7 +326,7 @@ public final class DisputeResolver {
     /** Releases obsolete executions, reminds the engine of a recent dispute, and completes a diagnosis. Called periodically. */
     public void maintain() {
         expire();
-        if (recentDissents(2 * deferralNanos()).findAny().isPresent()) {
+        if (!dissents.isEmpty() && recentDissents(2 * deferralNanos()).findAny().isPresent()) {
             engine.accept(new EngineEvent.ResultsDisputed());
         }
         completedDiagnosis().ifPresent(Runnable::run);

@@ -64,6 +64,7 @@ public final class Mempool {
     private static final int MAX_EXCLUDED = 10_000;
     private static final int MAX_RECENTLY_FINAL = 2_048;
     private static final long OVERDUE_RETRY_MS = 10_000;
+    private static final long MAX_OVERDUE_RETRY_MS = 120_000;
     private static final String OVER_QUOTA =
             "its payer's quota was used up while it was pending; resubmit the same transaction when the quota has refilled";
     private static final String UNPAYABLE =
@@ -433,7 +434,7 @@ public final class Mempool {
 
     /**
      * Returns, as singleton lists, the first transaction of each lane that has been ready since before the given time. The
-     * result size is limited, and each lane is returned only occasionally.
+     * result size is limited, and a lane is returned again after a tenth of its waiting time, within fixed bounds.
      */
     public synchronized List<List<EncodedTransaction>> overdue(long before, int limit) {
         List<List<EncodedTransaction>> late = new ArrayList<>();
@@ -441,7 +442,8 @@ public final class Mempool {
             MempoolEntry first = lane.held.firstEntry().getValue();
             long since = Math.max(lane.notBefore, first.since);
             if (lane.readyEnd() > lane.expected() && since < before && late.size() < limit) {
-                lane.notBefore = before + OVERDUE_RETRY_MS;
+                long backoff = Math.min((before - first.since) / 10, MAX_OVERDUE_RETRY_MS);
+                lane.notBefore = before + Math.max(OVERDUE_RETRY_MS, backoff);
                 late.add(List.of(first.transaction));
             }
         }

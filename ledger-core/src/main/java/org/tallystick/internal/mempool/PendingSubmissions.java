@@ -104,12 +104,13 @@ public final class PendingSubmissions {
 
     /** Completes the submissions whose transactions have expired without a final block that proves it. */
     public void expire(long now) {
-        List<Hash> late;
+        List<Hash> late = new ArrayList<>();
         synchronized (this) {
-            late = waiting.entrySet().stream()
-                    .filter(entry -> entry.getValue().validUntil() < now)
-                    .map(Map.Entry::getKey)
-                    .toList();
+            for (Map.Entry<Hash, Waiting> entry : waiting.entrySet()) {
+                if (entry.getValue().validUntil() < now) {
+                    late.add(entry.getKey());
+                }
+            }
         }
         for (Hash id : late) {
             complete(

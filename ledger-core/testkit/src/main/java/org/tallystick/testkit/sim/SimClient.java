@@ -24,6 +24,7 @@ import org.tallystick.testkit.TokenCalls;
  */
 final class SimClient {
     private static final long REQUEST_TIMEOUT = 2_500_000_000L;
+    private static final long FAST_RETRY_PERIOD = 600_000_000_000L;
     private static final long START_BALANCE = 10_000;
 
     /** Enough resource units for any client call. */
@@ -45,6 +46,7 @@ final class SimClient {
     private SignedTransaction current;
     private Hash currentId;
     private long startedAt;
+    private long fastRetriesUntil;
     private int attempt;
     private boolean stopping;
     private final List<Hash> settled = new ArrayList<>();
@@ -115,6 +117,7 @@ final class SimClient {
         if (current == null) {
             next();
         } else {
+            fastRetriesUntil = cluster.scheduler().now() + FAST_RETRY_PERIOD;
             attempt();
         }
     }
@@ -140,6 +143,7 @@ final class SimClient {
         currentId = TransactionCodec.id(body);
         attempt = 0;
         startedAt = cluster.scheduler().now();
+        fastRetriesUntil = startedAt + FAST_RETRY_PERIOD;
         attempt();
     }
 
@@ -182,6 +186,13 @@ final class SimClient {
         return cluster.machine(number % cluster.machines().size());
     }
 
+    /** Retries before the request timeout, except in a long outage, in which nodes may reject resubmissions for hours. */
+    private void retrySoon(int number) {
+        if (cluster.scheduler().now() < fastRetriesUntil) {
+            later(20_000_000 + random.nextLong(200_000_000), () -> retry(number));
+        }
+    }
+
     private void retry(int number) {
         if (current != null && attempt == number) {
             attempt();
@@ -217,7 +228,7 @@ final class SimClient {
             if (result instanceof SubmitResult.Rejected rejected) {
                 rejected(machine, rejected.rejection(), number);
             } else {
-                later(20_000_000 + random.nextLong(200_000_000), () -> retry(number));
+                retrySoon(number);
             }
         }
     }
@@ -231,7 +242,7 @@ final class SimClient {
             // No other client uses this lane, so this transaction was included; the final audit verifies that.
             settle();
         } else if (rejection.isTransient() || cluster.machine(machine).clock().wasWrong()) {
-            later(20_000_000 + random.nextLong(200_000_000), () -> retry(number));
+            retrySoon(number);
         } else {
             cluster.checks().violation("n" + machine + " rejects a valid transaction: " + rejection);
         }

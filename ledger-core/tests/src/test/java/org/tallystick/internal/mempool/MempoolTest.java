@@ -248,6 +248,18 @@ class MempoolTest {
     }
 
     @Test
+    void anOverdueTransactionIsReturnedWithBoundedBackoff() {
+        add(transaction(1, 0));
+        assertThat(pool.overdue(NOW + 300_000, 10)).hasSize(1);
+        assertThat(pool.overdue(NOW + 330_000, 10)).isEmpty();
+        assertThat(pool.overdue(NOW + 330_001, 10)).hasSize(1);
+
+        assertThat(pool.overdue(NOW + 3_000_000, 10)).hasSize(1);
+        assertThat(pool.overdue(NOW + 3_120_000, 10)).isEmpty();
+        assertThat(pool.overdue(NOW + 3_120_001, 10)).hasSize(1);
+    }
+
+    @Test
     void anAttackerCannotOccupyAnAccountsFutureSequenceNumbers() {
         Transaction ahead = transaction(1, 3).transaction().body();
         EncodedTransaction forged =
