@@ -32,7 +32,7 @@ final class TenantReader {
     /** Creates an access token for a chain's gateway, valid for five minutes. */
     Optional<String> token(Hash chain, PrivateKey key) {
         Instant until = Instant.now().plus(Duration.ofMinutes(5));
-        return Optional.of(AccessToken.sign(chain, port, TenantWorkload.idOf(key), until, key)
+        return Optional.of(AccessToken.sign(chain, AccessToken.fetchAudience(port), TenantWorkload.idOf(key), until, key)
                 .token());
     }
 

@@ -73,7 +73,7 @@ public final class ApplicationClient {
         this.account = AccountCodec.idOf(key.publicKey());
         this.clock = clock;
         this.sender =
-                new OperationSender(gateway, clock, until -> AccessToken.sign(chainId, gateway, account, until, key));
+                new OperationSender(gateway, clock, until -> AccessToken.sign(chainId, AccessToken.fetchAudience(gateway), account, until, key));
         this.transactions = new TransactionSender(sender, chainId, key);
     }
 

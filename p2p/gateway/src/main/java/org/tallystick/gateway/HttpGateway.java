@@ -229,6 +229,15 @@ public final class HttpGateway implements LedgerService {
     }
 
     /**
+     * Returns the audience for {@link AccessToken#sign}: {@link #uri()}, with the instance id if no address is configured.
+     *
+     * @throws IllegalStateException before the node is open
+     */
+    public URI audience() {
+        return requireStarted().server().audience();
+    }
+
+    /**
      * Returns the block explorer's URL with the chain id in its fragment, which browsers do not send. A reader needs it for the
      * first visit to a hidden ledger. It grants no access.
      *

@@ -53,7 +53,7 @@ class GatewayAccessTest extends GatewayFixture {
     void onlyHealthIsPublic() {
         open();
         JsonNode paths = json(get("/v1/openapi.json")).get("paths");
-        String nonMember = statement(gateway.uri(), Town.id(FAMILY), 300, FAMILY);
+        String nonMember = statement(gateway.audience(), Town.id(FAMILY), 300, FAMILY);
         assertThat(paths.size()).isGreaterThan(50);
         paths.properties()
                 .forEach(path -> path.getValue().propertyNames().forEach(method -> {
@@ -83,24 +83,24 @@ class GatewayAccessTest extends GatewayFixture {
                 .join()
                 .resultOrThrow();
         Map.of(
-                        statement(gateway.uri(), id, 60, MUNICIPALITY, FOUNDATION),
+                        statement(gateway.audience(), id, 60, MUNICIPALITY, FOUNDATION),
                         "200",
                         statement(URI.create("https://other.example"), id, 60, MUNICIPALITY, FOUNDATION),
                         "401 BAD_SIGNATURE",
-                        statement(gateway.uri(), id, -1, MUNICIPALITY, FOUNDATION),
+                        statement(gateway.audience(), id, -1, MUNICIPALITY, FOUNDATION),
                         "401 EXPIRED",
-                        statement(gateway.uri(), id, 900, MUNICIPALITY, FOUNDATION),
+                        statement(gateway.audience(), id, 900, MUNICIPALITY, FOUNDATION),
                         "401 VALID_TOO_LONG",
-                        statement(gateway.uri(), id, 60, MUNICIPALITY, MUNICIPALITY),
+                        statement(gateway.audience(), id, 60, MUNICIPALITY, MUNICIPALITY),
                         "401 WRONG_SIGNERS",
-                        statement(gateway.uri(), id, 60, FAMILY),
+                        statement(gateway.audience(), id, 60, FAMILY),
                         "401 WRONG_SIGNERS",
-                        statement(gateway.uri(), Town.id(MUNICIPALITY), 60, FAMILY),
+                        statement(gateway.audience(), Town.id(MUNICIPALITY), 60, FAMILY),
                         "401 WRONG_SIGNERS",
-                        statement(gateway.uri(), id, 60, MUNICIPALITY) + "."
+                        statement(gateway.audience(), id, 60, MUNICIPALITY) + "."
                                 + FOUNDATION.publicKey().encoded().toHex() + "." + "0".repeat(128),
                         "401 BAD_SIGNATURE",
-                        statement(gateway.uri(), id, 60),
+                        statement(gateway.audience(), id, 60),
                         "401 MALFORMED")
                 .forEach((shown, expected) -> {
                     token = shown;
@@ -115,8 +115,8 @@ class GatewayAccessTest extends GatewayFixture {
         AccountId id = Town.id(FAMILY);
         String neverChecked = "." + FOUNDATION.publicKey().encoded().toHex() + "." + "0".repeat(128);
         for (String padded : List.of(
-                statement(gateway.uri(), id, 60, FAMILY) + neverChecked,
-                statement(gateway.uri(), id, 60, FAMILY, FAMILY))) {
+                statement(gateway.audience(), id, 60, FAMILY) + neverChecked,
+                statement(gateway.audience(), id, 60, FAMILY, FAMILY))) {
             token = padded;
             assertThat(outcome(get("/v1/status"))).isEqualTo("401 WRONG_SIGNERS");
         }

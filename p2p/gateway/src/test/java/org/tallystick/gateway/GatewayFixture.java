@@ -60,7 +60,7 @@ abstract class GatewayFixture {
     }
 
     void signIn(PrivateKey key) {
-        token = statement(gateway.uri(), Town.id(key), 300, key);
+        token = statement(gateway.audience(), Town.id(key), 300, key);
     }
 
     String statement(URI audience, AccountId account, long seconds, Signer... keys) {

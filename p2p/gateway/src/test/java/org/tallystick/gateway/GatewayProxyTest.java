@@ -113,6 +113,26 @@ class GatewayProxyTest extends GatewayFixture {
     }
 
     @Test
+    void aTokenForOneLocalGatewayIsInvalidAtAnotherWithTheSameAddress() throws IOException {
+        port = freePort();
+        gateway = HttpGateway.listen("127.0.0.1", port);
+        open();
+        String line = "GET /v1/status HTTP/1.0";
+        String host = "Host: 127.0.0.1:" + port;
+        assertThat(statusOf(line, host, signedIn())).isEqualTo("200");
+        gateway.close();
+
+        try (HttpGateway proxied = HttpGateway.listen("127.0.0.1", port)) {
+            proxied.start(ledger);
+            assertThat(statusOf(line, host, signedIn())).isEqualTo("401");
+            token = statement(proxied.uri(), Town.id(MUNICIPALITY), 300, MUNICIPALITY);
+            assertThat(statusOf(line, host, signedIn())).isEqualTo("401");
+            token = statement(AccessToken.fetchAudience(proxied.uri()), Town.id(MUNICIPALITY), 300, MUNICIPALITY);
+assertThat(statusOf(line, host, signedIn())).isEqualTo("200");
+        }
+    }
+
+    @Test
     void aStreamOverHttp10HasNoChunksAndForbidsBuffering() throws IOException {
         openAs("https://example.org");
         List<String> response = sendRaw(1, "GET /v1/streams/blocks HTTP/1.0", "Host: example.org", signedIn());

@@ -192,8 +192,7 @@ class GatewayRelayIT {
     void theOpenApiDocumentDescribesABallotAsBytesThatNeedNoSignIn() {
         Ledger ledger = node.ledger;
         String token = AccessToken.sign(
-                        ledger.chainId(),
-                        node.gateway.uri(),
+                        ledger.chainId(), node.gateway.audience(),
                         Town.id(Town.FAMILY),
                         ledger.now().plusSeconds(300),
                         Town.FAMILY)

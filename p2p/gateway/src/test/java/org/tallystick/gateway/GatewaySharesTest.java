@@ -302,7 +302,7 @@ class GatewaySharesTest extends GatewayFixture {
     }
 
     private String streamOf(PrivateKey key) {
-        String statement = statement(gateway.uri(), Town.id(key), 300, key);
+        String statement = statement(gateway.audience(), Town.id(key), 300, key);
         return STREAM.replace("\n\n", "\nAuthorization: Bearer " + statement + "\n\n");
     }
 
@@ -472,7 +472,7 @@ class GatewaySharesTest extends GatewayFixture {
         Socket reading = from(HOSTILE, "GET /app/large.csv HTTP/1.1\nHost: HOST\nConnection: close\n\n");
         assertThat(reading.getInputStream().readAllBytes().length).isGreaterThan(2 << 20);
 
-        String nonMember = "Authorization: Bearer " + statement(gateway.uri(), Town.id(FAMILY), 300, FAMILY) + "\n";
+        String nonMember = "Authorization: Bearer " + statement(gateway.audience(), Town.id(FAMILY), 300, FAMILY) + "\n";
         String slow = postOf("/app/slow", nonMember, 3 << 20, "1".repeat(3 << 20));
         for (int i = 0; i < 5; i++) {
             from(HOSTILE, slow);

@@ -119,7 +119,7 @@ final class Consortium implements AutoCloseable {
         Ledger node = node(at);
         Instant until = node.now().plusSeconds(500);
         return "Authorization: Bearer "
-                + AccessToken.sign(node.chainId(), gateway(at), account, until, key)
+                + AccessToken.sign(node.chainId(), node.service(HttpGateway.class).orElseThrow().audience(), account, until, key)
                         .token() + "\r\n";
     }
 

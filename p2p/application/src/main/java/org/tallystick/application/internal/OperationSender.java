@@ -2,6 +2,7 @@ package org.tallystick.application.internal;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.HttpRetryException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
@@ -56,6 +57,7 @@ public final class OperationSender {
     private final Function<Instant, AccessToken> signIn;
     private final Duration retryTimeout;
     private AccessToken accessToken; // guarded by this
+    private String instanceId; // of the local gateway that last responded, or null; guarded by this
 
     /** Creates a sender with a function that signs an access token for a given expiry. */
     public OperationSender(URI gateway, Clock clock, Function<Instant, AccessToken> signIn) {
@@ -179,13 +181,14 @@ public final class OperationSender {
         http.setConnectTimeout(limitMillis);
         http.setReadTimeout(limitMillis);
         http.setInstanceFollowRedirects(false);
+String knownInstance = instanceId();
         http.setRequestProperty("authorization", "Bearer " + token());
         beforeAttempt.accept(http);
         TimedExchange timed = new TimedExchange(http);
-        return timed.run("tallystick-operation", Duration.ofMillis(limitMillis), () -> exchange(http, timed, json));
+        return timed.run("tallystick-operation", Duration.ofMillis(limitMillis), () -> exchange(http, timed, json, knownInstance));
     }
 
-    private static Response exchange(HttpURLConnection http, TimedExchange timed, Optional<Bytes> json)
+    private Response exchange(HttpURLConnection http, TimedExchange timed, Optional<Bytes> json, String knownInstance)
             throws IOException {
         if (json.isPresent()) {
             http.setRequestProperty("content-type", "application/json");
@@ -193,6 +196,10 @@ public final class OperationSender {
             http.getOutputStream().write(json.get().toArray());
         }
         int status = timed.status();
+        String instance = http.getHeaderField(AccessToken.INSTANCE_HEADER);
+        if (instance != null && !instance.equals(knownInstance)) {
+            onNewInstance(instance, status);
+        }
         try (InputStream in =
                 status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
             if (in == null && status == HttpURLConnection.HTTP_UNAUTHORIZED) {
@@ -222,10 +229,30 @@ public final class OperationSender {
         }
     }
 
-    private synchronized String token() {
+    private synchronized String instanceId() {
+        return instanceId;
+    }
+
+    /** Discards a token that may be for an earlier start of a local gateway, and has a rejected request retried. */
+    private synchronized void onNewInstance(String instance, int status) throws IOException {
+        boolean isRejected = status == HttpURLConnection.HTTP_UNAUTHORIZED;
+        if (instanceId != null || status != HttpURLConnection.HTTP_OK) {
+            accessToken = null;
+        }
+        instanceId = instance;
+        if (isRejected) {
+            throw new IOException("the gateway may have restarted");
+        }
+    }
+
+    private synchronized String token() throws IOException {
         Instant now = clock.instant();
         if (accessToken == null || accessToken.until().isBefore(now.plus(TOKEN_MARGIN))) {
-            accessToken = signIn.apply(now.plus(TOKEN_LIFETIME));
+            try {
+accessToken = signIn.apply(now.plus(TOKEN_LIFETIME));
+} catch (UncheckedIOException e) {
+throw e.getCause();
+}
         }
         return accessToken.token();
     }

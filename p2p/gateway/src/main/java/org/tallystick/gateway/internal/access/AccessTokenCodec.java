@@ -42,10 +42,10 @@ public final class AccessTokenCodec {
         return Optional.of(new AccessToken(account, until, signatures));
     }
 
-    /** The message that an account signs to read one ledger at one origin until the given time. */
-    public static byte[] message(Hash chainId, String origin, AccountId account, Instant until) {
+    /** The message that an account signs to read one ledger for one audience until the given time. */
+    public static byte[] message(Hash chainId, String audience, AccountId account, Instant until) {
         byte[] content = new CanonicalWriter(USUAL_MESSAGE_BYTES)
-                .text(origin)
+                .text(audience)
                 .hash(account.hash())
                 .u64(until.toEpochMilli())
                 .toArray();

@@ -31,7 +31,7 @@ final class AccessTokenVerifier {
      * Verifies a token on first use. An attacker can produce any number of valid signatures, so only the first is verified
      * until the keys are known to belong to the account.
      *
-     * @param gatewayAddresses the token must be signed for the origin of one of these
+     * @param gatewayAddresses the token must be signed for the audience of one of these
      * @throws HttpProblem if the token is invalid
      */
     void verifyNew(AccessToken token, List<URI> gatewayAddresses) {
@@ -79,23 +79,23 @@ final class AccessTokenVerifier {
         return areSignedFor(
                 verifier,
                 chainId,
-                originsOf(gatewayAddresses),
+                audiencesOf(gatewayAddresses),
                 token,
                 token.signatures().subList(0, 1));
     }
 
-    private static List<String> originsOf(List<URI> gatewayAddresses) {
-        return gatewayAddresses.stream().map(WebOrigins::origin).distinct().toList();
+    private static List<String> audiencesOf(List<URI> gatewayAddresses) {
+        return gatewayAddresses.stream().map(WebOrigins::audience).distinct().toList();
     }
 
     private static boolean areSignedFor(
             SignatureVerifier verifier,
             Hash chainId,
-            List<String> origins,
+            List<String> audiences,
             AccessToken token,
             List<TransactionSignature> signatures) {
-        return origins.stream()
-                .map(origin -> AccessTokenCodec.message(chainId, origin, token.account(), token.until()))
+        return audiences.stream()
+                .map(audience -> AccessTokenCodec.message(chainId, audience, token.account(), token.until()))
                 .anyMatch(message -> areValid(verifier, signatures, message));
     }
 
@@ -109,11 +109,11 @@ final class AccessTokenVerifier {
     }
 
     private void requireSigned(AccessToken token, List<TransactionSignature> signatures, List<URI> gatewayAddresses) {
-        List<String> origins = originsOf(gatewayAddresses);
-        if (areSignedFor(verifier, ledger.chainId(), origins, token, signatures)) {
+        List<String> audiences = audiencesOf(gatewayAddresses);
+        if (areSignedFor(verifier, ledger.chainId(), audiences, token, signatures)) {
             return;
         }
-        String expected = origins.isEmpty() ? "a configured address of this gateway" : String.join(" or ", origins);
+        String expected = audiences.isEmpty() ? "a configured address of this gateway" : String.join(" or ", audiences);
         throw HttpProblem.unauthorized(
                 "BAD_SIGNATURE", "the access token is not signed for this ledger and " + expected);
     }

@@ -2,6 +2,7 @@ package org.tallystick.gateway.internal.access;
 
 import java.net.URI;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,6 +13,7 @@ public final class WebOrigins {
 
     private static final Pattern GATEWAY_PATHS = Pattern.compile("/(v1|app|js|health|metrics|relay)(/.*)?");
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|::1|\\[::1]");
+    private static final Pattern INSTANCE_ID = Pattern.compile("[0-9a-f]{32}");
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
 
@@ -40,6 +42,27 @@ public final class WebOrigins {
         String withoutPort = address.getScheme() + "://" + address.getHost().toLowerCase(Locale.ROOT);
         boolean hasDefaultPort = address.getPort() < 0 || address.getPort() == defaultPort(address);
         return hasDefaultPort ? withoutPort : withoutPort + ":" + address.getPort();
+    }
+
+    /** Adds the instance id of a local port to an address, as its fragment. */
+    public static URI withInstance(URI address, Optional<String> instanceId) {
+        return instanceId.map(id -> URI.create(address + "#" + id)).orElse(address);
+    }
+
+    /** Removes the instance id from an address; any other fragment stays. */
+    public static URI withoutInstance(URI address) {
+        String fragment = address.getRawFragment();
+        return fragment != null && isInstanceId(fragment) ? URI.create(address.toString().replace("#" + fragment, "")) : address;
+    }
+
+    /** Whether a text has the format of an instance id. */
+    public static boolean isInstanceId(String text) {
+        return INSTANCE_ID.matcher(text).matches();
+    }
+
+    /** Returns what an access token signs of an address: its origin, and its instance id if it has one. */
+    public static String audience(URI address) {
+        return origin(address) + (address.getRawFragment() == null ? "" : "#" + address.getRawFragment());
     }
 
     /** Whether a host name is a loopback name, regardless of DNS. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.access.WebOrigins;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
@@ -96,12 +97,12 @@ final class CorsPolicy {
         } else {
             return;
         }
-        response.set("access-control-expose-headers", "retry-after");
+        response.set("access-control-expose-headers", "retry-after, " + AccessToken.INSTANCE_HEADER);
         if (head.method().equals(HttpMethod.OPTIONS)) {
             // Frameworks and tracers add headers of their own, so every well-formed list is allowed.
             String wanted = head.headers().get("access-control-request-headers", "");
             String allowed = HEADER_NAMES.matcher(wanted).matches() ? wanted : "";
-            response.set("access-control-allow-methods", "GET, HEAD, POST");
+            response.set("access-control-allow-methods", "GET, HEAD, POST, OPTIONS");
             response.set("access-control-allow-headers", allowed);
             response.set("access-control-max-age", PREFLIGHT_MAX_AGE.toSeconds());
         }

@@ -7,6 +7,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.tallystick.gateway.internal.access.WebOrigins;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
+import org.tallystick.internal.crypto.JdkProvider;
 
 /**
  * The addresses under which clients reach a gateway.
@@ -35,8 +37,10 @@ final class GatewayAddresses {
             Pattern.compile("(" + LedgerAddresses.PREFIX + LedgerAddresses.NAME + ")?/(metrics|health/(live|ready))");
     private static final Pattern PORT = Pattern.compile(":[0-9]+$");
     private static final Pattern PRINTABLE_ASCII = Pattern.compile("[!-~]*");
+    private static final int INSTANCE_ID_BYTES = 16;
 
     private final List<URI> configured;
+    private volatile Optional<String> instanceId = Optional.empty();
     private volatile List<URI> loopback = List.of();
     private volatile boolean isPublic;
 
@@ -55,11 +59,19 @@ final class GatewayAddresses {
         return isPublic;
     }
 
+    /** Returns the random id to which a local port binds access tokens, since other machines have its addresses too. */
+    Optional<String> instanceId() {
+        return isPublic ? Optional.empty() : instanceId;
+    }
+
     /** Adds the implicit addresses of a gateway that listens on loopback. */
     void listeningOn(InetSocketAddress local, boolean tls) {
         InetAddress ip = local.getAddress();
         if (ip.isLoopbackAddress()) {
-            String scheme = tls ? "https://" : "http://";
+byte[] id = new byte[INSTANCE_ID_BYTES];
+JdkProvider.random().nextBytes(id);
+instanceId = Optional.of(HexFormat.of().formatHex(id));
+String scheme = tls ? "https://" : "http://";
             String ipAsHost = ip instanceof Inet6Address ? "[::1]" : ip.getHostAddress();
             loopback = Stream.of(ipAsHost, "localhost")
                     .map(host -> WebOrigins.normalize(URI.create(scheme + host + ":" + local.getPort())))

@@ -10,7 +10,9 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.net.InetAddress;
+import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +21,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.gateway.internal.access.WebOrigins;
 import org.tallystick.gateway.internal.http.Dispatcher.AdmittedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
@@ -81,7 +84,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         this.peerAsPayer = GatewayPayer.of(peer);
         this.site = services.router().front();
         this.writer = new ResponseWriter(
-                channel, () -> site.cors(), services.timeouts().keepAlive());
+                channel, () -> site.cors(), services.timeouts().keepAlive(), services.instanceId());
         this.lease = services.capacity().open(peerAsPayer, this::abortFromAnyThread);
         channel.closeFuture().addListener(closed -> {
             lease.release();
@@ -165,9 +168,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         head = Optional.of(arrived);
         GatewayPayer client = clientOf(arrived);
         lease.arriveFrom(client);
-        SiteRouter.SiteChoice choice = services.router().route(arrived);
+Optional<String> instanceId = services.instanceId().get(); // first, as the port may become public
+SiteRouter.SiteChoice choice = services.router().route(arrived);
         site = choice.site();
-        GatewayRequest parsed = services.headReader().read(arrived, choice.addresses(), client);
+        List<URI> addresses = choice.addresses().stream().map(address -> WebOrigins.withInstance(address, instanceId)).toList();
+GatewayRequest parsed = services.headReader().read(arrived, addresses, client);
         RequestProgress progress = new RequestProgress(client);
         IncomingRequest incoming = new IncomingRequest(arrived, progress, lease);
         request = Optional.of(incoming);

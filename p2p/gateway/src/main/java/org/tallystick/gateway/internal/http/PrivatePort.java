@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics.Series;
 import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.gateway.internal.access.WebOrigins;
 import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.spi.transport.TransportException;
@@ -57,7 +58,12 @@ public final class PrivatePort implements RunningGateway, SiteRouter {
     }
 
     @Override
-    public URI uri() {
+    public URI audience() {
+return WebOrigins.withInstance(uri(), port.addresses().instanceId());
+}
+
+@Override
+public URI uri() {
         return port.addresses().first().orElseThrow();
     }
 

@@ -24,6 +24,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.response.GatewayResponse;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.model.Bytes;
@@ -41,12 +42,14 @@ final class ResponseWriter {
     private final Channel channel;
     private final Supplier<CorsPolicy> cors;
     private final Duration keepAlive;
+private final Supplier<Optional<String>> instanceId;
 
     /**
      * @param cors supplies the policy of the current request's site
      * @param keepAlive the keep-alive timeout advertised to the client
      */
-    ResponseWriter(Channel channel, Supplier<CorsPolicy> cors, Duration keepAlive) {
+    ResponseWriter(Channel channel, Supplier<CorsPolicy> cors, Duration keepAlive, Supplier<Optional<String>> instanceId) {
+this.instanceId = instanceId;
         this.channel = channel;
         this.cors = cors;
         this.keepAlive = keepAlive;
@@ -147,6 +150,7 @@ final class ResponseWriter {
         headers.set("content-type", mediaType);
         headers.set("cache-control", headers.get("cache-control", "no-store"));
         headers.set("x-content-type-options", "nosniff");
+instanceId.get().ifPresent(id -> headers.set(AccessToken.INSTANCE_HEADER, id));
         if (!mediaType.endsWith("json")) {
             headers.set("content-security-policy", cors.get().contentPolicy());
         }

@@ -23,6 +23,7 @@ import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.HttpPort;
 import org.tallystick.gateway.WebApplication;
+import org.tallystick.gateway.internal.access.WebOrigins;
 import org.tallystick.gateway.internal.routes.PortRoutes;
 import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.shares.CacheShares;
@@ -199,7 +200,12 @@ public final class SharedPort implements SiteRouter {
         }
 
         @Override
-        public URI uri() {
+        public URI audience() {
+return WebOrigins.withInstance(uri(), server.addresses().instanceId());
+}
+
+@Override
+public URI uri() {
             return ownAddresses.first().orElseGet(() -> addresses.firstOf(name));
         }
 

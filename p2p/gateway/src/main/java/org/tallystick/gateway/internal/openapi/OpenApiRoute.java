@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.api.Ledger;
+import org.tallystick.gateway.internal.access.WebOrigins;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.routes.Route;
@@ -40,6 +41,6 @@ public final class OpenApiRoute {
                 .map(SchemaDecoder::schema)
                 .toList();
         URI server = request.head().gatewayAddresses().stream().findFirst().orElseThrow(HttpProblem::foreignHost);
-        return OpenApi.describe(routes, contracts, ledger.genesis().network(), server);
+        return OpenApi.describe(routes, contracts, ledger.genesis().network(), WebOrigins.withoutInstance(server));
     }
 }

@@ -13,7 +13,8 @@ import org.tallystick.gateway.internal.shares.GatewayPayer;
  *
  * @param method in upper case; GET for a HEAD request too
  * @param path without the gateway's prefix and the query string, and not decoded
- * @param gatewayAddresses those that the client can have used, the likeliest first; none for a probe
+ * @param gatewayAddresses those that the client can have used, the likeliest first; none for a probe. On a local
+ *     port, each has the instance id as its fragment
  * @param address the client's IP address, as a payer
  */
 public record GatewayRequest(

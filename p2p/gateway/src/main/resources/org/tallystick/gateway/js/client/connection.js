@@ -30,7 +30,15 @@ const BEHIND_TIMEOUT_MILLIS = 10_000;
 const BEHIND_RETRY_MILLIS = 200;
 
 const TOKEN_LIFETIME_MILLIS = 300_000;
-const NO_TOKEN = { text: '', validUntil: 0 };
+const NO_TOKEN = { text: '', validUntil: 0, audience: '' };
+
+const LOOPBACK_ORIGIN = /^https?:\/\/((.+\.)?localhost|127(\.\d+){3}|\[::1])(:\d+)?$/;
+
+/**
+ * The token audience of each loopback origin. It includes the instance id of a gateway without a configured address.
+ * @type {Map<string, string>}
+ */
+const localAudiences = new Map();
 
 /** Tokens with less remaining lifetime than this are renewed. */
 const MIN_TOKEN_LIFETIME_MILLIS = 120_000;
@@ -193,12 +201,17 @@ export class Connection {
    */
   async token() {
     const { chainId, origin, account, keys, now } = this.#caller;
-    if (this.#token.validUntil - now() < MIN_TOKEN_LIFETIME_MILLIS) {
+    if (LOOPBACK_ORIGIN.test(origin) && !localAudiences.has(origin)) {
+      const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MILLIS);
+      await this.orUnreachable(readBytes(await this.#send('/health/live', { method: 'OPTIONS', signal })));
+    }
+    const audience = localAudiences.get(origin) ?? origin;
+    if (this.#token.audience !== audience || this.#token.validUntil - now() < MIN_TOKEN_LIFETIME_MILLIS) {
       const validUntil = now() + TOKEN_LIFETIME_MILLIS;
-      const message = [tag('read1'), chainId, sizedText(origin), account, uint(U64, validUntil)];
+      const message = [tag('read1'), chainId, sizedText(audience), account, uint(U64, validUntil)];
       const signatures = await signWithAll(keys, message);
       const withoutSchemes = signatures.flatMap((signature) => signature.split(':').slice(1));
-      this.#token = { text: [account, validUntil, ...withoutSchemes].join('.'), validUntil };
+      this.#token = { text: [account, validUntil, ...withoutSchemes].join('.'), validUntil, audience };
     }
     return this.#token.text;
   }
@@ -244,8 +257,16 @@ export class Connection {
    * @param {string} path
    * @param {RequestInit} options
    */
-  #send(path, options) {
-    return this.orUnreachable(fetch(this.#caller.url + path, { ...options, cache: 'no-store', redirect: 'manual' }));
+  async #send(path, options) {
+    const { url, origin } = this.#caller;
+    const response = await this.orUnreachable(fetch(url + path, { ...options, cache: 'no-store', redirect: 'manual' }));
+    if (LOOPBACK_ORIGIN.test(origin)) {
+      const instanceId = response.headers.get('ledger-instance');
+      if (instanceId || response.status === UNAUTHORIZED || !localAudiences.has(origin)) {
+        localAudiences.set(origin, instanceId ? `${origin}#${instanceId}` : origin);
+      }
+    }
+    return response;
   }
 
   /**
@@ -292,7 +313,15 @@ export class Connection {
     if (this.#height > 0) {
       headers['ledger-min-height'] = String(this.#height);
     }
-    const response = await this.#send(path, { method: body ? 'POST' : 'GET', headers, body, signal });
+    const { audience } = this.#token;
+    const options = { method: body ? 'POST' : 'GET', headers, body, signal };
+    let response = await this.#send(path, options);
+    const hasRestarted = headers.authorization && audience !== (localAudiences.get(this.origin) ?? audience);
+    if (response.status === UNAUTHORIZED && hasRestarted) {
+      await response.body?.cancel();
+      headers.authorization = `Bearer ${await this.token()}`;
+      response = await this.#send(path, options);
+    }
     const contentType = response.headers.get('content-type') ?? '';
     if (response.ok && !contentType.startsWith('text/html')) {
       return response;

@@ -86,7 +86,7 @@ class HttpConnectionTest {
                 Optional.empty());
         HeadReader heads = new HeadReader(new TrustedProxies(List.of()));
         return new ConnectionServices(
-                new OnlySite(site), heads, new GatewayTimeouts(TIMEOUT), capacity, runtime::nanoTime);
+                new OnlySite(site), heads, new GatewayTimeouts(TIMEOUT), capacity, runtime::nanoTime, Optional::empty);
     }
 
     private record OnlySite(GatewaySite front) implements SiteRouter {
