@@ -44,6 +44,9 @@ async function clientWith(context, ...responses) {
   const requests = [];
   context.mock.method(globalThis, 'fetch', async (/** @type {string} */ address, /** @type {RequestInit} */ init) => {
     const url = new URL(address);
+    if (init.method === 'OPTIONS') {
+      return new Response();
+    }
     if (url.pathname in FIXED_ANSWERS) {
       return Response.json(FIXED_ANSWERS[url.pathname]);
     }
@@ -421,7 +424,8 @@ test('no filter of a list or a stream is lost, whatever object holds it', async 
 /**
  * Connects to a gateway that proves a schema of the contract `pay`, in which a `Transfer` has some fields.
  * @param {TestContext} context
- * @param {{fields: string[], epoch: typeof fakeLedger.FIRST_EPOCH, steps: Buffer[]}} served read at each request
+ * @param {{fields: string[], epoch: typeof fakeLedger.FIRST_EPOCH, steps: Buffer[], linked?: ReturnType<typeof fakeLedger.newBlock>}} served
+ *   read at each request; `linked` is block 7
  * @param {string[]} [acceptRecoveries]
  */
 function clientOfSchema(context, served, acceptRecoveries) {
@@ -434,8 +438,15 @@ function clientOfSchema(context, served, acceptRecoveries) {
     const schema = JSON.stringify({ ...shown, calls: [{ name: 'Transfer' }], types: { Transfer } });
     const onlyLeaf = '010000';
     const root = await stateRoot('', Buffer.from('spay'), Buffer.from(schema), Buffer.from(onlyLeaf, 'hex'));
-    const block = fakeLedger.newBlock(served.epoch, 9, { stateRoot: Buffer.from(root, 'hex') });
+    const history = fakeLedger.merkleTree(Array(9).fill(served.linked?.hash ?? fakeLedger.CHAIN_ID), 7);
+    const block = fakeLedger.newBlock(served.epoch, 9, {
+      stateRoot: Buffer.from(root, 'hex'),
+      historyRoot: history.root,
+    });
     const claims = [fakeLedger.valueClaim('spay', schema, onlyLeaf, '')];
+    if (served.linked) {
+      claims.push(fakeLedger.linkClaim(served.linked, history.path));
+    }
     return new Response(fakeLedger.withChecksum(fakeLedger.proofContent(block, { steps: served.steps, claims })));
   });
   return connect(URL_OF_GATEWAY, { chainId: fakeLedger.CHAIN_ID.toString('hex'), acceptRecoveries });
@@ -457,7 +468,7 @@ test('a checkpoint withdraws the schemas that replaced validators have proven', 
   const { checkpoint } = await verifyProof(client.genesis, withChecksum(proofContent(newBlock(epoch, 7), { steps })));
   client.trust = { checkpoint };
   await assert.rejects(encodedTransfer(client), { reason: 'BAD_PROOF' });
-  Object.assign(served, { fields: ['amount', 'invoice'], epoch });
+  Object.assign(served, { fields: ['amount', 'invoice'], epoch, linked: newBlock(epoch, 7) });
   assert.match(await encodedTransfer(client), /8000000180000009$/);
   assert.equal(await client.schema('pay'), await client.schema('pay'), 'it is proven once');
 });

@@ -88,14 +88,29 @@ test('concurrent proofs cannot come from two branches', async (context) => {
   assert.match(queries[2], /link=/);
 });
 
-test('a new checkpoint selects the branch, and is linked if the gateway can', async (context) => {
+test('a new checkpoint selects the branch, and a gateway cannot avoid the link to it', async (context) => {
   const [real, fork] = [branch(1), branch(2)];
-  const served = [proofContent(fork.second), pruned(), proofContent(real.second)];
+  const served = [proofContent(fork.second), pruned(), proofContent(fork.second)];
+  served.push(proofContent(real.second, { claims: [real.link] }));
   const { client, queries } = await clientOf(context, served);
   await client.proveBlock(2);
 
   client.trust.checkpoint = (await verifyProof(client.genesis, withChecksum(proofContent(real.first)))).checkpoint;
 
+  await assert.rejects(client.proveBlock(2), { reason: 'PRUNED' });
+  await assert.rejects(client.proveBlock(2), /no link to block 1/);
   await client.proveBlock(2);
-  assert.deepEqual(queries, ['', '?link=1', '']);
+  assert.deepEqual(queries, ['', '?link=1', '?link=1', '?link=1']);
+});
+
+test('clients of different gateways can share one branch', async (context) => {
+  const [real, fork] = [branch(1), branch(2)];
+  const options = { chainId: CHAIN_ID.toString('hex'), branch: {} };
+  const served = [proofContent(real.first), proofContent(fork.second, { claims: [fork.link] })];
+  const { client } = await clientOf(context, served, options);
+  const other = await connect('http://127.0.0.1:2', options);
+
+  await client.proveBlock(1);
+
+  await assert.rejects(other.proveBlock(2), /another branch/);
 });

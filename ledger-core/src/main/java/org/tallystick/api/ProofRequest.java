@@ -174,6 +174,7 @@ public record ProofRequest(Subject subject, long sinceEpoch, List<Long> links) {
 
     /** Returns a copy that starts in a checkpoint's epoch and links its block, for a client that requires continuity. */
     public ProofRequest continuing(Checkpoint trusted) {
-        return since(trusted.config().epoch()).linking(trusted.height());
+        ProofRequest request = since(trusted.config().epoch());
+        return trusted.height() == 0 ? request.linking() : request.linking(trusted.height());
     }
 }

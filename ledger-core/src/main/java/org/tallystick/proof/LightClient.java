@@ -44,7 +44,11 @@ import org.tallystick.spi.consensus.FinalityVerifier;
  *
  * <p>It remembers the last 4,096 blocks that it has verified, and rejects a proof with another block at one of their heights.
  * Copies share this memory, except those that may select another branch: {@link #acceptingRecoveries}, and {@link #movedTo} a
- * block that it has not verified. Branches at different heights are excluded by {@link #requiringContinuity}.
+ * block that it has not verified.
+ *
+ * <p>An isolated proof does not show that it continues the trusted block, so {@code verify} can accept two branches of a fork at
+ * different heights. Use a {@link ProofFetcher} wherever proofs can be requested, and {@link #requiringContinuity} for files that
+ * were made for this verifier.
  *
  * <p>Thread-safe. To advance, call {@link #movedTo} with a result's {@link Verified#checkpoint() checkpoint}. An
  * attacker with a quorum of an old epoch's keys can forge a branch (a long-range attack), so a rarely used client should start
@@ -179,20 +183,20 @@ public final class LightClient {
 
     /**
      * Verifies a proof file that may start any number of epochs after the trusted one. The gap is closed with epoch proofs, one
-     * in memory at a time. Keep the result's checkpoint, so that they are not fetched again. A client that requires
-     * continuity must instead advance before it requests the file, which has to link the checkpoint reached.
+     * in memory at a time. The file must continue the trusted block, and the result's checkpoint is on its branch.
      *
      * @param source untrusted; called on this thread, and only if there is a gap
      * @throws IOException if the source does
      */
-    public VerificationResult verify(Bytes file, EpochProofSource source) throws IOException {
+    VerificationResult verifyContinuing(Bytes file, EpochProofSource source) throws IOException {
         Proof proof;
         try {
             proof = Proof.read(file);
         } catch (MalformedException e) {
             return unreadable(e);
         }
-        LightClient client = this;
+        // Epoch proofs only supply validators. They are not linked, so their blocks are neither trusted nor remembered.
+        LightClient client = withoutMemory(trusted);
         List<RecoveryNotice> recoveries = new ArrayList<>();
         while (client.trusted.config().epoch() < firstEpoch(proof)) {
             VerificationResult result =
@@ -203,9 +207,16 @@ public final class LightClient {
                 break;
             }
             recoveries.addAll(epochs.recoveries());
-            client = client.movedTo(epochs.checkpoint());
+            Checkpoint reached = epochs.checkpoint();
+            client = withoutMemory(new Checkpoint(
+                    trusted.chainId(), trusted.height(), trusted.block(), reached.config(), reached.trust()));
         }
-        return client.verify(proof, recoveries);
+        return new LightClient(client.trusted, finality, signatures, accepted, clock, true, verifiedBlocks)
+                .verify(proof, recoveries);
+    }
+
+    private LightClient withoutMemory(Checkpoint checkpoint) {
+        return new LightClient(checkpoint, finality, signatures, accepted, clock, false, new VerifiedBlocks());
     }
 
     /** Supplies epoch proofs, from a node or a gateway. */

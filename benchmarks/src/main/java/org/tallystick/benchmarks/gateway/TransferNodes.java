@@ -178,7 +178,11 @@ final class TransferNodes implements AutoCloseable {
     /** Runs the same clients over HTTP, each with its own gateway connection. */
     AutoCloseable overHttp(URI gateway) {
         String token = AccessToken.sign(
-                        first.chainId(), AccessToken.fetchAudience(gateway), payees.get(0), first.now().plus(TOKEN_VALIDITY), keys.get(0))
+                        first.chainId(),
+                        AccessToken.fetchAudience(gateway),
+                        payees.get(0),
+                        first.now().plus(TOKEN_VALIDITY),
+                        keys.get(0))
                 .token();
         ContractCodec codec = first.state().codec(TokenContract.ID).orElseThrow();
         return RawHttp.clients(CLIENTS, (index, running) -> {

@@ -32,8 +32,9 @@ final class TenantReader {
     /** Creates an access token for a chain's gateway, valid for five minutes. */
     Optional<String> token(Hash chain, PrivateKey key) {
         Instant until = Instant.now().plus(Duration.ofMinutes(5));
-        return Optional.of(AccessToken.sign(chain, AccessToken.fetchAudience(port), TenantWorkload.idOf(key), until, key)
-                .token());
+        return Optional.of(
+                AccessToken.sign(chain, AccessToken.fetchAudience(port), TenantWorkload.idOf(key), until, key)
+                        .token());
     }
 
     /** Sends a {@link #request} and waits for the response. */

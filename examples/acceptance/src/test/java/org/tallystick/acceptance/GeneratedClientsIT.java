@@ -70,7 +70,8 @@ class GeneratedClientsIT {
 
     private static String token() {
         Instant end = Instant.now().plus(Duration.ofMinutes(5));
-        return AccessToken.sign(ledger.chainId(), AccessToken.fetchAudience(address), Town.id(Town.FAMILY), end, Town.FAMILY)
+        return AccessToken.sign(
+                        ledger.chainId(), AccessToken.fetchAudience(address), Town.id(Town.FAMILY), end, Town.FAMILY)
                 .token();
     }
 

@@ -27,13 +27,16 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.LightClient;
+import org.tallystick.proof.ProofFetcher;
 
 /**
  * An HTTP voting client that works like the voting page: it trusts only proofs, and fails over between relays. The code never
  * leaves this process, and ballots are encrypted in constant time. It sees the code and the choices, so run it on the voter's
  * own machine.
  *
- * <p>Immutable. Methods block for at most 15 seconds per request, and throw {@link IOException} if no relay returns a valid
+ * <p>Each proof must continue the earlier ones, from whichever relay, so proofs are fetched one at a time.
+ *
+ * <p>Thread-safe. Methods block for at most 15 seconds per request, and throw {@link IOException} if no relay returns a valid
  * proof.
  */
 public final class RelayVoter {
@@ -71,7 +74,11 @@ public final class RelayVoter {
      * @param ledger trusts the genesis or a checkpoint of the poll's ledger
      */
     public RelayVoter(List<URI> gateways, LightClient ledger) {
-        this(linksTo(gateways).stream().map(link -> link.checkedBy(ledger)).toList());
+        this(gateways, new ProofFetcher(ledger));
+    }
+
+    private RelayVoter(List<URI> gateways, ProofFetcher fetcher) {
+        this(linksTo(gateways).stream().map(link -> link.checkedBy(fetcher)).toList());
     }
 
     RelayVoter(List<ProvingRelay> relays) {

@@ -72,8 +72,10 @@ public final class ApplicationClient {
         this.key = key;
         this.account = AccountCodec.idOf(key.publicKey());
         this.clock = clock;
-        this.sender =
-                new OperationSender(gateway, clock, until -> AccessToken.sign(chainId, AccessToken.fetchAudience(gateway), account, until, key));
+        this.sender = new OperationSender(
+                gateway,
+                clock,
+                until -> AccessToken.sign(chainId, AccessToken.fetchAudience(gateway), account, until, key));
         this.transactions = new TransactionSender(sender, chainId, key);
     }
 

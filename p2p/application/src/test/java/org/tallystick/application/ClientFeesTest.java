@@ -52,8 +52,8 @@ class ClientFeesTest {
                 .service(gateway)
                 .open()) {
             ledger.ready().join();
-int port = gateway.uri().getPort();
-var client = new ApplicationClient(gateway.uri(), ledger.chainId(), key, Clock.systemUTC());
+            int port = gateway.uri().getPort();
+            var client = new ApplicationClient(gateway.uri(), ledger.chainId(), key, Clock.systemUTC());
             ContractCodec token = ledger.state().codec(TokenContract.Issue.class);
 
             assertThat(client.transact(token, new TokenContract.Issue("EUR", account, Amount.of(1))))
@@ -65,7 +65,8 @@ var client = new ApplicationClient(gateway.uri(), ledger.chainId(), key, Clock.s
             try (HttpGateway restarted = HttpGateway.listen("127.0.0.1", port).reader(account)) {
                 restarted.start(ledger);
                 assertThat(client.transact(token, new TokenContract.Issue("GBP", account, Amount.of(1))))
-                        .as("with a token for the new instance").isPresent();
+                        .as("with a token for the new instance")
+                        .isPresent();
             }
 
             assertThat(ledger.query(new TokenContract.BalanceOf(FeesContract.asset(economy), account))

@@ -61,7 +61,10 @@ public record AccessToken(AccountId account, Instant until, List<TransactionSign
                 http.setConnectTimeout(TIMEOUT_MILLIS);
                 http.setReadTimeout(TIMEOUT_MILLIS);
                 http.getResponseCode(); // throws, unlike the getters of headers
-                return WebOrigins.withInstance(gateway, Optional.ofNullable(http.getHeaderField(INSTANCE_HEADER)).filter(WebOrigins::isInstanceId));
+                return WebOrigins.withInstance(
+                        gateway,
+                        Optional.ofNullable(http.getHeaderField(INSTANCE_HEADER))
+                                .filter(WebOrigins::isInstanceId));
             } finally {
                 http.disconnect();
             }

@@ -128,7 +128,7 @@ class GatewayProxyTest extends GatewayFixture {
             token = statement(proxied.uri(), Town.id(MUNICIPALITY), 300, MUNICIPALITY);
             assertThat(statusOf(line, host, signedIn())).isEqualTo("401");
             token = statement(AccessToken.fetchAudience(proxied.uri()), Town.id(MUNICIPALITY), 300, MUNICIPALITY);
-assertThat(statusOf(line, host, signedIn())).isEqualTo("200");
+            assertThat(statusOf(line, host, signedIn())).isEqualTo("200");
         }
     }
 

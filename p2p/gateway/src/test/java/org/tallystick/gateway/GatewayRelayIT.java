@@ -192,7 +192,8 @@ class GatewayRelayIT {
     void theOpenApiDocumentDescribesABallotAsBytesThatNeedNoSignIn() {
         Ledger ledger = node.ledger;
         String token = AccessToken.sign(
-                        ledger.chainId(), node.gateway.audience(),
+                        ledger.chainId(),
+                        node.gateway.audience(),
                         Town.id(Town.FAMILY),
                         ledger.now().plusSeconds(300),
                         Town.FAMILY)
@@ -296,7 +297,8 @@ class GatewayRelayIT {
             exchange.getRequestBody().readAllBytes();
             byte[] answer = exchange.getRequestMethod().equals("POST")
                     ? "{\"outcome\":\"RECORDED\"}".getBytes(StandardCharsets.UTF_8)
-                    : bytes(insteadOf.apply(exchange.getRequestURI().getPath())).toArray();
+                    : bytes(insteadOf.apply(exchange.getRequestURI().toString()))
+                            .toArray();
             exchange.sendResponseHeaders(200, answer.length);
             exchange.getResponseBody().write(answer);
             exchange.close();

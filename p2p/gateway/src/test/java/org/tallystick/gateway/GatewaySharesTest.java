@@ -472,7 +472,8 @@ class GatewaySharesTest extends GatewayFixture {
         Socket reading = from(HOSTILE, "GET /app/large.csv HTTP/1.1\nHost: HOST\nConnection: close\n\n");
         assertThat(reading.getInputStream().readAllBytes().length).isGreaterThan(2 << 20);
 
-        String nonMember = "Authorization: Bearer " + statement(gateway.audience(), Town.id(FAMILY), 300, FAMILY) + "\n";
+        String nonMember =
+                "Authorization: Bearer " + statement(gateway.audience(), Town.id(FAMILY), 300, FAMILY) + "\n";
         String slow = postOf("/app/slow", nonMember, 3 << 20, "1".repeat(3 << 20));
         for (int i = 0; i < 5; i++) {
             from(HOSTILE, slow);

@@ -82,7 +82,15 @@ abstract class SharedPortFixture {
     static String bearer(Ledger ledger, URI address, PrivateKey key, long seconds) {
         Instant until = Instant.now().plusSeconds(seconds);
         return "Bearer "
-                + AccessToken.sign(ledger.chainId(), address.getFragment() == null && address.getHost().equals("127.0.0.1") ? AccessToken.fetchAudience(address) : address, Town.id(key), until, key)
+                + AccessToken.sign(
+                                ledger.chainId(),
+                                address.getFragment() == null
+                                                && address.getHost().equals("127.0.0.1")
+                                        ? AccessToken.fetchAudience(address)
+                                        : address,
+                                Town.id(key),
+                                until,
+                                key)
                         .token();
     }
 

@@ -66,8 +66,10 @@ class SharedPortTest extends SharedPortFixture {
 
     /** Returns the outcomes of tokens for each loopback name, sent with that name as the host. */
     private List<String> withLoopbackTokens(HttpPort port) {
-URI local = URI.create("http://127.0.0.1:" + port.listenAddress().getPort());
-String fragment = AccessToken.fetchAudience(local).toString().substring(local.toString().length());
+        URI local = URI.create("http://127.0.0.1:" + port.listenAddress().getPort());
+        String fragment = AccessToken.fetchAudience(local)
+                .toString()
+                .substring(local.toString().length());
         return Stream.of("127.0.0.1", "localhost", "delft.localhost")
                 .map(name -> name + ":" + port.listenAddress().getPort())
                 .map(host -> outcome(sendRaw(

@@ -119,8 +119,14 @@ final class Consortium implements AutoCloseable {
         Ledger node = node(at);
         Instant until = node.now().plusSeconds(500);
         return "Authorization: Bearer "
-                + AccessToken.sign(node.chainId(), node.service(HttpGateway.class).orElseThrow().audience(), account, until, key)
-                        .token() + "\r\n";
+                + AccessToken.sign(
+                                node.chainId(),
+                                node.service(HttpGateway.class).orElseThrow().audience(),
+                                account,
+                                until,
+                                key)
+                        .token()
+                + "\r\n";
     }
 
     /** Signs a transaction that is valid for almost an hour. */

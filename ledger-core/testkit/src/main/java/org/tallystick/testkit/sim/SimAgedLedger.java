@@ -29,6 +29,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
+import org.tallystick.proof.ProofFetcher;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.spi.storage.LedgerStore;
@@ -114,11 +115,12 @@ public final class SimAgedLedger implements AutoCloseable {
 
     /** Requests a proof from a node, and verifies it from a checkpoint with as many epoch proofs as that takes. */
     public VerificationResult verify(int machine, ProofRequest request, Checkpoint trusted) throws IOException {
-        return LightClient.at(trusted, engine.engine()::finalityVerifier)
+        LightClient client = LightClient.at(trusted, engine.engine()::finalityVerifier)
                 .with(CRYPTO.verifier())
-                .at(node(machine).now())
-                .verify(
-                        prove(machine, request),
+                .at(node(machine).now());
+        return new ProofFetcher(client)
+                .fetch(
+                        known -> prove(machine, request.continuing(known)),
                         epoch -> prove(machine, ProofRequest.epochs().since(epoch)));
     }
 

@@ -3,10 +3,12 @@ package org.tallystick.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +30,7 @@ import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
+import org.tallystick.proof.ProofFetcher;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
@@ -157,6 +160,43 @@ class ProveTest {
             assertThat(reasonOf(strict, forged)).isEqualTo(VerificationResult.Reason.BAD_ANCESTOR);
             assertThat(prove(ProofRequest.block(1).linking(100))).isInstanceOf(ProofResult.NotFinalYet.class);
         }
+    }
+
+    @Test
+    void aFetcherFollowsOneBranchByDefault() throws Exception {
+        try (Ledger fork = new SoloLedger().open()) {
+            for (int i = 1; i <= 4; i++) {
+                issue(i);
+                fork.account(alice)
+                        .call(TokenContract.ID, TokenCalls.issue("USD", aliceId, i))
+                        .join()
+                        .receiptOrThrow();
+            }
+            ProofFetcher fetcher = new ProofFetcher(client);
+            assertThat(fetch(fetcher, 2, request -> ledger.prove(request).join()))
+                    .isEmpty();
+            assertThat(fetch(fetcher, 3, request -> fork.prove(request).join()))
+                    .contains(VerificationResult.Reason.CONTRADICTION);
+            assertThat(fetch(
+                            fetcher, 3, request -> fork.prove(request.linking()).join()))
+                    .contains(VerificationResult.Reason.NOT_LINKED);
+            assertThat(fetch(fetcher, 3, request -> ledger.prove(request).join()))
+                    .isEmpty();
+            assertThat(fetch(fetcher, 1, request -> ledger.prove(request).join()))
+                    .isEmpty();
+        }
+    }
+
+    private static Optional<VerificationResult.Reason> fetch(
+            ProofFetcher fetcher, long height, Function<ProofRequest, ProofResult> node) throws IOException {
+        VerificationResult result = fetcher.fetch(
+                trusted -> node.apply(ProofRequest.block(height).continuing(trusted))
+                        .resultOrThrow()
+                        .toBytes(),
+                epoch -> Bytes.EMPTY);
+        return result instanceof VerificationResult.Rejected rejected
+                ? Optional.of(rejected.reason())
+                : Optional.empty();
     }
 
     @Test

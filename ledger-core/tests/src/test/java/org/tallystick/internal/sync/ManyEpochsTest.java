@@ -50,6 +50,7 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.Proof;
+import org.tallystick.proof.ProofFetcher;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.storage.LedgerStore;
@@ -134,9 +135,9 @@ class ManyEpochsTest {
     }
 
     private static VerificationResult verifyHead(FinalChain chain) throws IOException {
-        return fromGenesis()
-                .verify(
-                        prove(chain, ProofRequest.block(chain.head().height())),
+        return new ProofFetcher(fromGenesis())
+                .fetch(
+                        trusted -> prove(chain, ProofRequest.block(chain.head().height())),
                         epoch -> prove(chain, ProofRequest.epochs().since(epoch)));
     }
 
@@ -283,9 +284,23 @@ class ManyEpochsTest {
         assertThat(fromGenesis().movedTo(checkpoint(EPOCHS - 9).orElseThrow()).verify(file))
                 .isInstanceOf(VerificationResult.Verified.class);
         assertThat(verifyHead(aged)).isInstanceOf(VerificationResult.Verified.class);
-        assertThat(fromGenesis().verify(file, epoch -> prove(aged, ProofRequest.block(2))))
+        assertThat(new ProofFetcher(fromGenesis()).fetch(trusted -> file, epoch -> prove(aged, ProofRequest.block(2))))
                 .as("a source that stops advancing")
                 .isInstanceOf(VerificationResult.Rejected.class);
+    }
+
+    @Test
+    void epochProofsDoNotReplaceTheLinkToTheCheckpoint() throws IOException {
+        ProofFetcher fetcher =
+                new ProofFetcher(fromGenesis().movedTo(checkpoint(40).orElseThrow()));
+        ProofRequest request = ProofRequest.block(EPOCHS);
+        LightClient.EpochProofSource epochs =
+                epoch -> prove(aged, ProofRequest.epochs().since(epoch));
+
+        assertThat(fetcher.fetch(trusted -> prove(aged, request), epochs).toString())
+                .contains("NOT_LINKED");
+        assertThat(fetcher.fetch(trusted -> prove(aged, request.continuing(trusted)), epochs))
+                .isInstanceOf(VerificationResult.Verified.class);
     }
 
     private static void assertVerifiesAndRestores(FinalChain chain) {

@@ -181,11 +181,14 @@ public final class OperationSender {
         http.setConnectTimeout(limitMillis);
         http.setReadTimeout(limitMillis);
         http.setInstanceFollowRedirects(false);
-String knownInstance = instanceId();
+        String knownInstance = instanceId();
         http.setRequestProperty("authorization", "Bearer " + token());
         beforeAttempt.accept(http);
         TimedExchange timed = new TimedExchange(http);
-        return timed.run("tallystick-operation", Duration.ofMillis(limitMillis), () -> exchange(http, timed, json, knownInstance));
+        return timed.run(
+                "tallystick-operation",
+                Duration.ofMillis(limitMillis),
+                () -> exchange(http, timed, json, knownInstance));
     }
 
     private Response exchange(HttpURLConnection http, TimedExchange timed, Optional<Bytes> json, String knownInstance)
@@ -249,10 +252,10 @@ String knownInstance = instanceId();
         Instant now = clock.instant();
         if (accessToken == null || accessToken.until().isBefore(now.plus(TOKEN_MARGIN))) {
             try {
-accessToken = signIn.apply(now.plus(TOKEN_LIFETIME));
-} catch (UncheckedIOException e) {
-throw e.getCause();
-}
+                accessToken = signIn.apply(now.plus(TOKEN_LIFETIME));
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
         }
         return accessToken.token();
     }

@@ -100,7 +100,8 @@ class SignInFloodTest {
     private static String finishFromTheOffice(KitFixture town, Signer key, String json) throws IOException {
         URI gateway = town.address(0);
         AccessToken reader = AccessToken.sign(
-                town.ledger(0).chainId(),AccessToken.fetchAudience(gateway),
+                town.ledger(0).chainId(),
+                AccessToken.fetchAudience(gateway),
                 AccountCodec.idOf(key.publicKey()),
                 town.clock().instant().plus(Duration.ofMinutes(5)),
                 key);

@@ -370,7 +370,8 @@ class StaffSignInTest {
     private int statusOfTheLedger(int node, String key) throws IOException {
         URI gateway = nodes.address(node);
         AccessToken statement = AccessToken.sign(
-                town.ledger().chainId(),AccessToken.fetchAudience(gateway),
+                town.ledger().chainId(),
+                AccessToken.fetchAudience(gateway),
                 nodes.account(TOWN, key),
                 town.now().plusSeconds(60),
                 nodes.key(TOWN, key));

@@ -318,7 +318,8 @@ class BeneficiaryIT {
     void aKnownKeyIsServedOnlySoOften() throws Exception {
         PrivateKey key = LetterKeys.signInKey(Residents.household(town, scheme).letter());
         String token = AccessToken.sign(
-                        town.ledger().chainId(),AccessToken.fetchAudience(town.uri()),
+                        town.ledger().chainId(),
+                        AccessToken.fetchAudience(town.uri()),
                         AccountCodec.idOf(key.publicKey()),
                         town.now().plusSeconds(300),
                         key)

@@ -27,7 +27,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
-import org.tallystick.proof.LightClient;
+import org.tallystick.proof.ProofFetcher;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.proof.VerificationResult.Verified;
 
@@ -60,12 +60,12 @@ public final class RelayLink {
         }
     }
 
-    /** Returns a view of this relay that verifies proofs with the given light client. */
-    public ProvingRelay checkedBy(LightClient ledger) {
+    /** Returns a view of this relay that verifies proofs with the given fetcher. */
+    public ProvingRelay checkedBy(ProofFetcher fetcher) {
         return new ProvingRelay() {
             @Override
             public Proven<Overview> overview(String poll) throws IOException {
-                Verified proof = prove(pathOf(poll) + "/record.proof", ledger);
+                Verified proof = prove(pathOf(poll) + "/record.proof", fetcher);
                 return new Proven<>(
                         provenResult(proof, new OverviewOf(poll)),
                         proof.proof().subject().height());
@@ -73,7 +73,7 @@ public final class RelayLink {
 
             @Override
             public Proven<Listing> listing(String poll, Bytes credential) throws IOException {
-                Verified proof = prove(pathOf(poll) + "/voters/" + credential.toHex(), ledger);
+                Verified proof = prove(pathOf(poll) + "/voters/" + credential.toHex(), fetcher);
                 Optional<Voter> voter = provenResult(proof, new VoterOf(poll, credential)); // also requires the head
                 Head head = provenResult(proof, new HeadOf(poll)).orElseThrow();
                 return new Proven<>(
@@ -93,9 +93,10 @@ public final class RelayLink {
         return response.status() == HttpURLConnection.HTTP_OK ? Verdict.RECORDED : verdictIn(response);
     }
 
-    private Verified prove(String path, LightClient ledger) throws IOException {
-        VerificationResult result = ledger.verify(
-                get(path + "?since=" + ledger.trusted().config().epoch()),
+    private Verified prove(String path, ProofFetcher fetcher) throws IOException {
+        VerificationResult result = fetcher.fetch(
+                trusted -> get(path + "?since=" + trusted.config().epoch()
+                        + (trusted.height() == 0 ? "" : "&link=" + trusted.height())),
                 epoch -> get("/v1/proofs/epochs?since=" + epoch));
         if (result instanceof VerificationResult.Rejected rejected) {
             throw failure("returned an invalid proof: " + rejected.message());

@@ -65,6 +65,9 @@ export class Relays {
   /** @type {Map<string, Client>} by the URL of their relay */
   #clients = new Map();
 
+  /** Shared by the clients, so that all relays must prove one branch. */
+  #branch = {};
+
   /**
    * @param {string[]} urls each ends with `/relay`
    * @param {Trust & {chainId: string}} trust
@@ -302,7 +305,7 @@ export class Relays {
    */
   #proveAt(url, table, key) {
     const prove = async () => {
-      const client = this.#clients.get(url) ?? (await this.#connect(url, this.#trust));
+      const client = this.#clients.get(url) ?? (await this.#connect(url, { ...this.#trust, branch: this.#branch }));
       this.#clients.set(url, client);
       return client.proveRow(CONTRACT, table, key);
     };

@@ -52,7 +52,9 @@ public final class WebOrigins {
     /** Removes the instance id from an address; any other fragment stays. */
     public static URI withoutInstance(URI address) {
         String fragment = address.getRawFragment();
-        return fragment != null && isInstanceId(fragment) ? URI.create(address.toString().replace("#" + fragment, "")) : address;
+        return fragment != null && isInstanceId(fragment)
+                ? URI.create(address.toString().replace("#" + fragment, ""))
+                : address;
     }
 
     /** Whether a text has the format of an instance id. */

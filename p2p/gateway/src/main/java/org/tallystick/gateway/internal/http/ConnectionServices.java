@@ -16,4 +16,5 @@ record ConnectionServices(
         HeadReader headReader,
         GatewayTimeouts timeouts,
         GatewayCapacity capacity,
-        LongSupplier nanoTime, Supplier<Optional<String>> instanceId) {}
+        LongSupplier nanoTime,
+        Supplier<Optional<String>> instanceId) {}

@@ -68,10 +68,10 @@ final class GatewayAddresses {
     void listeningOn(InetSocketAddress local, boolean tls) {
         InetAddress ip = local.getAddress();
         if (ip.isLoopbackAddress()) {
-byte[] id = new byte[INSTANCE_ID_BYTES];
-JdkProvider.random().nextBytes(id);
-instanceId = Optional.of(HexFormat.of().formatHex(id));
-String scheme = tls ? "https://" : "http://";
+            byte[] id = new byte[INSTANCE_ID_BYTES];
+            JdkProvider.random().nextBytes(id);
+            instanceId = Optional.of(HexFormat.of().formatHex(id));
+            String scheme = tls ? "https://" : "http://";
             String ipAsHost = ip instanceof Inet6Address ? "[::1]" : ip.getHostAddress();
             loopback = Stream.of(ipAsHost, "localhost")
                     .map(host -> WebOrigins.normalize(URI.create(scheme + host + ":" + local.getPort())))

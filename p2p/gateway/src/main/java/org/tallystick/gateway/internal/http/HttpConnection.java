@@ -168,11 +168,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         head = Optional.of(arrived);
         GatewayPayer client = clientOf(arrived);
         lease.arriveFrom(client);
-Optional<String> instanceId = services.instanceId().get(); // first, as the port may become public
-SiteRouter.SiteChoice choice = services.router().route(arrived);
+        Optional<String> instanceId = services.instanceId().get(); // first, as the port may become public
+        SiteRouter.SiteChoice choice = services.router().route(arrived);
         site = choice.site();
-        List<URI> addresses = choice.addresses().stream().map(address -> WebOrigins.withInstance(address, instanceId)).toList();
-GatewayRequest parsed = services.headReader().read(arrived, addresses, client);
+        List<URI> addresses = choice.addresses().stream()
+                .map(address -> WebOrigins.withInstance(address, instanceId))
+                .toList();
+        GatewayRequest parsed = services.headReader().read(arrived, addresses, client);
         RequestProgress progress = new RequestProgress(client);
         IncomingRequest incoming = new IncomingRequest(arrived, progress, lease);
         request = Optional.of(incoming);

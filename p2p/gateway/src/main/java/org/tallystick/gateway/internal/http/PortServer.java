@@ -44,7 +44,12 @@ final class PortServer {
      */
     void listen(SiteRouter router) {
         ConnectionServices services = new ConnectionServices(
-                router, new HeadReader(settings.proxies()), settings.timeouts(), capacity, runtime::nanoTime, addresses::instanceId);
+                router,
+                new HeadReader(settings.proxies()),
+                settings.timeouts(),
+                capacity,
+                runtime::nanoTime,
+                addresses::instanceId);
         ConnectionPipeline pipeline = new ConnectionPipeline(services, settings.tls(), runtime);
         InetSocketAddress local = settings.local();
         try {

@@ -59,11 +59,11 @@ public final class PrivatePort implements RunningGateway, SiteRouter {
 
     @Override
     public URI audience() {
-return WebOrigins.withInstance(uri(), port.addresses().instanceId());
-}
+        return WebOrigins.withInstance(uri(), port.addresses().instanceId());
+    }
 
-@Override
-public URI uri() {
+    @Override
+    public URI uri() {
         return port.addresses().first().orElseThrow();
     }
 

@@ -42,14 +42,15 @@ final class ResponseWriter {
     private final Channel channel;
     private final Supplier<CorsPolicy> cors;
     private final Duration keepAlive;
-private final Supplier<Optional<String>> instanceId;
+    private final Supplier<Optional<String>> instanceId;
 
     /**
      * @param cors supplies the policy of the current request's site
      * @param keepAlive the keep-alive timeout advertised to the client
      */
-    ResponseWriter(Channel channel, Supplier<CorsPolicy> cors, Duration keepAlive, Supplier<Optional<String>> instanceId) {
-this.instanceId = instanceId;
+    ResponseWriter(
+            Channel channel, Supplier<CorsPolicy> cors, Duration keepAlive, Supplier<Optional<String>> instanceId) {
+        this.instanceId = instanceId;
         this.channel = channel;
         this.cors = cors;
         this.keepAlive = keepAlive;
@@ -150,7 +151,7 @@ this.instanceId = instanceId;
         headers.set("content-type", mediaType);
         headers.set("cache-control", headers.get("cache-control", "no-store"));
         headers.set("x-content-type-options", "nosniff");
-instanceId.get().ifPresent(id -> headers.set(AccessToken.INSTANCE_HEADER, id));
+        instanceId.get().ifPresent(id -> headers.set(AccessToken.INSTANCE_HEADER, id));
         if (!mediaType.endsWith("json")) {
             headers.set("content-security-policy", cors.get().contentPolicy());
         }

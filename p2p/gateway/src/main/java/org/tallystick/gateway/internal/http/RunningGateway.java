@@ -9,8 +9,8 @@ public interface RunningGateway {
     /** Returns the block explorer's URL. */
     URI uri();
 
-/** Returns that URL, with the instance id on a local port. */
-URI audience();
+    /** Returns that URL, with the instance id on a local port. */
+    URI audience();
 
     /** Returns its health warnings. */
     List<String> warnings();

@@ -201,11 +201,11 @@ public final class SharedPort implements SiteRouter {
 
         @Override
         public URI audience() {
-return WebOrigins.withInstance(uri(), server.addresses().instanceId());
-}
+            return WebOrigins.withInstance(uri(), server.addresses().instanceId());
+        }
 
-@Override
-public URI uri() {
+        @Override
+        public URI uri() {
             return ownAddresses.first().orElseGet(() -> addresses.firstOf(name));
         }
 

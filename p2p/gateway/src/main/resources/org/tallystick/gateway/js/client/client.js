@@ -8,7 +8,7 @@ import { readGenesis, trustAnchor } from './genesis.js';
 import { requireCrypto } from './keys.js';
 import { bindMethods, copyOptions, deepFreeze, snapshot } from './objects.js';
 import { readSteps } from './orders.js';
-import { fetchProof } from './proof-requests.js';
+import { fetchProof, followBranch } from './proof-requests.js';
 import { basisOf, renewingTrust } from './proofs.js';
 import { BATCH, decodeParts, decodeRecord, provenSchema, rowKey, rowValue } from './records.js';
 import { ResumingStream } from './streams.js';
@@ -37,8 +37,9 @@ import { encodeCall } from './values.js';
  * @property {boolean} [takesGatewayTime] adopts the gateway's clock if a token is rejected for clock skew. The gateway can
  *   then get signatures that are valid much later, so this is for pages that it has served itself.
  * @property {Uint8Array} [checkpoint] as `verifyProof` takes it, for all proofs of this client
- * @property {boolean} [requireContinuity] by default, each fetched proof must continue the earlier ones. With true it must
- *   continue the checkpoint, which it then moves; false requires neither
+ * @property {boolean} [requireContinuity] by default, each fetched proof must continue the checkpoint and the earlier
+ *   proofs. With true, each also moves the checkpoint; false requires no continuity
+ * @property {object} [branch] an empty object; clients that share it accept proofs of one branch only
  * @property {number} [trustingPeriodMs] as `verifyProof` takes it
  * @property {readonly string[]} [acceptRecoveries] as `verifyProof` takes them, for all proofs of this client
  * @property {string} [authorities] as `verifyProof` takes them, for all proofs of this client
@@ -101,7 +102,7 @@ async function fetchContracts(connection) {
  */
 export async function connect(url, options = {}) {
   requireCrypto();
-  const { key, keys = key ? [key] : [], account = keys[0]?.account, now = Date.now } = options;
+  const { key, keys = key ? [key] : [], account = keys[0]?.account, now = Date.now, branch = {} } = options;
   const trust = renewingTrust(options);
   const payment = copyOptions(options.payment ?? {}, ['limit', 'tip', 'sponsor', 'confirm']);
   const { origin, pathname } = new URL(url, globalThis.location?.href);
@@ -121,7 +122,9 @@ export async function connect(url, options = {}) {
   const genesis = await readGenesis(fromHex(encoded));
   check(genesis.chainId === caller.chainId, `the gateway serves the ledger ${genesis.chainId}`, 'WRONG_CHAIN');
   trustAnchor(genesis, trust.checkpoint); // rejects another ledger's checkpoint now rather than at the first proof
-  return new Client(caller, genesis, contracts, trust, payment);
+  const client = new Client(caller, genesis, contracts, trust, payment);
+  followBranch(client, branch);
+  return client;
 }
 
 /** The client that `connect` returns. It works when proxied, frozen or destructured. */

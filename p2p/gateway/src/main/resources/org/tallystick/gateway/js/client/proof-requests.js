@@ -9,22 +9,36 @@ import { basisOf, openProof, verifyProof } from './proofs.js';
 /** @import { Proof, Trust } from './proofs.js' */
 
 /**
- * The highest block of the proofs that each client has fetched. It is separate from the checkpoint, whose renewal would
- * invalidate proven schemas and saved files.
- * @type {WeakMap<Client, {height: number, hash: string, basis: string}>}
+ * The highest block of the proofs fetched so far. It is separate from the checkpoint, whose renewal would invalidate
+ * proven schemas and saved files.
+ * @typedef {{highest?: {height: number, hash: string}}} Branch
  */
-const highestBlocks = new WeakMap();
+
+/** @type {WeakMap<Client, {branch: Branch, basis: string}>} */
+const branches = new WeakMap();
 
 /** @type {WeakMap<Client, Promise<Proof>>} the last proof that each client has queued */
 const queuedProofs = new WeakMap();
 
 /**
- * Returns the block that a client's next proof must continue; none once its user has changed what it trusts.
+ * Makes a client follow a branch. An empty one starts at the client's checkpoint.
+ * @param {Client} client
+ * @param {Branch} branch
+ */
+export function followBranch(client, branch) {
+  const { height, block } = trustAnchor(client.genesis, client.trust.checkpoint);
+  branch.highest ??= height > 0 ? { height, hash: block } : undefined;
+  branches.set(client, { branch, basis: basisOf(client.trust) });
+  return branch;
+}
+
+/**
+ * Returns the branch that a client's next proof must continue; a new one once its user has changed what it trusts.
  * @param {Client} client
  */
-function highestBlock(client) {
-  const block = highestBlocks.get(client);
-  return block?.basis === basisOf(client.trust) ? block : undefined;
+function branchOf(client) {
+  const followed = branches.get(client);
+  return followed?.basis === basisOf(client.trust) ? followed.branch : followBranch(client, {});
 }
 
 /**
@@ -33,11 +47,9 @@ function highestBlock(client) {
  * @param {Uint8Array} checkpoint
  */
 function renewOnBranch(client, checkpoint) {
-  const block = highestBlock(client);
+  const branch = branchOf(client);
   client.trust.renew?.(checkpoint);
-  if (block) {
-    block.basis = basisOf(client.trust);
-  }
+  branches.set(client, { branch, basis: basisOf(client.trust) });
 }
 
 /**
@@ -79,8 +91,7 @@ async function closeGap(client, file) {
 }
 
 /**
- * Downloads a proof with a link to the client's highest block, or else to its checkpoint. A node may have joined after
- * the checkpoint or lag behind it, so that link is optional without `requireContinuity`.
+ * Downloads a proof with a link to the client's highest block, or with `requireContinuity` to its checkpoint.
  * @param {Client} client
  * @param {string} path below `/v1/proofs`
  * @param {Parameters<typeof queryString>[0]} parameters
@@ -88,20 +99,9 @@ async function closeGap(client, file) {
  */
 function download(client, path, parameters, followsBranch) {
   const { config, height } = trustAnchor(client.genesis, client.trust.checkpoint);
-  const linkedTo = (/** @type {number} */ link) => {
-    const query = queryString({ ...parameters, since: config.epoch || undefined, link: link || undefined });
-    return client.bytes(`/v1/proofs/${path}${query === '?' ? '' : query}`);
-  };
-  if (!followsBranch) {
-    return linkedTo(client.trust.requireContinuity ? height : 0);
-  }
-  const known = highestBlock(client);
-  return linkedTo(known?.height ?? height).catch((error) => {
-    if (known || height === 0 || !['PRUNED', 'NOT_FINAL_YET'].includes(error.reason)) {
-      throw error;
-    }
-    return linkedTo(0);
-  });
+  const link = followsBranch ? branchOf(client).highest?.height : client.trust.requireContinuity && height;
+  const query = queryString({ ...parameters, since: config.epoch || undefined, link: link || undefined });
+  return client.bytes(`/v1/proofs/${path}${query === '?' ? '' : query}`);
 }
 
 /**
@@ -112,7 +112,7 @@ function download(client, path, parameters, followsBranch) {
  * @returns {boolean} false if a concurrent proof has advanced the client to a block that this one does not show
  */
 function extendBranch(client, proof, requestedLink) {
-  const known = highestBlock(client);
+  const known = branchOf(client).highest;
   if (known) {
     const shown = [proof.attested, proof, ...proof.links].find(({ height }) => Number(height) === known.height);
     if (!shown) {
@@ -121,7 +121,7 @@ function extendBranch(client, proof, requestedLink) {
     }
     checkProven(shown.hash === known.hash, `block ${known.height} is on another branch than in an earlier proof`);
   }
-  highestBlocks.set(client, { ...proof.attested, basis: basisOf(client.trust) });
+  branchOf(client).highest = { ...proof.attested };
   return true;
 }
 
@@ -136,7 +136,7 @@ function extendBranch(client, proof, requestedLink) {
 async function attemptProof(client, path, parameters) {
   const followsBranch = client.trust.requireContinuity === undefined && path !== 'epochs';
   const basis = basisOf(client.trust);
-  const requestedLink = highestBlock(client)?.height;
+  const requestedLink = branchOf(client).highest?.height;
   const file = await download(client, path, parameters, followsBranch);
   if (path !== 'epochs') {
     await closeGap(client, file);

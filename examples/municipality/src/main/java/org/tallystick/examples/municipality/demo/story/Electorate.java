@@ -23,7 +23,8 @@ final class Electorate {
     /** Number of concurrent voters. */
     private static final int CONCURRENCY = 64;
 
-    private final List<RelayVoter> routes = new ArrayList<>();
+    private final List<List<URI>> routes = new ArrayList<>();
+    private final LightClient lightClient;
     private final Timings times = new Timings();
     private final AtomicInteger repeats = new AtomicInteger();
 
@@ -31,10 +32,11 @@ final class Electorate {
     record Elector(ScenarioPoll poll, int number) {}
 
     /** Each relay is the first choice of some voters. */
-    Electorate(List<URI> relays, LightClient ledger) {
+    Electorate(List<URI> relays, LightClient lightClient) {
+        this.lightClient = lightClient;
         List<URI> order = new ArrayList<>(relays);
         while (routes.size() < relays.size()) {
-            routes.add(new RelayVoter(order, ledger));
+            routes.add(List.copyOf(order));
             Collections.rotate(order, 1);
         }
     }
@@ -90,7 +92,7 @@ final class Electorate {
 
         boolean press() {
             ScenarioPoll poll = voter.poll();
-            RelayVoter route = routes.get(voter.number() % routes.size());
+            RelayVoter route = new RelayVoter(routes.get(voter.number() % routes.size()), lightClient);
             try {
                 Overview proven = route.prove(poll.id());
                 if (ballot.isEmpty()) {

@@ -51,7 +51,8 @@ record NodeReader(DemoTown town, String organisation) {
         URI gateway = town.uri(organisation);
         PrivateKey key = town.governorKey(DemoTown.FOUNDATION);
         AccessToken reader = AccessToken.sign(
-                town.ledger().chainId(),AccessToken.fetchAudience(gateway),
+                town.ledger().chainId(),
+                AccessToken.fetchAudience(gateway),
                 AccountCodec.idOf(key.publicKey()),
                 town.now().plus(SIGN_IN),
                 key);
