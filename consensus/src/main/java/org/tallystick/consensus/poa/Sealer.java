@@ -50,6 +50,7 @@ final class Sealer implements Producer {
     private final Map<Integer, Long> reportedHeights = new TreeMap<>(); // fresh reports, by authority
     private final Map<Integer, SignedHeader> highestSeals = new TreeMap<>(); // by authority
     private final Map<Integer, SignedHeader> highestProposals = new TreeMap<>(); // by authority
+    private long watermarkHeight; // of the last seal that the watermark records
     private long missingSeal; // the height of the watermark while the store lacks that block, else 0
     private Role role = Role.OBSERVER;
     private final Map<NodeId, ReportedHead> awaited = new HashMap<>(); // newly connected peers and their reported heads
@@ -87,6 +88,8 @@ final class Sealer implements Producer {
                 .mapToLong(SealedBlock::height)
                 .max()
                 .orElse(0);
+        watermarkHeight = watermark.view();
+        core.own().raiseProposed(watermark.view() + watermark.step());
         if (journaled > watermark.view()) {
             raiseWatermark(journaled); // restored blocks are sent again
         } else if (journaled < watermark.view()) {
@@ -95,10 +98,13 @@ final class Sealer implements Producer {
         settle(true);
     }
 
-    private void raiseWatermark(long height) {
+    /** The step is the distance to the highest proposal. After a rollback of the store, it proves that proposal unsealed. */
+    private void raiseWatermark(long sealedHeight) {
+        watermarkHeight = sealedHeight;
+        int step = (int) Math.min(Integer.MAX_VALUE, Math.max(0, core.own().highestProposed() - sealedHeight));
         core.out()
                 .emit(new Effect.RaiseWatermark(
-                        new SigningPosition(core.validators().epoch(), height, 0)));
+                        new SigningPosition(core.validators().epoch(), sealedHeight, step)));
     }
 
     /**
@@ -366,6 +372,7 @@ final class Sealer implements Producer {
             sealProposal();
         } else {
             core.propose(proposal, sign(proposal.header(), SignedHeader.proposalDigest(proposal.hash())));
+            raiseWatermark(watermarkHeight);
             Parameters parameters = core.node().parameters();
             core.out()
                     .timer(

@@ -269,7 +269,9 @@ class PoaProtocolTest {
         List.of(0, 0, 500).forEach(peer -> probe.handle(ForkProbe.acknowledgement(ForkProbe.node(peer), block)));
         probe.handle(ForkProbe.acknowledgement(ForkProbe.node(2), Hash.ZERO));
         assertThat(probe.published()).isEmpty();
-        assertThat(probe.emitted(Effect.RaiseWatermark.class)).isEmpty();
+        assertThat(probe.emitted(Effect.RaiseWatermark.class))
+                .as("a proposal is no seal")
+                .allMatch(raise -> raise.position().view() == 0);
 
         probe.handle(ForkProbe.acknowledgement(ForkProbe.node(2), block));
         probe.handle(new EngineEvent.BlockRejected(block));

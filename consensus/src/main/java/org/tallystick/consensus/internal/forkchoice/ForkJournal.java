@@ -108,6 +108,16 @@ public final class ForkJournal {
         }
     }
 
+    /** Returns the height of the highest proposal whose outcome this node knows. */
+    public long highestProposed() {
+        return highestProposed;
+    }
+
+    /** Accounts for a proposal whose outcome the signing watermark shows. */
+    public void raiseProposed(long height) {
+        highestProposed = Math.max(highestProposed, height);
+    }
+
     /** Whether a signature of this node is later than the journal, which may then also have lost a seal at that height. */
     boolean lacks(SignedHeader signed) {
         return signed.header().height() > Math.max(highest, signed.isProposal() ? highestProposed : 0);
