@@ -8,6 +8,7 @@ tests:
       - {series: 'tallystick_validator_online{validator="assen"}', values: '1+0x9 1+0x10'}
       - {series: 'tallystick_validator_online{validator="breda"}', values: '1+0x9 0+0x10'}
       - {series: 'tallystick_unreproduced_blocks_total', values: '0+0x9 1+0x10'}
+      - {series: 'tallystick_quarantined_transactions_total', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_forked', values: '0+0x9 1+0x10'}
       - {series: 'tallystick_ready', values: '1+0x9 0+0x10'}
       - {series: 'tallystick_health{state="StorageUnavailable"}', values: '_x10 1+0x10'}
@@ -43,6 +44,7 @@ tests:
           - {value: 1, labels: '{alertname="TallystickQuorumLost"}'}
           - {value: 1, labels: '{alertname="TallystickForked"}'}
           - {value: 1, labels: '{alertname="TallystickBlockUnreproduced"}'}
+          - {value: 1, labels: '{alertname="TallystickTransactionQuarantined"}'}
           - {value: 1, labels: '{alertname="TallystickDiskUnavailable"}'}
           - {value: 1, labels: '{alertname="TallystickVersionMissing"}'}
           - {value: 1, labels: '{alertname="TallystickDecisionWaits"}'}
@@ -56,6 +58,7 @@ tests:
           - {value: 1, labels: '{alertname="TallystickQuorumLost"}'}
           - {value: 1, labels: '{alertname="TallystickForked"}'}
           - {value: 1, labels: '{alertname="TallystickBlockUnreproduced"}'}
+          - {value: 1, labels: '{alertname="TallystickTransactionQuarantined"}'}
           - {value: 1, labels: '{alertname="TallystickNotReady"}'}
           - {value: 1, labels: '{alertname="TallystickDiskUnavailable"}'}
           - {value: 1, labels: '{alertname="TallystickStoreDamaged"}'}

@@ -31,6 +31,11 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations: {summary: "A validator adopted a result that it could not reproduce", runbook: "operating.md#a-validator-could-not-reproduce-a-block"}
+      - alert: TallystickTransactionQuarantined
+        expr: increase(tallystick_quarantined_transactions_total[10m]) > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations: {summary: "A call was nondeterministic, too slow or failed with an Error", runbook: "operating.md#a-transaction-is-quarantined"}
       - alert: TallystickDiskUnavailable
         expr: tallystick_health{state="StorageUnavailable"} == 1
         for: 1m

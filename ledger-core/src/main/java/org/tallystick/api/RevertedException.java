@@ -49,6 +49,18 @@ public final class RevertedException extends LedgerException {
                 reverted.code(), reason, language -> describe(reverted, decoder, language), reverted.call());
     }
 
+    /** Creates the exception for a failed execution, with an explanation of its cause. */
+    static RevertedException of(Outcome.Failed failed) {
+        String explanation = switch (failed.cause()) {
+            case EXCEPTION ->
+                "it threw an exception, which the logger org.tallystick.internal.execution shows at debug level";
+            case OUT_OF_RESOURCES ->
+                "the call used up its resource limit; look for an endless loop, or do less work per call";
+            case UNKNOWN_CONTRACT -> "it does not exist on this ledger";
+        };
+        return new RevertedException(failed.cause().name(), explanation);
+    }
+
     RevertedException inCall(OptionalInt index) {
         return new RevertedException(code, reason, text, index);
     }

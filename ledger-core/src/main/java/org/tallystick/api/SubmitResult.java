@@ -43,7 +43,7 @@ public sealed interface SubmitResult {
                 ? new RevertedException(
                                 reverted.code(), "values " + reverted.values().toHex())
                         .inCall(reverted.call())
-                : new RevertedException(((Outcome.Failed) outcome).cause().name(), "the execution failed");
+                : RevertedException.of((Outcome.Failed) outcome);
     }
 
     /**

@@ -115,10 +115,11 @@ final class BftLostJournalGuard {
                 Optional.of("it is waiting for enough directly connected validators to confirm that they hold no"
                         + " later vote from it, and for their blocks");
             case BELOW_WATERMARK ->
-                Optional.of("its store is older than its signing watermark. The watermark is at view " + signed.view()
-                        + " of epoch " + signed.epoch() + ", and the node at view "
-                        + core.views().current() + " of epoch "
-                        + core.committee().epoch());
+                Optional.of(
+                        "its store is older than its signing watermark. It has signed votes up to view " + signed.view()
+                                + " of epoch " + signed.epoch() + ", but its store lacks the outcome of view "
+                                + core.views().current() + " of epoch "
+                                + core.committee().epoch());
             case LOST_JOURNAL ->
                 Optional.of(
                         core.committee().size() > 1

@@ -102,21 +102,30 @@ public final class PendingSubmissions {
         future.complete(result);
     }
 
-    /** Completes the submissions whose transactions have expired without a final block that proves it. */
-    public void expire(long now) {
+    /** Completes the submissions whose transactions have expired without a final block that proves it, adding the cause if known. */
+    public void expire(long now, Optional<String> cause) {
+        abandonExpiringBefore(
+                now,
+                "it has expired, but this node knows no final block after that time"
+                        + cause.map(text -> ". " + text).orElse(""));
+    }
+
+    /** Completes all submissions as indeterminate. Their transactions stay in the mempool. */
+    public void abandonAll(String reason) {
+        abandonExpiringBefore(Long.MAX_VALUE, reason);
+    }
+
+    private void abandonExpiringBefore(long time, String reason) {
         List<Hash> late = new ArrayList<>();
         synchronized (this) {
             for (Map.Entry<Hash, Waiting> entry : waiting.entrySet()) {
-                if (entry.getValue().validUntil() < now) {
+                if (entry.getValue().validUntil() < time) {
                     late.add(entry.getKey());
                 }
             }
         }
         for (Hash id : late) {
-            complete(
-                    id,
-                    new SubmitResult.Indeterminate(
-                            id, "it has expired, but this node knows no final block after that time"));
+            complete(id, new SubmitResult.Indeterminate(id, reason));
         }
     }
 

@@ -90,6 +90,19 @@ record HealthMonitor(
         }
     }
 
+    /** Returns the cause and the remedy while the store is older than the signing watermark, and logs them the first time. */
+    Optional<String> reportWatermarkSuspension() {
+        Optional<String> suspension = Optional.of(driver.status())
+                .filter(status -> status.role() == Role.BELOW_WATERMARK)
+                .map(status -> belowWatermark(status).suggestion());
+        suspension.ifPresent(watermarkTracker::warnOnce);
+        return suspension;
+    }
+
+    private StallReport belowWatermark(EngineStatus status) {
+        return new StallReport.VotingSuspended(status.detail(), Optional.of(watermarkTracker.lossCode()));
+    }
+
     /** Triggers the loading and announcement of pending versions. */
     void followReleases() {
         releases.round(() -> health().isRunning());
@@ -223,8 +236,7 @@ record HealthMonitor(
             return new Health.Stalled(new StallReport.NoPeers(peerNetwork.attempts()));
         }
         if (status.role() == Role.BELOW_WATERMARK) {
-            return new Health.Stalled(
-                    new StallReport.VotingSuspended(status.detail(), Optional.of(watermarkTracker.lossCode())));
+            return new Health.Stalled(belowWatermark(status));
         }
         BitSet present = present(validators);
         List<String> missing = names(validators, i -> !present.get(i));

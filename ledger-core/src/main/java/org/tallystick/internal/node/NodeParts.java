@@ -89,8 +89,11 @@ record NodeParts(
         if (!mempool.dropExpired(now).isEmpty()) {
             admission.notifyEngine();
         }
-        if (!submissions.isEmpty()) {
-            submissions.expire(now);
+        Optional<String> suspension = health.reportWatermarkSuspension();
+        if (suspension.isPresent() && isOnlyNode()) {
+            submissions.abandonAll("this node cannot finalize it, and has no peers. " + suspension.get());
+        } else if (!submissions.isEmpty()) {
+            submissions.expire(now, suspension);
         }
         health.round(isIdle);
         processor.disputes().maintain();
@@ -104,6 +107,13 @@ record NodeParts(
             admission.rebroadcastIfDue(
                     validators.validators().stream().map(Validator::node).toList());
         }
+    }
+
+    /** Whether the ledger has one validator, and this node neither has a peer nor is dialling one. */
+    private boolean isOnlyNode() {
+        return chain.head().epochInfo().config().validators().size() == 1
+                && peerNetwork.peers().isEmpty()
+                && peerNetwork.attempts().isEmpty();
     }
 
     /** Closes all components in dependency order, then fails the pending requests. Idempotent. */

@@ -1,6 +1,7 @@
 package org.tallystick.internal.node;
 
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.codec.CanonicalWriter;
@@ -21,6 +22,7 @@ final class WatermarkTracker {
     private final WatermarkStore store;
     private final Hash chainId;
     private final NodeId self;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
     private volatile SigningWatermark watermark;
 
     /** Reads the watermark, and applies a declared loss. Creates a missing one, so that an unwritable location fails early. */
@@ -66,6 +68,13 @@ final class WatermarkTracker {
                 .u64(current.signed().step())
                 .u64(current.declarations());
         return Sha256.hash(content.toArray()).toHex().substring(0, CODE_LENGTH);
+    }
+
+    /** Logs why this validator does not vote, once per start. */
+    void warnOnce(String suspension) {
+        if (!hasWarned.getAndSet(true)) {
+            LOG.warn("{}", suspension);
+        }
     }
 
     private void write(SigningWatermark next) {

@@ -146,7 +146,7 @@ final class PreviewGenerator {
             ContractSchema schema = requireSchema(call.contract());
             RecordValue values = new SchemaDecoder(schema).call(call.call());
             String sentence = schema.describe(values, reader.getLanguage());
-            String all = show(values);
+            String all = show(call.contract() + ".", values);
             return withValues && !sentence.equals(all) ? sentence + " " + all : sentence;
         } catch (MalformedException e) {
             return call.contract() + ": " + call.call().toHex();
@@ -192,8 +192,13 @@ final class PreviewGenerator {
         }
     }
 
-    private String show(Object value) {
-        return RecordValue.show(value, reader.getLanguage());
+    /** Formats the value at a path. A release without a grace period has the default one, which "(none)" would deny. */
+    private String show(String path, Object value) {
+        String text = RecordValue.show(value, reader.getLanguage());
+        String oneDay = reader.getLanguage().equals("nl") ? "(standaard: 1 dag)" : "(default: 1 day)";
+        return path.startsWith(RegistryContract.ID.name() + ".")
+                ? text.replace("gracePeriod=(none)", "gracePeriod=" + oneDay)
+                : text;
     }
 
     /** Recursively collects the fields and items that differ. */
@@ -225,7 +230,8 @@ final class PreviewGenerator {
                     .forEach(item -> compare(path, Optional.empty(), Optional.of(item), changes));
         }
         if (changes.size() == found && !Objects.equals(old, now)) {
-            changes.add(new ValueChange(path, before.map(this::show), after.map(this::show)));
+            changes.add(new ValueChange(
+                    path, before.map(value -> show(path, value)), after.map(value -> show(path, value))));
         }
     }
 }

@@ -2,6 +2,7 @@ package org.tallystick.internal.mempool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Rejection;
@@ -15,6 +16,16 @@ class PendingSubmissionsTest {
     private static final SubmitResult KNOWN = new SubmitResult.Dropped(ID, "for the test");
 
     private final CompletableFuture<SubmitResult> future = new CompletableFuture<>();
+
+    @Test
+    void anExpiredSubmissionNamesTheCause() {
+        PendingSubmissions submissions = new PendingSubmissions();
+        submissions.add(ID, 1, future, false);
+        submissions.expire(1, Optional.of("Not voting."));
+        assertThat(future).isNotDone();
+        submissions.expire(2, Optional.of("Not voting."));
+        assertThat(future.getNow(KNOWN).toString()).contains("it has expired", "Not voting.");
+    }
 
     @Test
     void rejectionOfOneCopyLeavesOthersWaiting() {

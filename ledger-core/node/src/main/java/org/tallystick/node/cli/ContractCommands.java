@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.api.LedgerAttachments.DepositDraft;
 import org.tallystick.api.QueryResult;
+import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Deposit;
@@ -273,22 +274,32 @@ final class ContractCommands {
             }
         }
 
-        private SubmitResult succeeded(RunningNode node, ContractId contract, Bytes call) throws MalformedException {
+        private SubmitResult succeeded(RunningNode node, ContractId contract, Bytes call) {
             SubmitResult result = signing.at(node).call(contract, call).join();
-            if (result.receiptOrThrow().outcome() instanceof Outcome.Reverted why) {
-                throw node.reverted(why);
+            Receipt receipt = result.receiptOrThrow();
+            try {
+                result.resultOrThrow();
+                return result;
+            } catch (RevertedException e) {
+                String reason = receipt.outcome() instanceof Outcome.Reverted why
+                        ? node.reverted(why).getMessage()
+                        : e.getMessage();
+                throw Exit.REJECTED.because(
+                        reason + (reason.endsWith(".") ? "" : ".") + " The call had no effect. " + summary(receipt));
             }
-            return result;
+        }
+
+        private static String summary(Receipt receipt) {
+            return "Final in block " + receipt.height() + " as transaction " + receipt.transactionId() + "."
+                    + receipt.fee()
+                            .map(paid -> " It has paid a fee of " + paid.amount() + ".")
+                            .orElse("");
         }
 
         private static Reply reply(SubmitResult result, String resultText, Object answer) {
             Receipt receipt = result.receiptOrThrow();
-            String text = "Final in block " + receipt.height() + " as transaction " + receipt.transactionId() + ".";
             Optional<String> fee = receipt.fee().map(paid -> paid.amount().toString());
-            Reply reply = Reply.ok(text
-                            + fee.map(amount -> " It has paid a fee of " + amount + ".")
-                                    .orElse("")
-                            + resultText)
+            Reply reply = Reply.ok(summary(receipt) + resultText)
                     .with("id", receipt.transactionId())
                     .with("height", Long.toString(receipt.height()))
                     .with("value", answer);
@@ -332,7 +343,7 @@ final class ContractCommands {
                     .query(query.contract(), query.encoded())
                     .join();
             if (result instanceof QueryResult.Reverted reverted
-                    && reverted.reason().isPresent()) {
+                    && reverted.reason().flatMap(node::declaredReason).isPresent()) {
                 throw node.reverted(reverted.reason().get());
             }
             Object answer = query.decodeResult(result.resultOrThrow());

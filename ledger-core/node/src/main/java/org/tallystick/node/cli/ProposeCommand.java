@@ -143,6 +143,7 @@ final class ProposeCommand implements Remote {
             throw Exit.USAGE.because("--grace goes with a change that releases code, such as release JAR");
         }
         ReleasePlan plan = ReleasePlan.of(node, code);
+        gracePeriod().ifPresent(period -> plan.requireSameGracePeriod(node.versions(), period));
         Reply reply;
         if (others.isEmpty() && plan.changed().isEmpty()) {
             reply = Reply.ok("Nothing was proposed.");

@@ -46,6 +46,23 @@ record ReleasePlan(List<ContractCode> changed, List<Preview.CodeReview> reviews,
                 .anyMatch(Optional.of(code)::equals);
     }
 
+    /** Throws if skipped code is pending with another grace period, which only a new release can change. */
+    void requireSameGracePeriod(Versions versions, Duration period) {
+        String cancellations = versions.coming().stream()
+                .filter(release -> unchanged.stream().anyMatch(release::isOf))
+                .filter(release -> !release.gracePeriod()
+                        .orElse(Release.DEFAULT_GRACE_PERIOD)
+                        .equals(period))
+                .map(release -> "call registry CancelRelease name=" + release.name())
+                .collect(Collectors.joining(" + "));
+        if (!cancellations.isEmpty()) {
+            throw Exit.REJECTED.because(
+                    "nothing was proposed, as this code is pending with another grace period. Cancel that release,"
+                            + " and repeat this command once the cancellation has been executed:",
+                    List.of("tallystick propose " + cancellations));
+        }
+    }
+
     /** Throws if a review found problems; the message starts with {@code consequence}. */
     static void requireNoProblems(List<Preview.CodeReview> reviews, String consequence) {
         List<String> problems = reviews.stream()

@@ -166,12 +166,26 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
         return found.get(0);
     }
 
-    Exit.CommandFailure reverted(Outcome.Reverted why) throws MalformedException {
+    Exit.CommandFailure reverted(Outcome.Reverted why) {
         String call = why.call().isPresent() ? "call " + (why.call().getAsInt() + 1) + ": " : "";
-        ContractSchema schema = decoder(why.contract().name()).schema();
-        String name =
-                // otherwise the text starts with the code
-                schema.label(why.code(), "en").isPresent() ? why.code() + ": " : "";
-        return Exit.REJECTED.because(call + name + schema.describe(why, "en"));
+        String codeOnly = "contract " + why.contract() + " reverted with " + why.code()
+                + " (a receipt has the code, but not the message)";
+        return Exit.REJECTED.because(call + declaredReason(why).orElse(codeOnly));
+    }
+
+    /** Returns the text of a revert; empty unless the contract's schema declares its reason. */
+    Optional<String> declaredReason(Outcome.Reverted why) {
+        SchemaDecoder decoder = ledger.state().schemas().get(why.contract().name());
+        if (decoder == null) {
+            return Optional.empty();
+        }
+        ContractSchema schema = decoder.schema();
+        // without a label, the text starts with the code
+        String name = schema.label(why.code(), "en").isPresent() ? why.code() + ": " : "";
+        try {
+            return Optional.of(name + schema.describe(why, "en"));
+        } catch (MalformedException e) {
+            return Optional.empty();
+        }
     }
 }

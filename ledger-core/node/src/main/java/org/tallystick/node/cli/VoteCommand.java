@@ -17,6 +17,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractCode;
@@ -112,7 +113,27 @@ final class VoteCommand implements Remote {
             text.add(entry + consentNote(preview) + progress(open, status));
             proposals.add(json);
         }
-        return Reply.ok(text.toString()).with("proposals", proposals);
+        List<String> executed = executedWithoutConsent(node);
+        String lateVotes = executed.stream()
+                .map(proposal -> "\n\nThe release of " + versions(node.releasesOf(proposal))
+                        + " has passed, but lacks this node's consent. To give it:\ntallystick vote " + proposal)
+                .collect(Collectors.joining());
+        return Reply.ok(text + lateVotes).with("proposals", proposals).with("executedWithoutConsent", executed);
+    }
+
+    /** Returns the ids of the executed proposals whose code this node may not run yet. */
+    private static List<String> executedWithoutConsent(RunningNode node) {
+        return VersionReport.withheldIn(node.ledger().health()).stream()
+                .flatMap(code -> node.ledger().query(new RegistryContract.ProposalOfCode(code)).join().stream())
+                .map(Hash::toHex)
+                .distinct()
+                .toList();
+    }
+
+    private static String versions(List<Release> releases) {
+        return releases.stream()
+                .map(release -> release.name() + " " + release.version())
+                .collect(Collectors.joining(", "));
     }
 
     private static Map<String, Object> json(OpenProposal open, Preview preview) {
@@ -192,10 +213,7 @@ final class VoteCommand implements Remote {
         governor.call(new GovernanceContract.Approve(governor.id(), Hash.fromHex(id)))
                 .join()
                 .resultOrThrow();
-        String versions = released.stream()
-                .map(release -> release.name() + " " + release.version())
-                .collect(Collectors.joining(", "));
-        return Reply.ok("It has already been executed. Your approval counts as consent to " + versions + ".")
+        return Reply.ok("It has already been executed. Your approval counts as consent to " + versions(released) + ".")
                 .with("id", id)
                 .with("executed", true);
     }

@@ -22,6 +22,9 @@ class FeeOptionsIT extends Terminal {
         assertThat(type("assen", issue + " --fee-limit 20").err()).contains("FEE_TOO_LOW", "limit of 20;");
         assertThat(type("assen", issue + " --fee-limit -1").exit()).isEqualTo(Exit.USAGE);
         assertThat(type("assen", issue + " --tip -1").exit()).isEqualTo(Exit.USAGE);
+        assertThat(type("assen", "-t towns call registry CancelRelease name=absent --fee-limit 1000000")
+                        .err())
+                .contains("had no effect", "as transaction ", "paid a fee of");
         long plain = Long.parseLong(member("fee", "assen", issue + " --fee-limit 1000000"));
         long tipped = Long.parseLong(member("fee", "assen", issue + " --fee-limit 1000000 --tip 9"));
         assertThat(tipped).as("ten times the price").isBetween(9 * plain, 11 * plain);

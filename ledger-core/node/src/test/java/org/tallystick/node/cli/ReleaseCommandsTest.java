@@ -7,6 +7,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -37,10 +38,16 @@ class ReleaseCommandsTest extends Terminal {
             public record Settings(int percent) {}
             public record Percent() implements Query<Integer> {}
             public record Waive() implements Call<Void> {}
+            public record Peek() implements Call<Void> {}
+            public record Spin() implements Call<Void> {}
+            public record Secret() implements Query<Integer> {}
             public record Owed(int percent) implements Reason {}
             public Fee(Settings settings) {
                 super("fee", 1, settings);
                 query(Percent.class, (ask, state) -> settings.percent());
+                query(Secret.class, (ask, state) -> { throw new ContractRevert("denied", "not for you"); });
+                act(Peek.class, (peek, context) -> { throw new ContractRevert("denied", "not for you"); });
+                act(Spin.class, (spin, context) -> { while (true) {} });
                 act(Waive.class, (waive, context) -> require(false, new Owed(settings.percent())));
             }
         }
@@ -100,6 +107,9 @@ class ReleaseCommandsTest extends Terminal {
             defaultsDoNotReplaceTheSettingsInEffect();
             anOperatorThatHasNotApprovedIsToldWhatToType();
             aLateVoteIsConsent(ledger);
+            aFailedCallShowsItsCauseAndTransaction();
+            aPendingReleaseGetsAShorterGracePeriod(ledger);
+            theGovernorsPauseAndResumeAContract(ledger);
         }
     }
 
@@ -154,6 +164,7 @@ class ReleaseCommandsTest extends Terminal {
                         "Add",
                         "Settings[percent=3]",
                         "Your jar has the same code.",
+                        "gracePeriod=(default: 1 day)",
                         "vote " + id);
         fails(
                 "vote " + id + " --jar one.jar --set Fee.percent=4",
@@ -242,8 +253,47 @@ class ReleaseCommandsTest extends Terminal {
                         .gracePeriod())
                 .contains(Duration.ofMinutes(90));
 
+        until("a", "vote", "fee 2 has passed, but lacks this node's consent. To give it:\ntallystick vote " + id);
         fails("vote " + id + " --jar one.jar", Exit.CONTRACTS, "does not have the same code");
         assertThat(ok("a", "vote " + id + " --jar next.jar")).contains("consent to fee 2");
         until("a", "status", "Active:     fee 2");
+    }
+
+    private void aFailedCallShowsItsCauseAndTransaction() {
+        fails("call fee Peek", Exit.REJECTED, "fee reverted with denied", "as transaction ");
+        fails("query fee Secret", Exit.REJECTED, "denied", "not for you");
+        fails("call fee Spin", Exit.REJECTED, "OUT_OF_RESOURCES", "used up its resource limit", "as transaction ");
+    }
+
+    private void decide(String proposal) throws Exception {
+        assertThat(ok("a", "vote --key c.p12 " + member("id", "a", proposal + " --key b.p12")))
+                .contains("It has been executed.");
+    }
+
+    private void aPendingReleaseGetsAShorterGracePeriod(Ledger ledger) throws Exception {
+        build("three.jar", Jars.counter(3));
+        decide("propose release three.jar");
+        assertThat(ok("a", "propose release three.jar --grace 24h")).contains("Nothing was proposed.");
+
+        String urgent = "propose release three.jar --grace 0s";
+        String remedy = "propose call registry CancelRelease name=counter";
+        fails(urgent, Exit.REJECTED, "tallystick " + remedy);
+        decide(remedy);
+        decide(urgent);
+        assertThat(ledger.query(new RegistryContract.ProgressOf("counter"))
+                        .join()
+                        .graceEndsAt())
+                .isEmpty();
+        ok("a", "accept " + hashOf("three.jar"));
+        until("a", "status", "Active:     counter 3");
+    }
+
+    private void theGovernorsPauseAndResumeAContract(Ledger ledger) throws Exception {
+        decide(
+                "propose call access Stop veto.contract=counter veto.organisation= halt.call= halt.reason=bug halt.until="
+                        + ledger.now().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.SECONDS));
+        fails("call counter Add times=1", Exit.REJECTED, "Stopped");
+        decide("propose call access Resume veto.contract=counter veto.organisation=");
+        ok("a", "call counter Add times=1");
     }
 }
