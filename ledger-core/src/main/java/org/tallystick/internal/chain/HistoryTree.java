@@ -21,7 +21,7 @@ import org.tallystick.spi.storage.WriteBatch;
 /**
  * The RFC 6962 Merkle tree over all final block hashes, stored as the roots of its complete subtrees. It takes two records per
  * block on average, and a few dozen reads per proof regardless of chain length. A node that started from a snapshot lacks older
- * records, but can prove later blocks.
+ * records, for which it uses {@link BackfilledHistory}.
  */
 record HistoryTree(StoreReader store) {
     /** Thrown when a subtree was never stored on this node. */
@@ -80,7 +80,7 @@ record HistoryTree(StoreReader store) {
         return known(() -> MerkleProofs.consistency(this::root, oldSize, size));
     }
 
-    private static <T> Optional<T> known(Supplier<T> reading) {
+    static <T> Optional<T> known(Supplier<T> reading) {
         try {
             return Optional.of(reading.get());
         } catch (Missing e) {
@@ -155,7 +155,7 @@ record HistoryTree(StoreReader store) {
     }
 
     /** Returns the root of a subtree that is complete or on the right edge. */
-    private Hash root(long from, long to) {
+    Hash root(long from, long to) {
         long size = to - from;
         int level = 63 - Long.numberOfLeadingZeros(size);
         byte[] stored = store.get(ColumnFamily.HISTORY, key(level, from >>> level));

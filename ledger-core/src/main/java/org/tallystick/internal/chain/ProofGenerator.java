@@ -129,10 +129,13 @@ public final class ProofGenerator {
                 Optional<Hash> block = reader.hash(height);
                 Optional<List<Hash>> path =
                         history.inclusion(height, proof.attested().height());
-                if (block.isEmpty() || path.isEmpty()) {
+                Optional<Claim.Link> link = block.isPresent() && path.isPresent()
+                        ? Optional.of(new Claim.Link(height, block.get(), path.get()))
+                        : new BackfilledHistory(view.snapshot(), proof.attested()).link(height);
+                if (link.isEmpty()) {
                     return new ProofResult.Pruned("the history up to block " + height + " is not stored on this node");
                 }
-                claims.add(new Claim.Link(height, block.get(), path.get()));
+                claims.add(link.get());
             }
         }
         return new ProofResult.Created(
@@ -252,10 +255,13 @@ public final class ProofGenerator {
         long head = view.head().height();
         Optional<Hash> older = history.root(size); // a header may be an unconfirmed step of a snapshot's proof
         Optional<List<Hash>> path = history.consistency(size, head);
-        if (older.isEmpty() || path.isEmpty()) {
+        Optional<Claim.Continues> claim = older.isPresent() && path.isPresent()
+                ? Optional.of(new Claim.Continues(size, older.get(), path.get()))
+                : new BackfilledHistory(view.snapshot(), view.head().header()).continues(size);
+        if (claim.isEmpty()) {
             return new ProofResult.Pruned("the history up to block " + size + " is not stored on this node");
         }
-        return proveClaims(request, head, List.of(new Claim.Continues(size, older.get(), path.get())));
+        return proveClaims(request, head, List.of(claim.get()));
     }
 
     /** Returns the first height at or above the given one that validators attest. A recovery block is attested by its successors. */

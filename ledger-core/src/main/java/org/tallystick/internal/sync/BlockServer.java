@@ -92,6 +92,9 @@ public final class BlockServer {
             return offer.length <= MessageKind.SYNC_RESPONSE.maxBytes() ? offer : SyncCodec.response(none);
         } else if (request instanceof SyncCodec.StateMessage state) {
             return SyncCodec.response(snapshots.part(party, state.id(), state.root(), state.place()));
+        } else if (request instanceof SyncCodec.HistoryMessage history) {
+            return SyncCodec.response(readOrDefault(
+                    () -> snapshots.history(history), OptionalLong.empty(), SyncCodec.PartMessage.gone(history.id())));
         }
         RequestMessage blocks = (RequestMessage) request;
         return SyncCodec.blocksResponse(

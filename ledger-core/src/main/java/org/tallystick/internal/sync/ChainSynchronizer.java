@@ -148,6 +148,7 @@ public final class ChainSynchronizer {
     private long retryHeight; // on the thread; equals unreproducedHeight once that block may be imported again
     private volatile Optional<String> lastSnapshotProblem = Optional.empty(); // of an attempt that is being repeated
     private volatile SnapshotDownloader snapshotDownloader;
+    private HistoryDownloader historyDownloader; // on the thread; null until the state is downloaded
 
     public ChainSynchronizer(Dependencies dependencies) {
         this.dependencies = dependencies;
@@ -352,6 +353,7 @@ public final class ChainSynchronizer {
                         || isBelowCheckpoint()
                         || (blocksRemoved && problem.equals(SnapshotTrust.UNPROVEN_HISTORY)));
         snapshotDownloader = null;
+        historyDownloader = null;
         outstanding.clear();
         later(SNAPSHOT_RETRY_DELAY, () -> {
             maySnapshotResync = true;
@@ -410,6 +412,16 @@ public final class ChainSynchronizer {
 
         @Override
         public void complete(Snapshot snapshot, List<TriePrefix> prefixes) {
+            historyDownloader = new HistoryDownloader(
+                    snapshot,
+                    dependencies.chain().head().height() + 1,
+                    dependencies.stage().store(),
+                    this,
+                    () -> install(snapshot, prefixes));
+            historyDownloader.run();
+        }
+
+        private void install(Snapshot snapshot, List<TriePrefix> prefixes) {
             dependencies
                     .importer()
                     .install(snapshot, prefixes, result -> thread.execute(ChainSynchronizer.this::endSnapshotSync));
@@ -491,6 +503,8 @@ public final class ChainSynchronizer {
                     }
                 } else if (snapshotDownloader != null && response instanceof SyncCodec.OfferMessage offer) {
                     snapshotDownloader.onOffer(peer, offer);
+                } else if (historyDownloader != null && response instanceof SyncCodec.PartMessage page) {
+                    historyDownloader.onResponse(peer, page);
                 } else if (snapshotDownloader != null && response instanceof SyncCodec.PartMessage part) {
                     snapshotDownloader.onResponse(peer, part);
                 }

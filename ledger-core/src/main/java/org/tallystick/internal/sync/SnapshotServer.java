@@ -16,6 +16,7 @@ import org.tallystick.api.ProofResult;
 import org.tallystick.internal.chain.ChainReader;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
+import org.tallystick.internal.chain.HistoryPage;
 import org.tallystick.internal.chain.ProofGenerator;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.execution.ContractSet;
@@ -212,6 +213,13 @@ public final class SnapshotServer {
             }
         }
         return ProofGenerator.generate(view, ContractSet.NONE, block);
+    }
+
+    /** Returns a page of block hashes. These never change, so no view is needed. */
+    PartMessage history(SyncCodec.HistoryMessage request) {
+        return HistoryPage.below(chain.reader().store(), request.end())
+                .map(page -> new PartMessage(request.id(), List.of(page.encode()), Bytes.EMPTY, false))
+                .orElseGet(() -> PartMessage.gone(request.id()));
     }
 
     /** Returns the part of a snapshot under a trie prefix; on the thread. */

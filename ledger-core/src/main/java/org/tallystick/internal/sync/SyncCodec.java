@@ -14,6 +14,7 @@ import org.tallystick.internal.chain.StoredBlock;
 import org.tallystick.internal.sync.wire.Blocks;
 import org.tallystick.internal.sync.wire.BlocksRequest;
 import org.tallystick.internal.sync.wire.FinalBlockData;
+import org.tallystick.internal.sync.wire.HistoryRequest;
 import org.tallystick.internal.sync.wire.SnapshotOffer;
 import org.tallystick.internal.sync.wire.SnapshotRequest;
 import org.tallystick.internal.sync.wire.StatePart;
@@ -45,6 +46,8 @@ final class SyncCodec {
             implements Request {}
 
     record StateMessage(long id, Hash root, TriePrefix place) implements Request {}
+
+    record HistoryMessage(long id, long end) implements Request {}
 
     record BlocksMessage(long id, List<StoredBlock> blocks) implements Response {}
 
@@ -149,6 +152,13 @@ final class SyncCodec {
                 .toByteArray();
     }
 
+    static byte[] historyRequest(long id, long end) {
+        return SyncRequest.newBuilder()
+                .setHistory(HistoryRequest.newBuilder().setId(id).setEnd(end))
+                .build()
+                .toByteArray();
+    }
+
     static Request readRequest(byte[] payload) throws MalformedException {
         FieldLimit.require(payload, SyncRequest.getDescriptor());
         try {
@@ -170,6 +180,13 @@ final class SyncCodec {
                             request.getSnapshot().getCheckpointHeight());
                 }
                 case STATE -> readStateRequest(request.getState());
+                case HISTORY -> {
+                    if (request.getHistory().getEnd() < 1) {
+                        throw new MalformedException("a request for block hashes with a height out of bounds");
+                    }
+                    yield new HistoryMessage(
+                            request.getHistory().getId(), request.getHistory().getEnd());
+                }
                 case WHAT_NOT_SET -> throw new MalformedException("an empty request");
             };
         } catch (InvalidProtocolBufferException e) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.api.Retention;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
+import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.governance.ScheduledChange;
@@ -148,6 +150,7 @@ class ManyEpochsTest {
         private final Map<NodeId, BlockServer> servers = new HashMap<>();
         private final LongSummaryStatistics responseBytes = new LongSummaryStatistics();
         private final ChainSynchronizer synchronizer;
+        private final Map<NodeId, UnaryOperator<byte[]>> tampering = new HashMap<>(); // of history responses
 
         Joiner(Optional<Checkpoint> checkpoint) {
             this(checkpoint, new InMemoryStorage().open(CHAIN_ID, 1));
@@ -182,7 +185,7 @@ class ManyEpochsTest {
                             source,
                             (to, response) -> {
                                 responseBytes.accept(response.length);
-                                synchronizer.response(peer, response);
+                                synchronizer.response(peer, tamper(peer, response));
                             },
                             this::penalize,
                             height -> {}));
@@ -191,6 +194,19 @@ class ManyEpochsTest {
                     peer,
                     SyncCodec.status(source.head().height(), source.head().hash(), new BitSet()),
                     (from, height, block) -> {});
+        }
+
+        private byte[] tamper(NodeId peer, byte[] response) {
+            try {
+                if (tampering.containsKey(peer)
+                        && SyncCodec.readResponse(response) instanceof SyncCodec.PartMessage part
+                        && part.id() == 0) {
+                    return tampering.get(peer).apply(response);
+                }
+                return response;
+            } catch (MalformedException e) {
+                throw new AssertionError(e);
+            }
         }
 
         void join(FinalChain source) {
@@ -242,6 +258,70 @@ class ManyEpochsTest {
         second.join(first.chain);
 
         assertThat(verifyHead(second.chain)).isInstanceOf(VerificationResult.Verified.class);
+    }
+
+    private static void assertLinks(FinalChain chain, int... heights) {
+        long head = chain.head().height();
+        LightClient client = fromGenesis().movedTo(checkpoint(head - 1).orElseThrow());
+        for (int height : heights) {
+            Bytes file =
+                    prove(chain, ProofRequest.history(height).since(head - 1).linking(height));
+            assertThat(client.verify(file))
+                    .isInstanceOfSatisfying(
+                            VerificationResult.Verified.class,
+                            verified -> assertThat(verified.proof().blockAt(height))
+                                    .isEqualTo(aged.reader().hash(height)));
+        }
+    }
+
+    @Test
+    void aNodeThatJoinedServesNodesAndClientsWithEarlierCheckpoints() {
+        Joiner first = new Joiner(checkpoint(EPOCHS - 2));
+        first.join(aged);
+        Joiner second = new Joiner(checkpoint(40));
+        second.join(first.chain);
+        Joiner absent = new Joiner(Optional.empty());
+        grow(absent.chain, 3, GENESIS.parameters());
+        absent.join(second.chain);
+
+        assertLinks(absent.chain, 1, 3, 4, 40, 1023, 1024, 2047, 2048, 3500, 4096, EPOCHS - 2);
+    }
+
+    @Test
+    void peersThatForgeOrWithholdBlockHashesAreSkipped() {
+        FinalChain source = grow(newChain(), 300, GENESIS.parameters());
+        Joiner joiner = new Joiner(checkpoint(300));
+        for (int i = 0; i < 3; i++) {
+            joiner.connect(source);
+        }
+        int[] responses = {0};
+        for (NodeId peer : joiner.servers.keySet()) {
+            joiner.tampering.put(peer, response -> {
+                if (++responses[0] == 1) {
+                    response[response.length - 1] ^= 1;
+                }
+                return responses[0] == 2 ? SyncCodec.blocksResponse(0, List.of()) : response;
+            });
+        }
+
+        scheduler.run(Duration.ofSeconds(15).toNanos());
+
+        assertThat(responses[0]).isEqualTo(3);
+        assertLinks(joiner.chain, 1, 299);
+    }
+
+    @Test
+    void aPartialBackfillDelaysTheJoinForABoundedTimeAndLinksTheNewestBlocks() {
+        Joiner joiner = new Joiner(checkpoint(EPOCHS));
+        int[] responses = {0};
+        joiner.tampering.put(
+                GENESIS.validators().get(0).node(),
+                response -> ++responses[0] > 2 ? SyncCodec.blocksResponse(0, List.of()) : response);
+
+        joiner.connect(aged);
+        scheduler.run(Duration.ofSeconds(45).toNanos());
+
+        assertLinks(joiner.chain, 3072, 3500, EPOCHS - 2);
     }
 
     @Test
@@ -325,6 +405,8 @@ class ManyEpochsTest {
     @Test
     void aNodeWithBlocksNeedsAHistoryProofOrACheckpoint() {
         Joiner late = new Joiner(checkpoint(300));
+        late.tampering.put(
+                GENESIS.validators().get(0).node(), response -> SyncCodec.response(SyncCodec.PartMessage.gone(0)));
         late.join(grow(newChain(), 300, GENESIS.parameters()));
         List<Joiner> absent = List.of(new Joiner(Optional.empty()), new Joiner(Optional.empty()));
         for (Joiner node : absent) {
