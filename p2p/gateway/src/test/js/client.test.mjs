@@ -185,6 +185,11 @@ test('a browser may repeat a POST unnoticed, so there only the rejection of a ch
   );
 });
 
+test('a rate-limited request is retried', async (context) => {
+  const { client } = await clientWith(context, problem(429, 'TOO_MANY_REQUESTS'), Response.json({ height: '3' }));
+  assert.deepEqual(await client.get('/v1/status'), { height: '3' });
+});
+
 test('after a call no older answer is taken, until the ledger says that it has lost blocks', async (context) => {
   const answers = [Response.json(SUCCESS), problem(503, 'BEHIND'), problem(409, 'LOST_HISTORY'), Response.json({})];
   const { client, requests } = await clientWith(context, ...answers);

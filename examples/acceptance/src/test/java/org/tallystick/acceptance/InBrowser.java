@@ -6,6 +6,7 @@ import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.TimeoutError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -50,10 +51,14 @@ abstract class InBrowser {
     }
 
     static void see(Page page, String text) {
-        page.getByText(text)
-                .filter(new Locator.FilterOptions().setVisible(true))
-                .first()
-                .waitFor();
+        try {
+            page.getByText(text)
+                    .filter(new Locator.FilterOptions().setVisible(true))
+                    .first()
+                    .waitFor();
+        } catch (TimeoutError e) {
+            throw new AssertionError("\"" + text + "\" is not on the page, which shows:\n" + page.innerText("body"), e);
+        }
     }
 
     /** A browser that has stored nothing yet. */

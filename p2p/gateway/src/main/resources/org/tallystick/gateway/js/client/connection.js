@@ -25,9 +25,10 @@ const REQUEST_TIMEOUT_MILLIS = 45_000;
 /** Upload timeouts assume this rate, the minimum that a gateway accepts by default. */
 const MIN_UPLOAD_BYTES_PER_MILLI = 32;
 
-/** How long to retry on nodes that lack a block which this client has seen. */
-const BEHIND_TIMEOUT_MILLIS = 10_000;
-const BEHIND_RETRY_MILLIS = 200;
+/** Rejections that are retried: the node lacks a block which this client has seen, or has rate-limited it. */
+const TRANSIENT_REASONS = ['BEHIND', 'TOO_MANY_REQUESTS'];
+const TRANSIENT_TIMEOUT_MILLIS = 10_000;
+const TRANSIENT_RETRY_MILLIS = 200;
 
 const TOKEN_LIFETIME_MILLIS = 300_000;
 const NO_TOKEN = { text: '', validUntil: 0, audience: '' };
@@ -335,24 +336,24 @@ export class Connection {
   }
 
   /**
-   * Retries while the node is behind, until it catches up or the load balancer picks another.
+   * Retries after a transient rejection, until it passes or the load balancer picks another node.
    * @param {string} path
    * @param {object} [content]
    */
   async #request(path, content) {
     const body = isForm(content) ? content : content && toJson(content);
-    const deadline = Date.now() + BEHIND_TIMEOUT_MILLIS;
+    const deadline = Date.now() + TRANSIENT_TIMEOUT_MILLIS;
     for (;;) {
       try {
         return await this.requestOnce(path, body, timeoutFor(body));
       } catch (thrown) {
         const error = /** @type {LedgerError} */ (thrown);
-        if (error.reason !== 'BEHIND' || Date.now() >= deadline) {
+        if (!TRANSIENT_REASONS.includes(error.reason) || Date.now() >= deadline) {
           this.gaveUp(error);
           throw error;
         }
       }
-      await pause(BEHIND_RETRY_MILLIS);
+      await pause(TRANSIENT_RETRY_MILLIS);
     }
   }
 
