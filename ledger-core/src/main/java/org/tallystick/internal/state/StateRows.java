@@ -31,6 +31,7 @@ public final class StateRows {
     private static final int MAX_READ_ATTEMPTS = 8;
 
     private static final int PREFIX_BITS = 12;
+    private static final int PREFIXES_SCANNED_AT_START = 64;
 
     /** Number of bits after the prefix in the first word of a key. */
     private static final int BITS_AFTER_PREFIX = Long.SIZE - StateKeys.SUBTREE_BITS - PREFIX_BITS;
@@ -40,29 +41,40 @@ public final class StateRows {
 
     private final StoreReader store;
     private final boolean[] large = new boolean[1 << PREFIX_BITS];
+    private byte[] unscannedFrom; // null once the bitmap is complete
 
     /** Creates the layout for a store without large values. */
     public StateRows(StoreReader store) {
         this.store = store;
     }
 
-    /** Creates the layout for an existing store. Reads at most one large value per key prefix in each subtree. */
+    /**
+     * Creates the layout for an existing store. Filling the bitmap takes a read per key prefix with a large value. Only the first
+     * few are done here, and one more with each change, so that startup time does not grow with the state.
+     */
     public static StateRows of(StoreReader store) {
         StateRows rows = new StateRows(store);
-        byte[] from = {};
-        while (from != null) {
-            byte[][] found = new byte[1][];
-            store.scan(ColumnFamily.LARGE_VALUES, from, null, (key, value) -> {
-                found[0] = key;
-                return false;
-            });
-            if (found[0] != null && found[0].length != Hash.SIZE) {
-                throw new StorageException(
-                        StorageException.Kind.CORRUPT, "a large value has a key of " + found[0].length + " bytes");
-            }
-            from = found[0] == null ? null : rows.markLarge(Hash.of(found[0]));
+        rows.unscannedFrom = new byte[0];
+        for (int i = 0; i < PREFIXES_SCANNED_AT_START; i++) {
+            rows.scanNextPrefix();
         }
         return rows;
+    }
+
+    private void scanNextPrefix() {
+        if (unscannedFrom == null) {
+            return;
+        }
+        byte[][] found = new byte[1][];
+        store.scan(ColumnFamily.LARGE_VALUES, unscannedFrom, null, (key, value) -> {
+            found[0] = key;
+            return false;
+        });
+        if (found[0] != null && found[0].length != Hash.SIZE) {
+            throw new StorageException(
+                    StorageException.Kind.CORRUPT, "a large value has a key of " + found[0].length + " bytes");
+        }
+        unscannedFrom = found[0] == null ? null : markLarge(Hash.of(found[0]));
     }
 
     /** Marks a large value's prefix; returns the start of the next prefix, or null after the last. */
@@ -86,7 +98,9 @@ public final class StateRows {
             batch.put(ColumnFamily.STATE, row, referenceRow(valueHash(record)));
             return;
         }
-        if (large[prefixOf(key)] && store.get(ColumnFamily.LARGE_VALUES, row) != null) {
+        scanNextPrefix();
+        boolean mayHaveBeenLarge = unscannedFrom != null || large[prefixOf(key)];
+        if (mayHaveBeenLarge && store.get(ColumnFamily.LARGE_VALUES, row) != null) {
             batch.delete(ColumnFamily.LARGE_VALUES, row);
         }
         if (record == null) {

@@ -29,7 +29,7 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
      * @param chunk a segment doubles until it reaches this size, and then grows in increments of it
      */
     record Sizes(int segment, int chunk) {
-        static final Sizes DEFAULT = new Sizes(16 << 20, 1 << 20);
+        static final Sizes DEFAULT = new Sizes(4 << 20, 1 << 20);
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(SegmentedJournal.class);

@@ -87,6 +87,32 @@ class StateRowsTest {
     }
 
     @Test
+    void openingReadsABoundedNumberOfLargeValuesAndTheOthersAreStillRemoved() {
+        for (int number = 0; number < 500; number++) {
+            put(key(number), value(2_000, number));
+        }
+        int[] scans = new int[1];
+        rows = StateRows.of(new StoreReader() {
+            @Override
+            public byte[] get(ColumnFamily column, byte[] key) {
+                return store.get(column, key);
+            }
+
+            @Override
+            public void scan(ColumnFamily column, byte[] from, byte[] to, Visitor visitor) {
+                scans[0]++;
+                store.scan(column, from, to, visitor);
+            }
+        });
+        assertThat(scans[0]).isLessThan(100);
+
+        for (int number = 0; number < 500; number++) {
+            put(key(number), null);
+        }
+        assertThat(count(ColumnFamily.LARGE_VALUES)).isZero();
+    }
+
+    @Test
     void hashOfALargeValueIsReadWithoutIt() {
         Bytes large = value(60_000, 1);
         put(key(1), large);
