@@ -204,7 +204,9 @@ export class Connection {
     const { chainId, origin, account, keys, now } = this.#caller;
     if (LOOPBACK_ORIGIN.test(origin) && !localAudiences.has(origin)) {
       const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MILLIS);
-      await this.orUnreachable(readBytes(await this.#send('/health/live', { method: 'OPTIONS', signal })));
+      // Offline, a service worker may still serve the request itself. A wrong audience is corrected after a 401.
+      const discovery = this.#send('/health/live', { method: 'OPTIONS', signal });
+      await discovery.then((response) => readBytes(response)).catch(() => null);
     }
     const audience = localAudiences.get(origin) ?? origin;
     if (this.#token.audience !== audience || this.#token.validUntil - now() < MIN_TOKEN_LIFETIME_MILLIS) {
