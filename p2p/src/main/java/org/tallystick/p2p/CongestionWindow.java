@@ -10,14 +10,22 @@ import java.util.OptionalLong;
  *
  * <p>A PING follows each quarter of the window, and its PONG acknowledges all earlier data. The window follows the bytes that
  * the link delivers in one round trip plus the target delay. I/O thread only, except for {@link #size}.
+ *
+ * <p>The base round trip must not include the queue of other links on the same uplink. A link that counted it would open its
+ * window and starve the others (the latecomer advantage of RFC 6817, section 4.4). Keep-alive PINGs therefore measure it too,
+ * and it rises only after the window has stayed at its minimum.
  */
 final class CongestionWindow {
     static final int INITIAL_SIZE = 16 << 10;
 
     private static final int PROBES_PER_WINDOW = 4;
-    private static final int MIN_SIZE = PROBES_PER_WINDOW * Segments.MIN_PARTIAL_BODY;
+    /** A probe costs about 300 bytes on the wire, with its response and their packet headers. */
+    private static final int MIN_PROBE_BYTES = 2 * Segments.MIN_PARTIAL_BODY;
+
+    private static final int MIN_SIZE = 2 * MIN_PROBE_BYTES;
     private static final int MAX_SIZE = 8 << 20;
     private static final long TARGET_DELAY_NANOS = 150_000_000;
+    private static final long MIN_DRAINED_NANOS = 5_000_000_000L;
 
     /** A PING that follows {@code offset} bytes; the first byte since the previous one was written at {@code startedAt}. */
     private record Probe(long offset, long inFlight, long startedAt, long sentAt) {}
@@ -29,6 +37,8 @@ final class CongestionWindow {
     private long acknowledged;
     private long unprobedSince;
     private long minRoundTrip = Long.MAX_VALUE;
+    private OptionalLong keepAliveSentAt = OptionalLong.empty();
+    private OptionalLong drainedSince = OptionalLong.empty();
 
     /** The window in bytes. */
     int size() {
@@ -37,7 +47,11 @@ final class CongestionWindow {
 
     /** The maximum body size of the next segment of bulk data; 0 while the window is full. */
     int segmentLimit() {
-        return isFull() ? 0 : Math.min(Segments.MAX_BODY, size / PROBES_PER_WINDOW);
+        return isFull() ? 0 : Math.min(Segments.MAX_BODY, probeBytes());
+    }
+
+    private int probeBytes() {
+        return Math.max(MIN_PROBE_BYTES, size / PROBES_PER_WINDOW);
     }
 
     boolean isFull() {
@@ -50,7 +64,7 @@ final class CongestionWindow {
             unprobedSince = now;
         }
         written += bytes;
-        if (written - probed < size / PROBES_PER_WINDOW) {
+        if (written - probed < probeBytes()) {
             return OptionalLong.empty();
         }
         probed = written;
@@ -58,16 +72,24 @@ final class CongestionWindow {
         return OptionalLong.of(written);
     }
 
+    /** Notes a keep-alive PING, and returns its nonce. */
+    long onKeepAlive(long now) {
+        keepAliveSentAt = OptionalLong.of(now);
+        return now;
+    }
+
     /** Handles a PONG; returns whether it acknowledges data. */
     boolean onPong(long nonce, long now) {
+        if (keepAliveSentAt.equals(OptionalLong.of(nonce))) {
+            keepAliveSentAt = OptionalLong.empty();
+            minRoundTrip = Math.min(minRoundTrip, now - nonce);
+        }
         if (probes.isEmpty() || probes.element().offset() != nonce) {
             return false;
         }
         Probe probe = probes.remove();
         long roundTrip = now - probe.sentAt();
-        // Delay that remains at the minimum size is not caused by this link, but for example by a new route.
-        boolean isDrained = size == MIN_SIZE && probe.inFlight() < 2 * MIN_SIZE;
-        minRoundTrip = isDrained ? roundTrip : Math.min(minRoundTrip, roundTrip);
+        updateMinRoundTrip(roundTrip, now);
         double target = (double) minRoundTrip + Math.max(TARGET_DELAY_NANOS, minRoundTrip);
         if (roundTrip > target) {
             resize(probe.inFlight() * target / roundTrip, size - size / PROBES_PER_WINDOW, size);
@@ -76,6 +98,19 @@ final class CongestionWindow {
         }
         acknowledged = nonce;
         return true;
+    }
+
+    /** Delay that remains at the minimum size is not caused by this link, but for example by a new route. */
+    private void updateMinRoundTrip(long roundTrip, long now) {
+        minRoundTrip = Math.min(minRoundTrip, roundTrip);
+        if (size > MIN_SIZE) {
+            drainedSince = OptionalLong.empty();
+        } else if (drainedSince.isEmpty()) {
+            drainedSince = OptionalLong.of(now);
+        } else if (now - drainedSince.getAsLong() >= MIN_DRAINED_NANOS) {
+            minRoundTrip = roundTrip;
+            drainedSince = OptionalLong.empty();
+        }
     }
 
     private void resize(double estimate, long min, long max) {

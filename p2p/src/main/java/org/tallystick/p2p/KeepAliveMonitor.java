@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Monitors established links several times per keep-alive interval, using one timer per port. Pings idle links, and closes
+ * Monitors established links several times per keep-alive interval, using one timer per port. Pings each link, and closes
  * those that are dead or whose peer has stopped reading. Closes channels that receive no credit, or whose node is no longer
  * admitted. I/O thread only.
  */
@@ -64,8 +64,8 @@ final class KeepAliveMonitor {
                     "nothing received for " + timings.silence().toMillis() + " ms");
         } else if (link.writer().stalledFor(now) > timings.writeStall().toNanos()) {
             link.abort(DisconnectReason.TOO_SLOW, stallText());
-        } else if (silent > timings.keepAlive().toNanos() && link.shouldPing(now, timings.keepAlive())) {
-            link.send(Frames.ping(now));
+        } else if (link.shouldPing(now, timings.keepAlive())) {
+            link.send(link.writer().keepAlivePing(now));
         }
     }
 

@@ -60,6 +60,11 @@ final class LinkWriter {
         return window.size();
     }
 
+    /** Returns a keep-alive PING, whose round trip the congestion window measures. */
+    OutFrame keepAlivePing(long now) {
+        return Frames.ping(window.onKeepAlive(now));
+    }
+
     /** Handles a PONG. One that acknowledges data shows that the peer is reading, however slowly. */
     void onPong(long nonce, long now) {
         if (window.onPong(nonce, now)) {

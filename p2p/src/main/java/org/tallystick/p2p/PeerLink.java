@@ -69,7 +69,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     private LinkProofs proofs;
     private long bytesReceived;
     private long lastReceived;
-    private long lastPing;
+    private long nextPing;
     private long unusedSince;
     private int channelsUp;
     private boolean direct;
@@ -84,7 +84,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         this.channels = new LinkChannels(dialled == null);
         long now = clock.getAsLong();
         this.lastReceived = now;
-        this.lastPing = now;
+        this.nextPing = now;
         this.frameRate = new TokenBucket(FRAMES_PER_SECOND, FRAME_BURST, now);
     }
 
@@ -205,12 +205,12 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         channels.all().forEach(PeerChannel::resetStarvationTimer);
     }
 
-    /** Whether a keep-alive ping is due; true at most once per interval. */
+    /** Whether a keep-alive ping is due; true at the first call, and then at most once per interval. */
     boolean shouldPing(long now, Duration interval) {
-        if (now - lastPing < interval.toNanos()) {
+        if (now - nextPing < 0) {
             return false;
         }
-        lastPing = now;
+        nextPing = now + interval.toNanos();
         return true;
     }
 

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param connect the TCP connect timeout
  * @param handshake the time allowed for opening a channel, after connecting or after the last channel closed
- * @param keepAlive the idle time before a peer is pinged
+ * @param keepAlive the interval between pings to a peer
  * @param silence the idle time before a peer is disconnected
  * @param writeStall how long a peer may leave its socket full, or withhold needed credit, before it is disconnected
  * @param firstRetry the initial dialling backoff; doubles with each failure, less up to 50% jitter
@@ -80,11 +80,11 @@ public record TransportTimings(
     }
 
     /** Returns a copy with other keep-alive times. */
-    public TransportTimings withKeepAlive(Duration pingAfter, Duration disconnectAfter) {
+    public TransportTimings withKeepAlive(Duration pingInterval, Duration disconnectAfter) {
         return new TransportTimings(
                 connect,
                 handshake,
-                pingAfter,
+                pingInterval,
                 disconnectAfter,
                 writeStall,
                 firstRetry,

@@ -2,8 +2,12 @@ package org.tallystick.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,27 +45,100 @@ class CongestionTest {
                 Frames.ids(type, Topic.TRANSACTIONS, List.of(item)).head());
     }
 
-    @ParameterizedTest
-    @CsvSource({"40000, 1", "400000, 1", "10000000, 200"})
-    void theWindowFillsTheLinkButNotItsBuffers(long bytesPerSecond, long roundTripMillis) {
-        CongestionWindow window = new CongestionWindow();
-        TreeMap<Long, Long> pongs = new TreeMap<>();
-        long now = 0;
-        long busyUntil = 0;
-        long acknowledged = 0;
-        while (now < 20 * SECOND) {
-            for (int bytes = window.segmentLimit(); bytes > 0; bytes = window.segmentLimit()) {
-                busyUntil = Math.max(now, busyUntil) + bytes * SECOND / bytesPerSecond;
-                long arrival = busyUntil + roundTripMillis * 1_000_000;
-                window.onWritten(bytes, now).ifPresent(nonce -> pongs.put(arrival, nonce));
-            }
-            now = pongs.firstKey();
-            acknowledged = pongs.remove(now);
-            window.onPong(acknowledged, now);
+    /** A bottleneck with an unbounded FIFO buffer, shared by links that always have data to send. */
+    private static final class Uplink {
+        private record Pong(CongestionWindow window, long nonce) {}
+
+        private final long bytesPerSecond;
+        private final List<CongestionWindow> windows;
+        private final NavigableMap<Long, Pong> pongs = new TreeMap<>();
+        private long roundTrip;
+        private long now;
+        private long busyUntil;
+
+        Uplink(int links, long bytesPerSecond, long roundTripMillis) {
+            this.bytesPerSecond = bytesPerSecond;
+            this.windows = Stream.generate(CongestionWindow::new).limit(links).toList();
+            this.roundTrip = roundTripMillis * 1_000_000;
+            windows.forEach(window -> window.onPong(window.onKeepAlive(-roundTrip), 0));
         }
 
-        assertThat(acknowledged).isGreaterThan(16 * bytesPerSecond);
-        assertThat(busyUntil - now).as("the delay of a vote").isLessThan(SECOND * 3 / 10);
+        /** Returns the bytes that each link has sent in this time. */
+        long[] run(int seconds) {
+            long[] sent = new long[windows.size()];
+            long end = now + seconds * SECOND;
+            while (now < end) {
+                for (int i = 0; i < sent.length; i++) {
+                    sent[i] += fill(windows.get(i));
+                }
+                now = pongs.firstKey();
+                Pong pong = pongs.remove(now);
+                pong.window().onPong(pong.nonce(), now);
+            }
+            return sent;
+        }
+
+        private long fill(CongestionWindow window) {
+            long sent = 0;
+            for (int bytes = window.segmentLimit(); bytes > 0; bytes = window.segmentLimit()) {
+                sent += bytes;
+                busyUntil = Math.max(now, busyUntil) + bytes * SECOND / bytesPerSecond;
+                window.onWritten(bytes, now)
+                        .ifPresent(nonce -> pongs.put(busyUntil + roundTrip, new Pong(window, nonce)));
+            }
+            return sent;
+        }
+
+        long voteDelay() {
+            return busyUntil - now;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 40000, 1", "1, 400000, 1", "1, 10000000, 200", "3, 125000, 1", "3, 1250000, 20"})
+    void theWindowsFillAnUplinkButNotItsBuffer(int links, long bytesPerSecond, long roundTripMillis) {
+        Uplink uplink = new Uplink(links, bytesPerSecond, roundTripMillis);
+
+        long[] sent = uplink.run(20);
+
+        assertThat(LongStream.of(sent).sum()).isGreaterThan(16 * bytesPerSecond);
+        assertThat(LongStream.of(sent).min().orElseThrow())
+                .as("no link starves")
+                .isGreaterThan(6 * bytesPerSecond / links);
+        assertThat(uplink.voteDelay()).isLessThan(SECOND * 3 / 10);
+    }
+
+    @Test
+    void theDelayDoesNotEscalateWhenTheSmallestWindowsExceedTheTarget() {
+        Uplink uplink = new Uplink(6, 125_000, 1);
+
+        uplink.run(600);
+
+        assertThat(uplink.voteDelay()).isLessThan(SECOND / 2);
+    }
+
+    @Test
+    void theWindowOpensAgainOnALongerRoute() {
+        Uplink uplink = new Uplink(1, 1_000_000, 1);
+        uplink.run(5);
+
+        uplink.roundTrip = 400 * 1_000_000;
+        uplink.run(20);
+
+        assertThat(uplink.run(5)[0]).isGreaterThan(4 * 1_000_000);
+    }
+
+    @Test
+    void aQueueAheadOfTheFirstBulkDataShrinksTheWindow() {
+        port.advance(FakePort.ROUND);
+        peer.received();
+        assertThat(peer.answerKeepAlive()).as("a new link is pinged").isTrue();
+
+        congest();
+        port.advance(Duration.ofMillis(400));
+        peer.next();
+
+        assertThat(peer.link.writer().windowSize()).isLessThan(CongestionWindow.INITIAL_SIZE);
     }
 
     @Test

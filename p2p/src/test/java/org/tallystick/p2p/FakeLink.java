@@ -41,6 +41,7 @@ final class FakeLink {
     private final LinkProofs proofs;
     private final LinkProofs portsProofs;
     private long bulkBytesRead;
+    private byte[] keepAlive;
 
     FakeLink(FakePort port, PeerLink link, InetSocketAddress remote, PublicKey ownKey, boolean isDirect) {
         this.port = port;
@@ -172,7 +173,7 @@ final class FakeLink {
         port.runTasks();
     }
 
-    /** The next frame that the port has sent, or null. */
+    /** The next frame that the port has sent, other than a PING; or null. */
     Frame next() {
         socket.runPendingTasks();
         ByteBuf segment = socket.readOutbound();
@@ -184,13 +185,23 @@ final class FakeLink {
         int channel = type.code() >= FrameType.FIRST_CHANNEL_CODE ? segment.readInt() : 0;
         segment.readBytes(body).release();
         bulkBytesRead += type.lane().isBulkData() ? body.length : 0;
-        if (type == FrameType.PING
-                && bulkBytesRead > 0
-                && Arrays.equals(body, Frames.ping(bulkBytesRead).head())) {
-            deliver(FrameType.PONG, body); // opens the congestion window
-            return next();
+        if (type != FrameType.PING) {
+            return new Frame(type, channel, body);
         }
-        return new Frame(type, channel, body);
+        if (bulkBytesRead > 0 && Arrays.equals(body, Frames.ping(bulkBytesRead).head())) {
+            deliver(FrameType.PONG, body); // opens the congestion window
+        } else {
+            keepAlive = body;
+        }
+        return next();
+    }
+
+    /** Responds to the last keep-alive PING that was read; false if there was none. */
+    boolean answerKeepAlive() {
+        if (keepAlive != null) {
+            deliver(FrameType.PONG, keepAlive);
+        }
+        return keepAlive != null;
     }
 
     /** The number of the channel in the next frame, which must be an offer. */

@@ -61,7 +61,7 @@ class LedgerPrivacyTest extends SharedPortTestBase {
                 spy.offerOf(item(SECRET), key(SPY)).setProtocolVersion(9).build());
         await("the operator's reason", () -> rejected(secret, true, DisconnectReason.NOT_ADMITTED));
 
-        assertThat(spy.roundTrip()).isSubsetOf(FrameType.PING);
+        assertThat(spy.roundTrip()).isEmpty();
         assertThat(rejections(common)).noneMatch(rejection -> rejection.code() == DisconnectReason.NOT_ADMITTED);
     }
 
@@ -96,7 +96,7 @@ class LedgerPrivacyTest extends SharedPortTestBase {
         await("a round of the link", () -> rejected(probedLedger, true, DisconnectReason.NOT_ADMITTED));
 
         peerOf(secret, PARTNER);
-        assertThat(spy.roundTrip()).isSubsetOf(FrameType.PING);
+        assertThat(spy.roundTrip()).isEmpty();
         assertThat(secret.listener().connected()).containsExactly(idOf(PARTNER));
     }
 
@@ -182,7 +182,7 @@ class LedgerPrivacyTest extends SharedPortTestBase {
 
         awaitConnected(partner, secret);
         assertThat(spy.expectAny(FrameType.INTRODUCE, FrameType.OFFER).type()).isEqualTo(FrameType.INTRODUCE);
-        assertThat(spy.roundTrip()).isSubsetOf(FrameType.PING);
+        assertThat(spy.roundTrip()).isEmpty();
     }
 
     private SSLServerSocket spysServer() throws Exception {

@@ -223,8 +223,16 @@ final class RawPeer implements AutoCloseable {
         out.flush();
     }
 
-    /** The next frame of one segment; null at the end of the stream. */
+    /** The next frame of one segment, other than a PING; null at the end of the stream. */
     Frame read() throws IOException {
+        Frame frame = readWithKeepAlives();
+        while (frame != null && frame.type() == FrameType.PING) {
+            frame = readWithKeepAlives();
+        }
+        return frame;
+    }
+
+    private Frame readWithKeepAlives() throws IOException {
         try {
             int length = in.readInt();
             FrameType type = FrameType.ofCode(in.readUnsignedByte() & ~Segments.MORE);
@@ -235,7 +243,7 @@ final class RawPeer implements AutoCloseable {
             if (type == FrameType.PING
                     && Arrays.equals(body, Frames.ping(bulkBytesRead).head())) {
                 sendSegment(FrameType.PONG.code(), body); // opens the congestion window
-                return read();
+                return readWithKeepAlives();
             }
             return new Frame(type, number, body);
         } catch (EOFException e) {
@@ -245,12 +253,12 @@ final class RawPeer implements AutoCloseable {
 
     /** Reads until a frame of this type. */
     Frame expect(FrameType type) throws IOException {
-        Frame frame = read();
+        Frame frame = readWithKeepAlives();
         while (frame != null && frame.type() != type) {
             if (frame.code() != null) {
                 throw new IOException(frame.code() + " instead of " + type);
             }
-            frame = read();
+            frame = readWithKeepAlives();
         }
         if (frame == null) {
             throw new IOException("the end instead of " + type);
