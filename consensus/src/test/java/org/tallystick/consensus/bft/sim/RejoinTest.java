@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -24,6 +25,13 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.consensus.poa.PoaSimEngine;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceStatus;
+import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.Bytes;
@@ -42,8 +50,11 @@ import org.tallystick.testkit.UncheckedContract;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.SimClock;
 import org.tallystick.testkit.sim.SimCluster;
+import org.tallystick.testkit.sim.SimContracts;
 import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimEngine;
+import org.tallystick.testkit.sim.SimGovernors;
+import org.tallystick.testkit.sim.SimProbe;
 import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
 
 /** Validator 3 of four cannot reproduce a block that the others certify. Node 4 is an observer. */
@@ -55,6 +66,7 @@ class RejoinTest {
     private int accounts = 10_000;
     private int byzantineBroadcastsLeft = Integer.MAX_VALUE;
     private boolean holdsVotesBack;
+    private Runnable onProposal = () -> {};
 
     /** The engine {@code bft}, whose Byzantine validator stops after a number of broadcasts. */
     private final class StoppingEngine implements SimEngine, ByzantineBehaviour {
@@ -118,6 +130,15 @@ class RejoinTest {
         SimCluster.Shape shape = new SimCluster.Shape(4, 1, 0, List.of(byzantine), parameters, engine.name());
         cluster = SimCluster.withUncheckedContract(shape, SimCrypto.MOCK, nodes, 5, 0);
         cluster.checks().joinsFromSnapshot(3);
+        cluster.setProbe(new SimProbe() {
+            @Override
+            public void effect(int machine, long now, Effect effect) {
+                if (effect instanceof Effect.Broadcast broadcast
+                        && broadcast.block().isPresent()) {
+                    onProposal.run();
+                }
+            }
+        });
         cluster.startAll();
         cluster.run(3 * SECOND);
         awaitFinal(submit("a"));
@@ -133,11 +154,20 @@ class RejoinTest {
     }
 
     private CompletableFuture<SubmitResult> submit(ContractId contract, String call) {
-        Signer sender = cluster.crypto().account(accounts++);
+        return submit(cluster.crypto().account(accounts++), contract, Bytes.utf8(call));
+    }
+
+    private CompletableFuture<SubmitResult> submitAsGovernor(int governor, Call<?> call) {
+        EncodedCall encoded = SimContracts.encode(call);
+        return submit(
+                SimGovernors.signer(cluster.crypto(), governor), new ContractId(encoded.contract()), encoded.call());
+    }
+
+    private CompletableFuture<SubmitResult> submit(Signer sender, ContractId contract, Bytes call) {
         Transaction body = Transaction.builder(ledger(1).chainId(), AccountCodec.idOf(sender.publicKey()))
                 .laneAndSequence(0, 0)
                 .validUntil(Instant.ofEpochMilli(SimClock.EPOCH_MS + 1_800_000))
-                .call(contract, Bytes.utf8(call))
+                .call(contract, call)
                 .build();
         List<CompletableFuture<SubmitResult>> result = new ArrayList<>();
         cluster.machine(1)
@@ -240,6 +270,61 @@ class RejoinTest {
         awaitFinal(honest);
 
         assertThat(second).as("a call that no quorum has reproduced").isNotDone();
+        assertThat(warnings()).hasSize(1);
+        assertThat(cluster.checks().evidenceCount()).isZero();
+    }
+
+    /** Only validator 3 sees the notarization before it times out. */
+    private void splitVotesOnNextProposal() {
+        onProposal = () ->
+                Stream.of(1, 2, 4).forEach(to -> cluster.network().link(3, to).setBlocked(true));
+        cluster.run(20 * SECOND);
+        assertThat(ledger(1).config().epoch()).isZero();
+        onProposal = () -> {};
+        cluster.healNetwork();
+    }
+
+    /** Returns the approval that a proposal to change a parameter still needs. */
+    private GovernanceContract.Approve almostEndTheEpoch() {
+        Parameters changed =
+                Parameters.DEFAULT.toBuilder().maxBlockTransactions(1_000).build();
+        Instant expiry = Instant.ofEpochMilli(SimClock.EPOCH_MS + 1_800_000);
+        Proposal proposal = Proposal.of(0, expiry, List.of(SimContracts.encode(new Change.SetParameters(changed))));
+        awaitFinal(submitAsGovernor(0, new GovernanceContract.Propose(proposal)));
+        CompletableFuture<Optional<GovernanceStatus>> status =
+                ledger(1).governance().status();
+        await(status::isDone, 1);
+        OpenProposal open = status.join().orElseThrow().open().get(0);
+        GovernanceContract.Approve approval = new GovernanceContract.Approve(open.proposer(), open.id());
+        awaitFinal(submitAsGovernor(1, approval));
+        return approval;
+    }
+
+    /** The call shares its block with the last approval. Validator 0 splits the votes on that block, and may help to finalize it. */
+    @ParameterizedTest
+    @CsvSource({"0,2,false", "1,1,false", "1,2,false", "1,1,true"})
+    void splitVotesAtTheEndOfAnEpochDoNotHaltTheLedger(int earlierBlocks, int broadcasts, boolean splitsBoundary) {
+        open(new StoppingEngine(), "stopping");
+        GovernanceContract.Approve approval = almostEndTheEpoch();
+        for (int i = 0; i < earlierBlocks; i++) {
+            awaitFinal(submit("a"));
+        }
+        cluster.run(SECOND);
+        byzantineBroadcastsLeft = broadcasts;
+        holdsVotesBack = true;
+        CompletableFuture<SubmitResult> offender = submit("aaab");
+        CompletableFuture<SubmitResult> approved = submitAsGovernor(2, approval);
+        cluster.run(3 * SECOND / 2);
+        cluster.crash(0);
+        cluster.healNetwork();
+        if (splitsBoundary) {
+            splitVotesOnNextProposal();
+        }
+
+        await(() -> ledger(3).config().epoch() == 1, 60);
+
+        awaitFinal(submit("a"));
+        assertThat(awaitFinal(offender).height()).isEqualTo(awaitFinal(approved).height());
         assertThat(warnings()).hasSize(1);
         assertThat(cluster.checks().evidenceCount()).isZero();
     }
