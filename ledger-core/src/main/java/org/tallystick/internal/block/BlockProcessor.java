@@ -24,6 +24,7 @@ import org.tallystick.internal.lifecycle.DurationMeter;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.LedgerThread;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
+import org.tallystick.internal.mempool.ExpensiveCallPacer;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.TransactionValidator;
 import org.tallystick.model.ContractId;
@@ -76,6 +77,7 @@ public final class BlockProcessor {
     private final TransactionValidator transactionValidator;
     private final ParallelSignatureVerifier signatures;
     private final BlockBuilder builder;
+    private final ExpensiveCallPacer pacer;
     private final DurationMeter executions;
     private final Function<Parameters, HeaderRule> rules;
     private final boolean judged;
@@ -97,6 +99,7 @@ public final class BlockProcessor {
             TransactionValidator transactionValidator,
             ParallelSignatureVerifier signatures,
             BlockBuilder builder,
+            ExpensiveCallPacer pacer,
             Function<Parameters, HeaderRule> rules,
             boolean judged,
             RejoinPolicy rejoinPolicy,
@@ -111,6 +114,7 @@ public final class BlockProcessor {
         this.transactionValidator = transactionValidator;
         this.signatures = signatures;
         this.builder = builder;
+        this.pacer = pacer;
         this.rules = rules;
         this.judged = judged;
         this.rejoinPolicy = rejoinPolicy;
@@ -177,15 +181,22 @@ public final class BlockProcessor {
     public void build(Effect.Build wanted, Consumer<EngineEvent.Built> done) {
         onLedgerThread(() -> {
             tree.find(wanted.parent()).filter(parent -> parent.height() == 0).ifPresent(this::requireVersions);
+            long startedAt = clock.monotonicMillis();
             Optional<BlockState> built = tree.find(wanted.parent())
                     .filter(this::canFollow)
                     .flatMap(parent -> executions.time(() -> builder.build(parent, clock.host(), wanted)));
-            built.ifPresent(tree::add);
+            built.ifPresent(state -> addExecuted(state, startedAt, /* isOwnProposal= */ true));
             done.accept(new EngineEvent.Built(
                     wanted.request(),
                     built.map(state -> new ProposedBlock(state.header(), state.hash(), state.body())),
                     built.map(BlockState::epochInfo)));
         });
+    }
+
+    private void addExecuted(BlockState state, long startedAtMillis, boolean isOwnProposal) {
+        tree.add(state);
+        Duration time = Duration.ofMillis(clock.monotonicMillis() - startedAtMillis);
+        pacer.record(state.transactions(), state.receipts(), time, isOwnProposal);
     }
 
     /**
@@ -367,6 +378,7 @@ public final class BlockProcessor {
         ExecutionTrace trace = (certified && rejoinPolicy.allowsRejoin(config.validators()))
                 ? new ExecutionTrace(builder.watchdog().certifiedTimer(limit))
                 : blockValidator.newTrace(parent.get(), certified);
+        long startedAt = clock.monotonicMillis();
         Verdict verdict = executions.time(() -> blockValidator.execute(block, parent.get(), transactions, trace));
         disputes().executed(parent.get(), block.header(), block.hash(), trace, !(verdict instanceof Verdict.Valid));
         if (verdict instanceof Verdict.Valid good) {
@@ -374,7 +386,7 @@ public final class BlockProcessor {
                 timedOutBlocks.remove(block.hash());
                 rejoinPolicy.onReproduced(block.header().height());
             }
-            tree.add(good.state());
+            addExecuted(good.state(), startedAt, /* isOwnProposal= */ false);
             done.accept(checkTimestamp(good.state(), attestation));
         } else if (certified && trace.timer().isExpired()) {
             TimedOutBlock timedOut = new TimedOutBlock(

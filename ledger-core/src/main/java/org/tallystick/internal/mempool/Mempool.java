@@ -84,6 +84,7 @@ public final class Mempool {
     private final Map<Hash, String> excluded = new LinkedHashMap<>(); // exclusion reasons by id, oldest first
     private final Set<MempoolEntry> withheld = new HashSet<>();
     private final Set<Hash> recentlyFinal = new LinkedHashSet<>(); // ids and leaf hashes, oldest first
+    private Set<AccountId> deferred = Set.of(); // senders
     private int organisations = 1; // as of the last transaction that was offered
     private long earliestExpiry = Long.MAX_VALUE; // a lower bound
 
@@ -196,10 +197,11 @@ public final class Mempool {
      * higher tips take precedence.
      */
     public synchronized List<List<EncodedTransaction>> candidates(int max) {
+        Collection<PendingLane> eligible = deferred.isEmpty() ? lanes.values() : lanesExcept(deferred);
         if (payers.fees().isEmpty()) {
-            return shares.candidates(lanes.values(), withheld, max);
+            return shares.candidates(eligible, withheld, max);
         }
-        return shares.candidates(lanes.values(), withheld, Integer.MAX_VALUE).stream()
+        return shares.candidates(eligible, withheld, Integer.MAX_VALUE).stream()
                 .map(ofPayer -> FeeMarket.byTip(ofPayer).subList(0, Math.min(max, ofPayer.size())))
                 .toList();
     }
@@ -505,10 +507,35 @@ public final class Mempool {
         return shares.ready();
     }
 
-    /** Returns the number of ready transactions that are not withheld. */
+    /** Returns the number of ready transactions that are neither withheld nor deferred. */
     synchronized int proposable() {
-        return shares.ready()
-                - (int) withheld.stream().filter(MempoolEntry::isReady).count();
+        return proposableExcept(deferred);
+    }
+
+    /** Returns the number of ready transactions of all other senders that are not withheld. */
+    synchronized int proposableExcept(Set<AccountId> senders) {
+        long ready = senders.isEmpty()
+                ? shares.ready()
+                : lanesExcept(senders).stream()
+                        .mapToLong(lane -> lane.readyEnd() - lane.expected())
+                        .sum();
+        long readyButWithheld = withheld.stream()
+                .filter(entry ->
+                        entry.isReady() && !senders.contains(entry.body().sender()))
+                .count();
+        return (int) (ready - readyButWithheld);
+    }
+
+    private List<PendingLane> lanesExcept(Set<AccountId> senders) {
+        return lanes.entrySet().stream()
+                .filter(lane -> !senders.contains(lane.getKey().account()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** Sets the senders whose transactions are left out of the {@link #candidates}; see {@link ExpensiveCallPacer}. */
+    synchronized void setDeferred(Set<AccountId> senders) {
+        deferred = senders;
     }
 
     /** Sets whether a transaction is left out of the {@link #candidates}, because the validators have yet to receive it. */

@@ -47,6 +47,7 @@ import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.LedgerThread;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
+import org.tallystick.internal.mempool.ExpensiveCallPacer;
 import org.tallystick.internal.mempool.LoadShedder;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.PendingSubmissions;
@@ -265,6 +266,12 @@ public final class NodeFactory {
                         runtime::nanoTime,
                         config.engine()::blockIntervalMillis,
                         new BlockSizeLimit()),
+                new ExpensiveCallPacer(
+                        mempool,
+                        runtime::nanoTime,
+                        (delay, task) ->
+                                runtime.schedule(delay, () -> runtime.parallel().execute(task)),
+                        admission::notifyEngine),
                 config.engine()::headerRule,
                 config.engine().headerRule(genesis.parameters()).certificatesAttestExecution(),
                 rejoinPolicy(),

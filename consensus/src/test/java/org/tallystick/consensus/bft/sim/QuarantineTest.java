@@ -30,6 +30,7 @@ import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.consensus.poa.PoaSimEngine;
 import org.tallystick.consensus.pow.PowSimEngine;
 import org.tallystick.contract.Call;
+import org.tallystick.contract.CallContext;
 import org.tallystick.contract.EncodedCall;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -428,6 +429,56 @@ class QuarantineTest {
             // The observer has accepted the flood, so it may shed load.
             assertFinal(List.of(submit(0, newAccount(), 0, quick)), (floodsTwo ? 2 : 1) * TEN_TIMEOUTS);
         }
+    }
+
+    private static void exhaustResources(CallContext context) {
+        Bytes value = Bytes.wrap(new byte[10_000]);
+        IntStream.range(0, 1_000_000).forEach(write -> context.put(Bytes.utf8("key"), value));
+    }
+
+    /** Counts the calls that a client completes in five seconds, if it waits for each receipt. */
+    private int sequentialCalls(EncodedCall call) {
+        Signer client = newAccount();
+        long end = cluster.scheduler().now() + 5 * SECOND;
+        int calls = 0;
+        while (cluster.scheduler().now() < end) {
+            assertFinal(List.of(submit(0, client, calls++, call)), TEN_TIMEOUTS);
+        }
+        return calls;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bft,1", "bft,4", "poa,1"})
+    void aFloodOfExpensiveCallsLeavesASequentialClientItsShare(String name, int flooders) {
+        SimEngine engine = name.equals("poa") ? new PoaSimEngine() : new BftSimEngine();
+        EncodedCall cheap = new EncodedCall(TokenContract.ID.name(), Bytes.utf8("cheap"));
+        EncodedCall expensive = new EncodedCall(cheap.contract(), Bytes.utf8("expensive"));
+        open(
+                engine,
+                1,
+                List.of(),
+                new LedgerNodes(
+                        engine,
+                        machine -> new RawContract(TokenContract.ID, (call, context) -> {
+                            if (call.equals(expensive.call())) {
+                                cluster.machine(machine).runtime().compute(SECOND / 20);
+                                exhaustResources(context);
+                            }
+                            return Bytes.EMPTY;
+                        })));
+        cluster.setFaultyContract(TokenContract.ID);
+        int alone = sequentialCalls(cheap);
+        List<Submission> flood = new ArrayList<>();
+        for (int account = 0; account < flooders; account++) {
+            Signer flooder = newAccount();
+            IntStream.range(0, 200 / flooders).forEach(sequence -> flood.add(submit(1, flooder, sequence, expensive)));
+        }
+
+        int flooded = sequentialCalls(cheap);
+
+        assertThat(flooded).isGreaterThan(alone / 4);
+        assertThat(flood).filteredOn(call -> call.result().isDone()).hasSizeBetween(15, 199);
+        await(() -> flood.stream().allMatch(call -> call.result().isDone()), 3 * TEN_TIMEOUTS);
     }
 
     @Test
