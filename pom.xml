@@ -30,27 +30,28 @@
   </developers>
 
   <modules>
+    <module>ledger-core/support</module>
     <module>ledger-core</module>
     <module>ledger-core/bom</module>
     <module>ledger-core/testkit</module>
     <module>ledger-core/tests</module>
-    <module>ledger-core/contracts</module>
+    <module>ledger-core/extensions/contracts</module>
     <module>consensus</module>
     <module>consensus/simulations</module>
     <module>storage</module>
     <module>p2p</module>
     <module>storage/projection</module>
-    <module>p2p/gateway</module>
-    <module>ledger-core/signers</module>
-    <module>ledger-core/certificates</module>
-    <module>ledger-core/anchor</module>
-    <module>ledger-core/ballot</module>
+    <module>ledger-core/server/gateway</module>
+    <module>ledger-core/extensions/signers</module>
+    <module>ledger-core/extensions/certificates</module>
+    <module>ledger-core/extensions/anchor</module>
+    <module>ledger-core/extensions/ballot</module>
     <!-- Of the modules that are ready, the first starts first. The acceptance tests wait longest for the examples. -->
     <module>examples</module>
-    <module>ledger-core/node</module>
-    <module>p2p/application</module>
+    <module>ledger-core/server/node</module>
+    <module>ledger-core/server/application</module>
     <module>examples/municipality</module>
-    <module>ledger-core/spring-boot-starter</module>
+    <module>ledger-core/server/spring-boot-starter</module>
     <module>benchmarks</module>
   </modules>
 
@@ -168,6 +169,11 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-ledger-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-support</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

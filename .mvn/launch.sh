@@ -37,7 +37,7 @@ take_collector() {
 # The tests of consensus and of the projection count as sources, because the benchmarks use their fixtures.
 is_up_to_date() {
     [ -f "$jar" ] && [ -d "$target/lib" ] && [ -z "$(
-        cd "$root" && find pom.xml ./*/pom.xml ./*/*/pom.xml ./*/src/main ./*/*/src/main \
+        cd "$root" && find pom.xml ./*/pom.xml ./*/*/pom.xml ./*/*/*/pom.xml ./*/src/main ./*/*/src/main ./*/*/*/src/main \
             consensus/src/test storage/projection/src/test -newer "$jar" | head -n 1
     )" ]
 }

@@ -19,6 +19,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-support</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
     </dependency>
@@ -81,6 +85,7 @@
                     <exclude>*:*:*:*:provided</exclude>
                   </excludes>
                   <includes>
+                    <include>org.tallystick:tallystick-support</include>
                     <include>org.bouncycastle:bcprov-jdk18on</include>
                     <include>org.bouncycastle:bcutil-jdk18on</include>
                     <include>org.bouncycastle:bcpkix-jdk18on</include>

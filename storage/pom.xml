@@ -57,6 +57,7 @@
                   </excludes>
                   <includes>
                     <include>org.tallystick:tallystick-ledger-core</include>
+                    <include>org.tallystick:tallystick-support</include>
                     <include>org.rocksdb:rocksdbjni</include>
                     <include>org.bouncycastle:bcprov-jdk18on</include>
                     <include>org.bouncycastle:bcutil-jdk18on</include>

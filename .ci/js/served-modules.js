@@ -1,13 +1,13 @@
 // Hooks of Node's module loader, with which a test imports the modules of a page as a browser would.
 import { existsSync } from 'node:fs';
 
-const GATEWAY_FILES = new URL('../../p2p/gateway/src/main/resources/org/tallystick/gateway/', import.meta.url);
+const GATEWAY_FILES = new URL('../../ledger-core/server/gateway/src/main/resources/org/tallystick/gateway/', import.meta.url);
 const KIT_FILES = new URL(
-  '../../p2p/application/src/main/resources/org/tallystick/application/pages/kit/',
+  '../../ledger-core/server/application/src/main/resources/org/tallystick/application/pages/kit/',
   import.meta.url,
 );
 const BALLOT_FILES = new URL(
-  '../../ledger-core/ballot/src/main/resources/org/tallystick/ballot/pages/ballot/',
+  '../../ledger-core/extensions/ballot/src/main/resources/org/tallystick/ballot/pages/ballot/',
   import.meta.url,
 );
 const ALIASES = { '#gateway/': GATEWAY_FILES, '#kit/': KIT_FILES, '#ballot/': BALLOT_FILES };

@@ -67,18 +67,19 @@
                 <collect from="ledger-core" as="ledger-core" />
                 <collect from="ledger-core/bom" as="bom" />
                 <collect from="ledger-core/testkit" as="testkit" />
-                <collect from="ledger-core/contracts" as="contracts" />
-                <collect from="ledger-core/signers" as="signers" />
-                <collect from="ledger-core/anchor" as="anchor" />
-                <collect from="ledger-core/ballot" as="ballot" />
-                <collect from="ledger-core/certificates" as="certificates" />
-                <collect from="ledger-core/node" as="node" />
-                <collect from="ledger-core/spring-boot-starter" as="spring-boot-starter" />
+                <collect from="ledger-core/support" as="support" />
+                <collect from="ledger-core/extensions/contracts" as="contracts" />
+                <collect from="ledger-core/extensions/signers" as="signers" />
+                <collect from="ledger-core/extensions/anchor" as="anchor" />
+                <collect from="ledger-core/extensions/ballot" as="ballot" />
+                <collect from="ledger-core/extensions/certificates" as="certificates" />
+                <collect from="ledger-core/server/node" as="node" />
+                <collect from="ledger-core/server/spring-boot-starter" as="spring-boot-starter" />
                 <collect from="storage" as="storage" />
                 <collect from="storage/projection" as="projection" />
                 <collect from="p2p" as="p2p" />
-                <collect from="p2p/gateway" as="gateway" />
-                <collect from="p2p/application" as="application" />
+                <collect from="ledger-core/server/gateway" as="gateway" />
+                <collect from="ledger-core/server/application" as="application" />
                 <collect from="consensus" as="consensus" />
                 <fileset id="artifacts" dir="target/all" includes="**/*.pom **/*.jar **/*.json" />
                 <checksum algorithm="MD5" fileext=".md5"><fileset refid="artifacts" /></checksum>

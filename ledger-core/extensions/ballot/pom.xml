@@ -7,7 +7,7 @@
     <groupId>org.tallystick</groupId>
     <artifactId>tallystick-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>tallystick-ballot</artifactId>
@@ -85,6 +85,7 @@
                   </excludes>
                   <includes>
                     <include>org.tallystick:tallystick-ledger-core</include>
+                    <include>org.tallystick:tallystick-support</include>
                     <include>org.tallystick:tallystick-contracts</include>
                     <include>org.bouncycastle:bcprov-jdk18on</include>
                     <include>org.bouncycastle:bcutil-jdk18on</include>

@@ -7,7 +7,7 @@
     <groupId>org.tallystick</groupId>
     <artifactId>tallystick-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>tallystick-application</artifactId>

@@ -7,7 +7,7 @@
     <groupId>org.tallystick</groupId>
     <artifactId>tallystick-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>tallystick-gateway</artifactId>
@@ -107,6 +107,7 @@
                   </excludes>
                   <includes>
                     <include>org.tallystick:tallystick-ledger-core</include>
+                    <include>org.tallystick:tallystick-support</include>
                     <include>org.tallystick:tallystick-anchor</include>
                     <include>org.tallystick:tallystick-ballot</include>
                     <include>org.tallystick:tallystick-contracts</include>

@@ -7,7 +7,7 @@
     <groupId>org.tallystick</groupId>
     <artifactId>tallystick-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>tallystick-node</artifactId>
@@ -108,6 +108,7 @@
                   </excludes>
                   <includes>
                     <include>org.tallystick:tallystick-ledger-core</include>
+                    <include>org.tallystick:tallystick-support</include>
                     <include>org.tallystick</include>
                     <include>io.netty</include>
                     <include>org.rocksdb:rocksdbjni</include>

@@ -13,6 +13,7 @@ module org.tallystick.core {
     requires org.bouncycastle.util;
     requires org.objectweb.asm;
     requires org.slf4j;
+    requires transitive org.tallystick.support;
 
     exports org.tallystick.api;
     exports org.tallystick.bridge;

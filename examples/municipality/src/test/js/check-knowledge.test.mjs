@@ -5,7 +5,7 @@ import test from 'node:test';
 import { readCheckpoint, writeCheckpoint } from '#gateway/js/client/genesis.js';
 import { rowKey } from '#gateway/js/client/records.js';
 import { readGenesis, toHex, verifyProof } from '#gateway/tallystick.js';
-import * as fakeLedger from '../../../../../p2p/gateway/src/test/js/fake-ledger.mjs';
+import * as fakeLedger from '../../../../../ledger-core/server/gateway/src/test/js/fake-ledger.mjs';
 import { readCatalogue } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/catalogue.js';
 import { readKnowledge } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/knowledge.js';
 import { SCHEMA } from '../../main/resources/org/tallystick/examples/municipality/pages/check/format/schema.js';

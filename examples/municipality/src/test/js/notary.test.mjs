@@ -19,7 +19,7 @@ import {
 } from '../../main/resources/org/tallystick/examples/municipality/pages/notary/verdict.js';
 
 /** Files that `tallystick notarize` wrote on a ledger that then replaced its validator. `RecordedNotaryProofsTest` reads them too. */
-const KEPT = new URL('../../../../../ledger-core/anchor/src/test/resources/notary/', import.meta.url);
+const KEPT = new URL('../../../../../ledger-core/extensions/anchor/src/test/resources/notary/', import.meta.url);
 
 /** @param {string} name */
 function kept(name) {

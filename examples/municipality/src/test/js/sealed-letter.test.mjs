@@ -1,4 +1,4 @@
-import '../../../../../p2p/application/src/test/js/browser.mjs';
+import '../../../../../ledger-core/server/application/src/test/js/browser.mjs';
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { fromHex, toHex } from '#gateway/tallystick.js';

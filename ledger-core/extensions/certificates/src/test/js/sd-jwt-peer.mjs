@@ -15,7 +15,7 @@ import { createInterface } from 'node:readline';
 
 /** @param {string} name */
 const load = (name) =>
-  import(new URL(`../../../../../.ci/js/node_modules/${name}/dist/index.mjs`, import.meta.url).href);
+  import(new URL(`../../../../../../.ci/js/node_modules/${name}/dist/index.mjs`, import.meta.url).href);
 const { SDJwtVcInstance } = await load('@sd-jwt/sd-jwt-vc');
 const { StatusList, createHeaderAndPayload } = await load('@owf/token-status-list');
 

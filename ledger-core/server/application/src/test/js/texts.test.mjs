@@ -20,7 +20,7 @@ test("the kit's texts are complete", async () => {
 });
 
 test('so are those of the application that the browser test drives', async () => {
-  const library = '../../../../../examples/acceptance/src/test/resources/org/tallystick/acceptance/library';
+  const library = '../../../../../../examples/acceptance/src/test/resources/org/tallystick/acceptance/library';
   assert.deepEqual(await textProblems(fileURLToPath(new URL(library, import.meta.url)), KIT), []);
 });
 

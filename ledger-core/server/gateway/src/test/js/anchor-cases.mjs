@@ -1,7 +1,7 @@
 // The cases of anchors and time stamps, which the Java code is tested against too.
 import { readFileSync } from 'node:fs';
 
-const RESOURCES = new URL('../../../../../ledger-core/anchor/src/test/resources/', import.meta.url);
+const RESOURCES = new URL('../../../../../extensions/anchor/src/test/resources/', import.meta.url);
 
 /**
  * @param {string} file with ` | ` between the fields of a line; the last field is in Base64

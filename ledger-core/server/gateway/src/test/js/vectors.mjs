@@ -4,7 +4,7 @@ import { Key } from '#gateway/tallystick.js';
 
 /** @import { Schema } from '#gateway/tallystick.js' */
 
-const RESOURCES = new URL('../../../../../ledger-core/src/test/resources/', import.meta.url);
+const RESOURCES = new URL('../../../../../src/test/resources/', import.meta.url);
 
 /**
  * @param {string} file with lines of the form `name = hex`

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** Fills a folder in which Node or a browser can use the JavaScript client. */
 final class ClientFiles {
-    private static final Path MANIFEST = Path.of("../../p2p/gateway/src/main/npm/package.json");
+    private static final Path MANIFEST = Path.of("../../ledger-core/server/gateway/src/main/npm/package.json");
     private static final Path SCRIPTS = Path.of("src/test/js");
     private static final Pattern IMPORT = Pattern.compile("from '(\\./[\\w/-]+\\.js)';");
 

@@ -113,7 +113,7 @@ class DeployFilesIT {
                                         .entrypoint()
                                         .get(2)
                                         .replace("$$", "$"),
-                        Path.of("../../ledger-core/node").toRealPath().toString())
+                        Path.of("../../ledger-core/server/node").toRealPath().toString())
                 .directory(volume.toFile()));
         assertThat(services.values())
                 .hasSize(4)

@@ -59,7 +59,7 @@ class InstallationIT {
     }
 
     private static ProcessBuilder install(Path home) {
-        return new ProcessBuilder("sh", "../../ledger-core/node/install.sh", home.toString());
+        return new ProcessBuilder("sh", "../../ledger-core/server/node/install.sh", home.toString());
     }
 
     private String classesOfInit(Path home, String name) throws Exception {

@@ -52,21 +52,22 @@ class DocumentsTest {
     /** Only their sources are read: other modules may be writing to their build directories meanwhile. */
     private static final List<String> MODULES_WITH_GUARDS = List.of(
             "ledger-core",
-            "ledger-core/node",
+            "ledger-core/server/node",
             "ledger-core/testkit",
             "ledger-core/tests",
-            "ledger-core/contracts",
-            "ledger-core/signers",
-            "ledger-core/ballot",
-            "ledger-core/certificates",
-            "ledger-core/anchor",
+            "ledger-core/support",
+            "ledger-core/extensions/contracts",
+            "ledger-core/extensions/signers",
+            "ledger-core/extensions/ballot",
+            "ledger-core/extensions/certificates",
+            "ledger-core/extensions/anchor",
             "examples/municipality",
-            "ledger-core/spring-boot-starter",
+            "ledger-core/server/spring-boot-starter",
             "storage",
             "storage/projection",
             "p2p",
-            "p2p/gateway",
-            "p2p/application",
+            "ledger-core/server/gateway",
+            "ledger-core/server/application",
             "consensus",
             "examples",
             "examples/acceptance");
@@ -84,7 +85,7 @@ class DocumentsTest {
     void allJavaCodeIsCompiledAsPartOfTheExamples() throws Exception {
         StringBuilder sources = new StringBuilder();
         for (String directory : List.of(
-                "examples/src", "ledger-core/contracts/src", "ledger-core/certificates/src", "p2p/gateway/src/test")) {
+                "examples/src", "ledger-core/extensions/contracts/src", "ledger-core/extensions/certificates/src", "ledger-core/server/gateway/src/test")) {
             for (Path source : files(ROOT.resolve(directory), ".java")) {
                 sources.append(withoutSpace(Files.readString(source)));
             }

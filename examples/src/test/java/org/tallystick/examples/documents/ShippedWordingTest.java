@@ -131,7 +131,7 @@ class ShippedWordingTest {
     }
 
     private static List<Path> sourceFolders() throws IOException {
-        Stream<Path> libraries = Stream.of("ledger-core", "ledger-core/contracts", "p2p/application", "examples")
+        Stream<Path> libraries = Stream.of("ledger-core", "ledger-core/extensions/contracts", "ledger-core/server/application", "examples")
                 .map(ROOT::resolve);
         try (Stream<Path> applications = Files.list(ROOT.resolve("examples"))) {
             return Stream.concat(libraries, applications)

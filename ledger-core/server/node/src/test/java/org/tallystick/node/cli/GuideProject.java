@@ -28,7 +28,7 @@ final class GuideProject {
     /** Fills an empty folder with the contract and the test of the guide to writing one. */
     GuideProject(Path folder) throws IOException {
         this.folder = Files.createDirectory(folder);
-        Matcher source = SOURCE.matcher(Files.readString(Path.of("../docs/start/writing-a-contract.md")));
+        Matcher source = SOURCE.matcher(Files.readString(Path.of("../../docs/start/writing-a-contract.md")));
         while (source.find()) {
             Files.createDirectories(fileOf(source.group(2)).getParent());
             Files.writeString(fileOf(source.group(2)), source.group(1));
@@ -42,7 +42,7 @@ final class GuideProject {
 
     /** Makes the edits of the guide to changing a contract. */
     void editAsTheGuideSays() throws IOException {
-        Matcher edit = EDIT.matcher(Files.readString(Path.of("../docs/run/change-a-contract.md")));
+        Matcher edit = EDIT.matcher(Files.readString(Path.of("../../docs/run/change-a-contract.md")));
         while (edit.find()) {
             for (String hunk : edit.group(2).split("(?m)^@@\n")) {
                 replace(edit.group(1), linesWithout('+', hunk), linesWithout('-', hunk));

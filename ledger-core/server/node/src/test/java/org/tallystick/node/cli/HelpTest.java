@@ -27,7 +27,7 @@ class HelpTest extends Terminal {
             assertThat(ok("a", command + " --help").lines()).allMatch(line -> line.length() <= 80);
         }
         assertThat(ok("a", "completion")).contains("ZSH_VERSION", "--dry-run");
-        assertThat(Files.readString(Path.of("../docs/run/cli.md")))
+        assertThat(Files.readString(Path.of("../../docs/run/cli.md")))
                 .contains(Stream.of(Exit.values())
                         .map(exit -> "| " + exit.ordinal() + " | " + exit.meaning + " |")
                         .toList())

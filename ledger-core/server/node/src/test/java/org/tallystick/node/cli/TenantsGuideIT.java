@@ -34,7 +34,7 @@ class TenantsGuideIT extends Terminal {
         }
         Jars.build(directory.resolve("app.jar"), Jars.counter(1));
 
-        Matcher command = COMMAND.matcher(Files.readString(Path.of("../docs/run/tenants.md")));
+        Matcher command = COMMAND.matcher(Files.readString(Path.of("../../docs/run/tenants.md")));
         while (command.find()) {
             String words = command.group(3);
             for (Map.Entry<String, String> placeholder : placeholders.entrySet()) {
