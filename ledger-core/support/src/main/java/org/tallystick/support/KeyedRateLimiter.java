@@ -1,0 +1,87 @@
+package org.tallystick.support;
+
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * A {@link RateLimiter} for each key, such as a peer or an organisation, in bounded memory. Not thread-safe.
+ *
+ * <p>Buckets that have refilled are dropped as new keys arrive. At the maximum number of keys, the least recently used bucket
+ * is dropped too, so its key starts again with a full one. Every call with a key counts as a use, even a rejected one.
+ *
+ * @param <K> the key; {@link Comparable} if a client can choose it, to resist hash flooding
+ */
+public final class KeyedRateLimiter<K> {
+    private static final int DEFAULT_MAX_KEYS = 65_536;
+
+    /** So many buckets are kept even if they are full, so that keys within their limit cause no allocation. */
+    static final int RETAINED_KEYS = 256;
+
+    private final RateLimit limit;
+    private final int maxKeys;
+    private final Map<K, RateLimiter> buckets = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+
+    /** Creates a limiter for up to 65,536 keys. */
+    public KeyedRateLimiter(RateLimit limit) {
+        this(limit, DEFAULT_MAX_KEYS);
+    }
+
+    /**
+     * Creates a limiter for up to {@code maxKeys} keys.
+     *
+     * @throws IllegalArgumentException if {@code maxKeys} is not positive
+     */
+    public KeyedRateLimiter(RateLimit limit, int maxKeys) {
+        if (maxKeys <= 0) {
+            throw new IllegalArgumentException("the maximum number of keys must be positive, not " + maxKeys);
+        }
+        this.limit = limit;
+        this.maxKeys = maxKeys;
+    }
+
+    /** See {@link RateLimiter#tryAcquire}. */
+    public boolean tryAcquire(K key, long tokens, long nowNanos) {
+        return bucketOf(key, nowNanos).tryAcquire(tokens, nowNanos);
+    }
+
+    /** See {@link RateLimiter#acquire}. */
+    public long acquire(K key, long tokens, long nowNanos) {
+        return bucketOf(key, nowNanos).acquire(tokens, nowNanos);
+    }
+
+    /** See {@link RateLimiter#used}. An unknown key has used nothing, and is not added. */
+    public long used(K key, long nowNanos) {
+        RateLimiter bucket = buckets.get(key);
+        return bucket == null ? 0 : bucket.used(nowNanos);
+    }
+
+    /** Drops a key's bucket, if it has one. */
+    public void remove(K key) {
+        buckets.remove(key);
+    }
+
+    /** Returns the number of buckets in memory. */
+    int size() {
+        return buckets.size();
+    }
+
+    private RateLimiter bucketOf(K key, long nowNanos) {
+        RateLimiter bucket = buckets.get(key);
+        if (bucket == null) {
+            evict(nowNanos);
+            bucket = new RateLimiter(limit);
+            buckets.put(key, bucket);
+        }
+        return bucket;
+    }
+
+    /** Stops at the first bucket that must stay, so the cost per new key is constant on average. */
+    private void evict(long nowNanos) {
+        Iterator<RateLimiter> leastRecentFirst = buckets.values().iterator();
+        while (buckets.size() >= Math.min(RETAINED_KEYS, maxKeys)
+                && (leastRecentFirst.next().isFull(nowNanos) || buckets.size() >= maxKeys)) {
+            leastRecentFirst.remove();
+        }
+    }
+}
