@@ -49,6 +49,7 @@
     <!-- Of the modules that are ready, the first starts first. The acceptance tests wait longest for the examples. -->
     <module>examples</module>
     <module>ledger-core/server/node</module>
+    <module>ledger-core/server/cli</module>
     <module>ledger-core/server/application</module>
     <module>examples/municipality</module>
     <module>ledger-core/server/spring-boot-starter</module>
@@ -226,6 +227,17 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-node</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -1055,7 +1067,7 @@
                       <exclude>org.tallystick.gateway.internal</exclude>
                       <exclude>org.tallystick.node.internal</exclude>
                       <exclude>org.tallystick.storage.internal</exclude>
-                      <exclude>org.tallystick.node.cli</exclude>
+                      <exclude>org.tallystick.cli</exclude>
                     </excludes>
                   </parameter>
                 </configuration>

@@ -51,7 +51,7 @@ terminal=false
 if [ -t 2 ] && [ -z "${NO_COLOR:-}" ] && [ "${TERM:-dumb}" != dumb ]; then
     terminal=true
 fi
-compiler=$(sed -n "s/^compiler='\(.*\)'$/\1/p" "$root/ledger-core/server/node/launch.sh") # the standalone node's JIT settings
+compiler=$(sed -n "s/^compiler='\(.*\)'$/\1/p" "$root/ledger-core/server/cli/launch.sh") # the standalone node's JIT settings
 shared_archive=
 node_flags=
 log_level=off

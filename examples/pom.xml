@@ -61,11 +61,6 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <scope>runtime</scope>
@@ -73,6 +68,11 @@
     <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-contracts</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-cli</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -7,6 +7,6 @@ old=$(mktemp -d)
 trap 'rm -rf "$old"' EXIT
 git archive "${1:-HEAD~1}" | tar -x -C "$old"
 (cd "$old" && mvn -q -B -Dquick -DskipTests -pl examples -am package)
-mvn -B -Pacceptance -pl ledger-core/server/node -am -Dacceptance.excluded=none -Dit.test=RollingUpgradeIT \
+mvn -B -Pacceptance -pl ledger-core/server/cli -am -Dacceptance.excluded=none -Dit.test=RollingUpgradeIT \
     -Dfailsafe.failIfNoSpecifiedTests=false -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
     -Dtallystick.previous="$old/examples/target/lib/*" verify

@@ -31,7 +31,7 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-node</artifactId>
+      <artifactId>tallystick-cli</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

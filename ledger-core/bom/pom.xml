@@ -116,6 +116,11 @@
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
         <artifactId>tallystick-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>

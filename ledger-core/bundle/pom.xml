@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-contracts</artifactId>
     </dependency>
     <dependency>
@@ -53,7 +57,7 @@
                   <attribute name="as" />
                   <sequential>
                     <copy todir="target/all/org/tallystick/tallystick-@{as}/${project.version}">
-                      <fileset dir="../../@{from}" includes="pom.xml target/*.jar target/bom.json" />
+                      <fileset dir="../../@{from}" includes="pom.xml target/*.jar target/bom.json" excludes="target/*-tests.jar" />
                       <firstmatchmapper>
                         <regexpmapper from="pom.xml" to="tallystick-@{as}-${project.version}.pom" />
                         <regexpmapper from="bom.json" to="tallystick-@{as}-${project.version}-cyclonedx.json" />
@@ -74,6 +78,7 @@
                 <collect from="ledger-core/extensions/ballot" as="ballot" />
                 <collect from="ledger-core/extensions/certificates" as="certificates" />
                 <collect from="ledger-core/server/node" as="node" />
+                <collect from="ledger-core/server/cli" as="cli" />
                 <collect from="ledger-core/server/spring-boot-starter" as="spring-boot-starter" />
                 <collect from="storage" as="storage" />
                 <collect from="storage/projection" as="projection" />

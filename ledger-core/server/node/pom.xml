@@ -12,7 +12,7 @@
 
   <artifactId>tallystick-node</artifactId>
   <name>Tallystick: node</name>
-  <description>The standalone node and CLI, and the settings shared with the Spring Boot starter.</description>
+  <description>A node or a multi-tenant host built from settings, and a local test cluster.</description>
 
   <dependencies>
     <dependency>
@@ -53,25 +53,9 @@
       <artifactId>tallystick-signers</artifactId>
     </dependency>
     <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <scope>runtime</scope>
-      <optional>true</optional>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
@@ -81,11 +65,21 @@
   </dependencies>
 
   <build>
-    <finalName>node</finalName>
     <plugins>
       <plugin>
+        <!-- The tests of the CLI use some fixtures. If tests are not compiled, the jar is empty but can be resolved. -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -113,11 +107,6 @@
                     <include>io.netty</include>
                     <include>org.rocksdb:rocksdbjni</include>
                     <include>com.h2database:h2</include>
-                    <include>info.picocli:picocli</include>
-                    <include>net.java.dev.jna:jna</include>
-                    <include>org.postgresql:postgresql</include>
-                    <include>org.checkerframework:checker-qual</include>
-                    <include>org.slf4j:slf4j-simple</include>
                     <include>org.bouncycastle:bcprov-jdk18on</include>
                     <include>org.bouncycastle:bcutil-jdk18on</include>
                     <include>org.bouncycastle:bcpkix-jdk18on</include>

@@ -49,8 +49,8 @@ module org.tallystick.core {
     exports org.tallystick.internal.chain to
             org.tallystick.testkit;
     exports org.tallystick.internal.code to
+            org.tallystick.cli,
             org.tallystick.gateway,
-            org.tallystick.node,
             org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.codec to
@@ -58,6 +58,7 @@ module org.tallystick.core {
             org.tallystick.application,
             org.tallystick.ballot,
             org.tallystick.certificates,
+            org.tallystick.cli,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.projection,
@@ -65,14 +66,15 @@ module org.tallystick.core {
             org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.contract to
+            org.tallystick.cli,
             org.tallystick.gateway,
-            org.tallystick.node,
             org.tallystick.testkit;
     exports org.tallystick.internal.crypto to
             org.tallystick.anchor,
             org.tallystick.application,
             org.tallystick.ballot,
             org.tallystick.certificates,
+            org.tallystick.cli,
             org.tallystick.gateway,
             org.tallystick.node,
             org.tallystick.p2p,
@@ -82,11 +84,12 @@ module org.tallystick.core {
             org.tallystick.storage,
             org.tallystick.testkit;
     exports org.tallystick.internal.execution to
-            org.tallystick.node,
+            org.tallystick.cli,
             org.tallystick.testkit;
     exports org.tallystick.internal.files to
             org.tallystick.anchor,
             org.tallystick.ballot,
+            org.tallystick.cli,
             org.tallystick.node,
             org.tallystick.projection,
             org.tallystick.signers,
@@ -97,7 +100,7 @@ module org.tallystick.core {
             org.tallystick.ballot,
             org.tallystick.signers;
     exports org.tallystick.internal.lifecycle to
-            org.tallystick.node;
+            org.tallystick.cli;
     exports org.tallystick.internal.mempool to
             org.tallystick.testkit;
     exports org.tallystick.internal.node to
@@ -116,8 +119,8 @@ module org.tallystick.core {
             org.tallystick.testkit;
     exports org.tallystick.internal.schema to
             org.tallystick.application,
+            org.tallystick.cli,
             org.tallystick.gateway,
-            org.tallystick.node,
             org.tallystick.projection,
             org.tallystick.testkit;
     exports org.tallystick.internal.state to
@@ -125,7 +128,7 @@ module org.tallystick.core {
     exports org.tallystick.internal.sync to
             org.tallystick.testkit;
     exports org.tallystick.internal.text to
-            org.tallystick.node;
+            org.tallystick.cli;
     exports org.tallystick.internal.trie to
             org.tallystick.testkit;
 }

@@ -10,8 +10,7 @@ module org.tallystick.contracts {
     exports org.tallystick.contracts.notary;
     exports org.tallystick.contracts.poll;
     exports org.tallystick.contracts.poll.internal to
-            org.tallystick.ballot,
-            org.tallystick.node;
+            org.tallystick.ballot;
 
     opens org.tallystick.contracts.anchors to
             org.tallystick.core,

@@ -1,5 +1,5 @@
-/** Settings-based node configuration, a local test cluster, and the {@code tallystick} CLI. */
-@SuppressWarnings("requires-automatic") // the PostgreSQL driver has no module descriptor
+/** A node or a multi-tenant host that is built from settings, and a local test cluster. */
+@SuppressWarnings("module") // the CLI is built later
 module org.tallystick.node {
     requires transitive org.tallystick.core;
     requires transitive org.tallystick.anchor;
@@ -13,16 +13,12 @@ module org.tallystick.node {
     requires java.logging;
     requires org.slf4j;
 
-    // Required only by the CLI.
-    requires static info.picocli;
-    requires static java.naming;
-    requires static org.postgresql.jdbc;
-
     exports org.tallystick.node;
     exports org.tallystick.node.cluster;
+    exports org.tallystick.node.internal to
+            org.tallystick.cli;
+    exports org.tallystick.node.internal.tenant to
+            org.tallystick.cli;
 
     uses org.tallystick.node.NodeApplication;
-
-    opens org.tallystick.node.cli to
-            info.picocli;
 }

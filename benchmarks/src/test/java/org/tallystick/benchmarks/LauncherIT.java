@@ -112,7 +112,7 @@ class LauncherIT {
     @ParameterizedTest
     @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
     void aCollectorInTheEnvironmentStopsNeitherMavenNorAMeasurement(String variable) throws Exception {
-        ProcessBuilder shell = script("benchmarks/bench.sh", "ledger-core/server/node/launch.sh");
+        ProcessBuilder shell = script("benchmarks/bench.sh", "ledger-core/server/cli/launch.sh");
         shell.command().add("start");
         shell.environment().put(variable, "-Dkept='a  b' -XX:+UseG1GC -Xss1m");
         shell.environment().put("MAVEN_OPTS", "-XX:+UseParallelGC");
@@ -127,11 +127,12 @@ class LauncherIT {
 
     @Test
     void theProgramOfACheckoutGetsTheCollectorOfItsEnvironment() throws Exception {
-        ProcessBuilder shell = script("ledger-core/server/node/tallystick", "ledger-core/server/node/launch.sh");
+        ProcessBuilder shell = script("ledger-core/server/cli/tallystick", "ledger-core/server/cli/launch.sh");
         shell.environment().put("JAVA_TOOL_OPTIONS", "-XX:+UseParallelGC");
         shell.environment().put("JAVA_OPTS", "-Xlog:gc:stderr");
 
-        Launch launch = run(shell, "mkdir -p ledger-core/server/node/target && touch ledger-core/server/node/target/node.jar");
+        Launch launch =
+                run(shell, "mkdir -p ledger-core/server/cli/target && touch ledger-core/server/cli/target/cli.jar");
 
         assertThat(launch.err()).contains("Using Parallel");
     }

@@ -111,7 +111,8 @@ public final class PollBenchCommand implements Callable<Integer> {
             throw new IOException(
                     "belenios-tool must be on the PATH: " + version.output().strip());
         }
-        String program = Checkout.root().resolve("ledger-core/server/node/tallystick").toString();
+        String program =
+                Checkout.root().resolve("ledger-core/server/cli/tallystick").toString();
         launcher.run(directory, List.of(program, "--help")); // rebuilds the CLI if necessary
         double[] ours = new double[runs];
         double[] theirs = new double[runs];

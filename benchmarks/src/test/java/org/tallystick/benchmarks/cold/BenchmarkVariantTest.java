@@ -35,7 +35,7 @@ class BenchmarkVariantTest {
 
     @Test
     void documentedJitSettingsMatchTheStandaloneNode() throws Exception {
-        String settings = Files.readAllLines(Checkout.root().resolve("ledger-core/server/node/launch.sh")).stream()
+        String settings = Files.readAllLines(Checkout.root().resolve("ledger-core/server/cli/launch.sh")).stream()
                 .filter(line -> line.matches("compiler='.+'"))
                 .map(line -> line.substring("compiler='".length(), line.length() - 1))
                 .findFirst()

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.node.cli.Tallystick;
+import org.tallystick.cli.Tallystick;
 
 /** Follows {@code an-application.md} with javac instead of Maven, and a standalone node in a separate process. */
 @Timeout(300)

@@ -104,7 +104,7 @@ class DeployFilesIT {
         Map<String, ComposeService> services =
                 new ObjectMapper().convertValue(file, Compose.class).services();
         String program =
-                "tallystick() (java=java classpath=\"$0/target/node.jar:$0/target/lib/*\"; . \"$0/launch.sh\")\n";
+                "tallystick() (java=java classpath=\"$0/target/cli.jar:$0/target/lib/*\"; . \"$0/launch.sh\")\n";
         Programs.run(new ProcessBuilder(
                         "sh",
                         "-ec",
@@ -113,7 +113,7 @@ class DeployFilesIT {
                                         .entrypoint()
                                         .get(2)
                                         .replace("$$", "$"),
-                        Path.of("../../ledger-core/server/node").toRealPath().toString())
+                        Path.of("../../ledger-core/server/cli").toRealPath().toString())
                 .directory(volume.toFile()));
         assertThat(services.values())
                 .hasSize(4)

@@ -183,7 +183,7 @@ final class FakeKubelet implements AutoCloseable {
 
     /** Starts the CLI as the image's entry point does, with the cluster's names. The caller must stop it. */
     Process launch(String log, Map<String, String> environment, List<String> arguments) throws IOException {
-        ProcessBuilder command = new ProcessBuilder("sh", "-c", ". \"$0\"", "../../ledger-core/server/node/launch.sh");
+        ProcessBuilder command = new ProcessBuilder("sh", "-c", ". \"$0\"", "../../ledger-core/server/cli/launch.sh");
         command.command().addAll(arguments);
         command.environment().putAll(environment);
         command.environment().put("java", System.getProperty("java.home") + "/bin/java");

@@ -26,11 +26,11 @@ class InstallationIT {
         assertThat(home.toFile().list())
                 .containsExactlyInAnyOrder("tallystick", "launch.sh", "lib", "native", "application", "classes.jsa");
         assertThat(classesOfInit(home, "assen"))
-                .contains("org.tallystick.node.cli.Tallystick source: shared objects file")
+                .contains("org.tallystick.cli.Tallystick source: shared objects file")
                 .contains("org.bouncycastle.math.ec.rfc8032.Ed25519 source: shared objects file");
 
         Files.delete(home.resolve("classes.jsa"));
-        assertThat(classesOfInit(home, "breda")).contains("org.tallystick.node.cli.Tallystick source: file:");
+        assertThat(classesOfInit(home, "breda")).contains("org.tallystick.cli.Tallystick source: file:");
     }
 
     @Test
@@ -59,7 +59,7 @@ class InstallationIT {
     }
 
     private static ProcessBuilder install(Path home) {
-        return new ProcessBuilder("sh", "../../ledger-core/server/node/install.sh", home.toString());
+        return new ProcessBuilder("sh", "../../ledger-core/server/cli/install.sh", home.toString());
     }
 
     private String classesOfInit(Path home, String name) throws Exception {

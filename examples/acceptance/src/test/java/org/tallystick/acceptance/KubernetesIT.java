@@ -28,7 +28,7 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.node.cli.Tallystick;
+import org.tallystick.cli.Tallystick;
 import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.projection.Postgres;
 

@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.cli.Tallystick;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Organisation;
@@ -28,7 +29,6 @@ import org.tallystick.examples.municipality.demo.WorkDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.node.cli.Tallystick;
 
 /** Browser tests for the overview, an invoice and its files, and third-party verification of its proof. */
 class RegionInvoicesIT extends TownBrowser {

@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.cli.Tallystick;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.demo.DemoOrganisation;
 import org.tallystick.examples.municipality.demo.DemoTopology;
@@ -21,7 +22,6 @@ import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk;
 import org.tallystick.model.Hash;
-import org.tallystick.node.cli.Tallystick;
 
 /** The screens for statements of work: the supplier at a desk in English, and the client on a phone in Dutch. */
 class RegionStatementsIT extends TownBrowser {

@@ -39,6 +39,7 @@ import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.KitOperations.ShowOrder;
 import org.tallystick.application.Orders.Summary;
 import org.tallystick.application.signin.DemoIdentityProvider;
+import org.tallystick.cli.Tallystick;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.TownApplication.AboutTown;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
@@ -46,7 +47,6 @@ import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Hash;
-import org.tallystick.node.cli.Tallystick;
 import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.projection.Postgres;
 

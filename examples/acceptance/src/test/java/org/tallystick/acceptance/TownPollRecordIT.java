@@ -20,6 +20,7 @@ import org.tallystick.acceptance.Programs.Ended;
 import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.ballot.internal.record.RecordMessages;
+import org.tallystick.cli.Tallystick;
 import org.tallystick.contract.group.Group;
 import org.tallystick.contracts.poll.PollRecords.Overview;
 import org.tallystick.contracts.poll.PollRecords.QuestionResult;
@@ -29,7 +30,6 @@ import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 import org.tallystick.model.Bytes;
-import org.tallystick.node.cli.Tallystick;
 
 /** A poll of the town, with ballots of the page and of {@code belenios-tool}, before the verifiers of three authors. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

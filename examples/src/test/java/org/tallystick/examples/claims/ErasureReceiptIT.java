@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.cli.Tallystick;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import org.tallystick.model.Hash;
-import org.tallystick.node.cli.Tallystick;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
 

@@ -53,6 +53,7 @@ class DocumentsTest {
     private static final List<String> MODULES_WITH_GUARDS = List.of(
             "ledger-core",
             "ledger-core/server/node",
+            "ledger-core/server/cli",
             "ledger-core/testkit",
             "ledger-core/tests",
             "ledger-core/support",
@@ -85,7 +86,10 @@ class DocumentsTest {
     void allJavaCodeIsCompiledAsPartOfTheExamples() throws Exception {
         StringBuilder sources = new StringBuilder();
         for (String directory : List.of(
-                "examples/src", "ledger-core/extensions/contracts/src", "ledger-core/extensions/certificates/src", "ledger-core/server/gateway/src/test")) {
+                "examples/src",
+                "ledger-core/extensions/contracts/src",
+                "ledger-core/extensions/certificates/src",
+                "ledger-core/server/gateway/src/test")) {
             for (Path source : files(ROOT.resolve(directory), ".java")) {
                 sources.append(withoutSpace(Files.readString(source)));
             }

@@ -16,12 +16,12 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
+import org.tallystick.cli.Tallystick;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
-import org.tallystick.node.cli.Tallystick;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.testkit.TokenCalls;
 

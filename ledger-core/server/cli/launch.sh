@@ -1,0 +1,56 @@
+# Starts the CLI, given java and classpath. JAVA_OPTS adds JVM options.
+# TALLYSTICK_CLASSPATH adds the jars of an application, as in /opt/town/*.
+# shellcheck shell=sh disable=SC2086,SC2154
+
+# Java decodes arguments and file names by the locale, and cron and systemd give it none.
+export LC_ALL=C.UTF-8
+umask 077
+
+# Java would give the number of a closed stream to one of its own files. Writing to a closed standard output still fails.
+true 3>&2 || exec 2>/dev/null
+{ true 3>&1; } 2>/dev/null || exec 1</dev/null
+{ true 3<&0; } 2>/dev/null || exec 0</dev/null
+
+subcommand='' previous=''
+for word in "$@"; do
+    case $previous in
+    -d | --directory | -t | --tenant) word='' ;;
+    *) case $word in -*) ;; *) subcommand=$word && break ;; esac ;;
+    esac
+    previous=$word
+done
+
+# With less inlining the optimising compiler finishes much sooner. benchmarks/bench.sh reads this line.
+compiler='-XX:MaxInlineLevel=3 -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0'
+
+# Java does not start with two collectors, and in a container the commands have the environment of the node.
+case "${JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+*-XX:+Use*GC*) collector='' ;;
+*) collector=-XX:+UseSerialGC ;;
+esac
+
+if [ "$subcommand" = run ]; then
+    # A node recovers from heap exhaustion automatically. Platforms set the option to crash in JAVA_TOOL_OPTIONS.
+    tuning="$compiler -XX:MaxRAMPercentage=50 -XX:-CrashOnOutOfMemoryError"
+    trap '' HUP USR1 USR2 # also while Java starts
+    export _JAVA_SR_SIGNUM=26 # Java 17 crashes on a SIGUSR2 from outside, so it gets SIGVTALRM for its own use
+elif [ "$subcommand" = verify-poll ]; then
+    # It computes for seconds or minutes, which repays the optimising compiler. Less inlining saves a fifth of the CPU time.
+    tuning="-XX:InlineSmallCode=400 -XX:FreqInlineSize=100 $collector -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
+else
+    tuning="-XX:TieredStopAtLevel=1 $collector -Dorg.slf4j.simpleLogger.defaultLogLevel=off"
+fi
+
+# To keep its counters Java changes to a directory in /tmp, and stays there if it may not read the one that it came from,
+# as after sudo in /root. Relative names would then put keys and backups into /tmp.
+{ [ -r . ] && [ -x . ]; } || tuning="$tuning -XX:-UsePerfData"
+
+# Standard output is for the result alone, so the JVM's own messages go to standard error.
+# Exiting on OutOfMemoryError uses the exit code of a wrong passphrase, which systemd does not retry. So JAVA_OPTS cannot enable it.
+# From Java 24 on, the JVM warns that protobuf uses sun.misc.Unsafe. A property allows it, since Java 17 rejects the option.
+set -f
+exec "$java" $tuning -XX:+DisplayVMOutputToStderr -Xlog:disable -Xlog:all=warning:stderr \
+    --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Dorg.slf4j.simpleLogger.showDateTime=true \
+    -Dorg.slf4j.simpleLogger.dateTimeFormat="yyyy-MM-dd'T'HH:mm:ssXXX" -Dorg.slf4j.simpleLogger.showShortLogName=true \
+    ${JAVA_OPTS:-} -XX:-ExitOnOutOfMemoryError \
+    -cp "$classpath${TALLYSTICK_CLASSPATH:+:$TALLYSTICK_CLASSPATH}" org.tallystick.cli.Tallystick "$@"

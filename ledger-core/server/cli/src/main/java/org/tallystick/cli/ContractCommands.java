@@ -1,0 +1,356 @@
+package org.tallystick.cli;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.tallystick.api.LedgerAttachments.DepositDraft;
+import org.tallystick.api.QueryResult;
+import org.tallystick.api.RevertedException;
+import org.tallystick.api.SubmitResult;
+import org.tallystick.cli.Tallystick.Remote;
+import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.contract.PersonalParts;
+import org.tallystick.internal.schema.JsonValueReader;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractId;
+import org.tallystick.model.Outcome;
+import org.tallystick.model.Receipt;
+import org.tallystick.model.SafeText;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+import org.tallystick.schema.RecordValue;
+import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.ValueJson;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The {@code call} and {@code query} commands, which parse their arguments using the contract's on-chain schema. */
+final class ContractCommands {
+    private static final String PARAM_LABEL = "CONTRACT NAME FIELD=VALUE...";
+    private static final String HELP =
+            "Nested fields as a.b=1, lists as JSON, no limit as unlimited. Omit trailing arguments to list the choices.";
+
+    /** Matches an entire result or an entire JSON value. */
+    private static final Pattern MAX_LONG_PATTERN = Pattern.compile("(?<=^|\")" + Long.MAX_VALUE + "(?=$|\")");
+
+    private ContractCommands() {}
+
+    /** A call or query parsed from the command line. */
+    record ParsedOperation(SchemaDecoder decoder, ContractSchema.Operation operation, RecordValue value) {
+        /**
+         * Parses {@code CONTRACT NAME FIELD=VALUE...}. Error messages list the valid choices.
+         *
+         * @param kind selects the calls or the queries of a schema
+         */
+        static ParsedOperation of(
+                RunningNode node, List<String> args, Function<ContractSchema, List<ContractSchema.Operation>> kind)
+                throws MalformedException {
+            SchemaDecoder decoder = node.decoder(args.isEmpty() ? "" : args.get(0));
+            String name = args.size() > 1 ? args.get(1) : "";
+            ContractSchema.Operation operation = operationNamed(name, decoder.schema(), kind.apply(decoder.schema()));
+            Map<String, String> given = fieldsByPath(args.subList(2, args.size()));
+            try {
+                RecordValue value = (RecordValue) take("", operation.type(), given);
+                if (!given.isEmpty()) {
+                    throw new IllegalArgumentException(
+                            "there is no field " + fieldName(Collections.min(given.keySet())));
+                }
+                return new ParsedOperation(decoder, operation, value);
+            } catch (IllegalArgumentException e) {
+                throw Exit.USAGE.because(e.getMessage() + "; write " + usage(decoder.schema(), operation));
+            }
+        }
+
+        ContractId contract() {
+            return decoder.schema().contract();
+        }
+
+        Bytes encoded() {
+            return decoder.encode(value);
+        }
+
+        Object decodeResult(Bytes bytes) throws MalformedException {
+            return ValueJson.write(operation.answer(), decoder.answer(value, bytes));
+        }
+    }
+
+    /** Splits the arguments into calls or changes at each standalone {@code +}. */
+    static List<List<String>> splitAtPlus(List<String> args) {
+        List<List<String>> parts = new ArrayList<>();
+        int start = 0;
+        for (int end = 0; end <= args.size(); end++) {
+            if (end == args.size() || args.get(end).equals("+")) {
+                parts.add(args.subList(start, end));
+                start = end + 1;
+            }
+        }
+        if (parts.size() > 1 && parts.contains(List.of())) {
+            throw Exit.USAGE.because("a + must be between two calls or changes, not before or after them");
+        }
+        return parts;
+    }
+
+    private static ContractSchema.Operation operationNamed(
+            String name, ContractSchema schema, List<ContractSchema.Operation> operations) {
+        for (ContractSchema.Operation operation : operations) {
+            if (operation.type().name().equalsIgnoreCase(name)) {
+                return operation;
+            }
+        }
+        throw Exit.USAGE.because(
+                "name one of these:",
+                operations.stream().map(operation -> usage(schema, operation)).toList());
+    }
+
+    /** Returns the values keyed by path. The root path is empty, so field paths start with a dot: {@code .a.b}. */
+    private static Map<String, String> fieldsByPath(List<String> assignments) {
+        Map<String, String> given = new TreeMap<>();
+        for (String assignment : assignments) {
+            String[] nameAndValue = assignment.split("=", 2);
+            if (nameAndValue.length < 2 || given.containsKey("." + nameAndValue[0])) {
+                throw Exit.USAGE.because("expected each field once as FIELD=VALUE, not " + assignment);
+            }
+            given.put("." + nameAndValue[0], nameAndValue[1]);
+        }
+        return given;
+    }
+
+    /** Returns a path without its leading dot, as users write it. */
+    private static String fieldName(String path) {
+        return path.substring(1);
+    }
+
+    /** Builds the value at a path and removes the consumed entries from {@code given}. */
+    private static Object take(String path, FieldType type, Map<String, String> given) throws MalformedException {
+        if (type instanceof FieldType.Maybe maybe) {
+            boolean isGiven = given.keySet().stream().anyMatch(key -> key.equals(path) || key.startsWith(path + "."));
+            return isGiven ? Optional.of(take(path, maybe.of(), given)) : Optional.empty();
+        }
+        String text = given.remove(path);
+        if (text == null && type instanceof RecordType record) {
+            List<Object> values = new ArrayList<>();
+            for (RecordType.Field field : record.fields()) {
+                values.add(take(path + "." + field.name(), field.type(), given));
+            }
+            return new RecordValue(record, values);
+        } else if (text == null) {
+            throw new IllegalArgumentException(fieldName(path) + " is missing");
+        }
+        try {
+            return PersonalParts.isComposite(type)
+                    ? JsonValueReader.read(type, JsonText.parse(text))
+                    : ValueJson.parse(type, text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(fieldName(path) + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static String usage(ContractSchema schema, ContractSchema.Operation operation) {
+        return operation.type().name() + usage(schema, "", operation.type());
+    }
+
+    /** Formats the fields at and below a path as {@code FIELD=PLACEHOLDER}, each preceded by a space. */
+    private static String usage(ContractSchema schema, String path, FieldType type) {
+        if (type instanceof RecordType record
+                && schema.personalRecord(record.name()).isPresent()) {
+            return AttachmentArguments.usage(
+                    fieldName(path), schema.personalRecord(record.name()).get());
+        } else if (type instanceof RecordType record) {
+            return record.fields().stream()
+                    .map(field -> usage(schema, path + "." + field.name(), field.type()))
+                    .collect(Collectors.joining());
+        } else if (type instanceof FieldType.Maybe maybe) {
+            return " [" + usage(schema, path, maybe.of()).strip() + "]";
+        }
+        return " " + fieldName(path) + "=" + placeholder(type);
+    }
+
+    static String placeholder(FieldType type) {
+        if (type instanceof FieldType.Choice choice) {
+            return String.join("|", choice.values());
+        } else if (type instanceof FieldType.Basic basic) {
+            return switch (basic) {
+                case DATE -> "YYYY-MM-DD";
+                case MONTH -> "YYYY-MM";
+                case DURATION -> "PnDTnHnMnS";
+                default -> basic.name();
+            };
+        } else if (PersonalParts.isComposite(type)) {
+            return "JSON";
+        }
+        return type instanceof FieldType.Data ? "HEX" : "TEXT";
+    }
+
+    /** Formats a result as text, with one line per list item. */
+    private static String formatResult(Object answer) {
+        return MAX_LONG_PATTERN.matcher(asText(answer)).replaceAll(ValueJson.UNLIMITED);
+    }
+
+    private static String asText(Object answer) {
+        if (answer instanceof List<?> items && !items.isEmpty()) {
+            return items.stream().map(JsonText::compact).collect(Collectors.joining("\n"));
+        } else if (answer instanceof Map) {
+            return JsonText.compact(answer);
+        }
+        return SafeText.line(Objects.toString(answer, "none"));
+    }
+
+    @Command(
+            name = "call",
+            description = "Sign a call, and wait until it is final.",
+            footer = "%nCalls joined by + form one atomic transaction.")
+    static final class CallCommand implements Remote {
+        @CommandLine.Mixin
+        private RunningNode.SigningOptions signing;
+
+        @CommandLine.ParentCommand
+        private Tallystick program;
+
+        @Parameters(
+                paramLabel = PARAM_LABEL,
+                hideParamSyntax = true,
+                description = {
+                    HELP,
+                    "@FILE reads FIELD=VALUE lines from a file, and @- from standard input. Pass personal data this way."
+                })
+        private List<String> args = new ArrayList<>();
+
+        @Override
+        public Reply run(RunningNode node) throws MalformedException {
+            for (List<String> callArgs : splitAtPlus(args)) {
+                // validate all calls before depositing anything
+                parseCall(node, callArgs, draft -> AttachmentArguments.PLACEHOLDER);
+            }
+            List<ParsedOperation> calls = new ArrayList<>();
+            for (List<String> callArgs : splitAtPlus(args)) {
+                calls.add(parseCall(node, callArgs, draft -> deposit(node, draft)));
+            }
+            return calls.size() == 1 ? callOne(node, calls.get(0)) : callAll(node, calls);
+        }
+
+        private Reply callOne(RunningNode node, ParsedOperation call) throws MalformedException {
+            SubmitResult result = succeeded(node, call.contract(), call.encoded());
+            Object answer = call.decodeResult(result.resultOrThrow());
+            return reply(result, answer == null ? "" : " Result:\n" + formatResult(answer), answer);
+        }
+
+        private Reply callAll(RunningNode node, List<ParsedOperation> calls) throws MalformedException {
+            BatchContract.Batch batch = batchOf(calls);
+            SubmitResult result = succeeded(node, BatchContract.ID, batch.encode());
+            List<Bytes> encoded = batch.results(result.resultOrThrow());
+            List<Object> answers = new ArrayList<>();
+            StringBuilder text = new StringBuilder();
+            for (int i = 0; i < calls.size(); i++) {
+                Object answer = calls.get(i).decodeResult(encoded.get(i));
+                answers.add(answer);
+                if (answer != null) {
+                    text.append("\nAnswer to call ").append(i + 1).append(":\n").append(formatResult(answer));
+                }
+            }
+            return reply(result, text.toString(), answers);
+        }
+
+        private static BatchContract.Batch batchOf(List<ParsedOperation> calls) {
+            try {
+                return new BatchContract.Batch(calls.stream()
+                        .map(call -> new BatchContract.Part(call.contract().name(), call.encoded()))
+                        .toList());
+            } catch (IllegalArgumentException e) {
+                throw Exit.USAGE.because(e.getMessage());
+            }
+        }
+
+        private SubmitResult succeeded(RunningNode node, ContractId contract, Bytes call) {
+            SubmitResult result = signing.at(node).call(contract, call).join();
+            Receipt receipt = result.receiptOrThrow();
+            try {
+                result.resultOrThrow();
+                return result;
+            } catch (RevertedException e) {
+                String reason = receipt.outcome() instanceof Outcome.Reverted why
+                        ? node.reverted(why).getMessage()
+                        : e.getMessage();
+                throw Exit.REJECTED.because(
+                        reason + (reason.endsWith(".") ? "" : ".") + " The call had no effect. " + summary(receipt));
+            }
+        }
+
+        private static String summary(Receipt receipt) {
+            return "Final in block " + receipt.height() + " as transaction " + receipt.transactionId() + "."
+                    + receipt.fee()
+                            .map(paid -> " It has paid a fee of " + paid.amount() + ".")
+                            .orElse("");
+        }
+
+        private static Reply reply(SubmitResult result, String resultText, Object answer) {
+            Receipt receipt = result.receiptOrThrow();
+            Optional<String> fee = receipt.fee().map(paid -> paid.amount().toString());
+            Reply reply = Reply.ok(summary(receipt) + resultText)
+                    .with("id", receipt.transactionId())
+                    .with("height", Long.toString(receipt.height()))
+                    .with("value", answer);
+            return fee.map(amount -> reply.with("fee", amount)).orElse(reply);
+        }
+
+        /** Parses a call, passing its personal records to the depositor. */
+        private ParsedOperation parseCall(
+                RunningNode node, List<String> callArgs, Function<DepositDraft, Deposit> depositor)
+                throws MalformedException {
+            return ParsedOperation.of(
+                    node,
+                    AttachmentArguments.deposited(node, callArgs, program::file, depositor),
+                    ContractSchema::calls);
+        }
+
+        private Deposit deposit(RunningNode node, DepositDraft draft) {
+            return node.ledger()
+                    .attachments()
+                    .deposit(signing.at(node).id(), draft)
+                    .join()
+                    .deposit();
+        }
+
+        @Override
+        public List<String> argsForNode(List<String> typed, CallerFiles files) throws IOException {
+            return FieldFiles.expand(typed, args, files, System.in);
+        }
+    }
+
+    @Command(name = "query", description = "Query a smart contract.")
+    static final class QueryCommand implements Remote {
+        @Parameters(paramLabel = PARAM_LABEL, hideParamSyntax = true, description = HELP)
+        private List<String> args = new ArrayList<>();
+
+        @Override
+        public Reply run(RunningNode node) throws MalformedException {
+            ParsedOperation query = ParsedOperation.of(node, args, ContractSchema::queries);
+            QueryResult result = node.ledger()
+                    .state()
+                    .query(query.contract(), query.encoded())
+                    .join();
+            if (result instanceof QueryResult.Reverted reverted
+                    && reverted.reason().flatMap(node::declaredReason).isPresent()) {
+                throw node.reverted(reverted.reason().get());
+            }
+            Object answer = query.decodeResult(result.resultOrThrow());
+            long height = ((QueryResult.Answer) result).at().height();
+            return Reply.ok(formatResult(answer))
+                    .with("height", Long.toString(height))
+                    .with("value", answer);
+        }
+    }
+}

@@ -1,0 +1,375 @@
+package org.tallystick.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.api.GenesisFile;
+import org.tallystick.cli.Tallystick.Local;
+import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.GenesisCodec;
+import org.tallystick.crypto.Identity;
+import org.tallystick.crypto.KeyFile;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.SecretAccess;
+import org.tallystick.crypto.Signer;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.internal.files.DurableFile;
+import org.tallystick.internal.text.PosixTimeZone;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.ContractRef;
+import org.tallystick.model.Economy;
+import org.tallystick.model.Genesis;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Validator;
+import org.tallystick.node.NodeApplication;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.internal.MemberCard;
+import org.tallystick.signers.DeviceSigner;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands that generate keys and a genesis. They never overwrite a key file or genesis. */
+final class NetworkSetupCommands {
+    /** Users expect {@code UTC+1} to be east of Greenwich, but as a POSIX rule it is west. */
+    private static final Pattern OFFSET_FROM_UTC = Pattern.compile("(?i)(UTC|GMT)[+-]?[0:]*[1-9][0-9:]*");
+
+    private NetworkSetupCommands() {}
+
+    private static void writeText(Path file, String text) throws IOException {
+        AtomicFileWriter.write(file, Bytes.utf8(text).toArray());
+    }
+
+    /** Validates an option's addresses as a node would, by building a transport without opening it. */
+    private static void requireAddresses(Setting setting, String value) {
+        new NodeSettings("--", Map.of(setting, value)).transport();
+    }
+
+    @Command(
+            name = "init",
+            description = "Create a node's directory, its keys, and a member card with the public keys.")
+    static final class Init implements Local {
+        @Parameters(paramLabel = "NAME", description = "The organisation's name.")
+        private String name;
+
+        @Option(
+                names = "--listen",
+                paramLabel = "HOST:PORT",
+                description = "Peer-to-peer address. Default: 127.0.0.1:30303.")
+        private String listen = Setting.LISTEN.preset();
+
+        @Override
+        public Reply run(Tallystick program) throws IOException {
+            NodeSettings settings = program.wholeNodeAsOwner();
+            requireAddresses(Setting.LISTEN, listen);
+            Path file = settings.file(MemberCard.FILE);
+            if (Files.exists(file)) {
+                throw Exit.USAGE.because(file.getParent() + " has a node already; give another --directory");
+            }
+            settings.createKeys();
+            AccountId account = AccountCodec.idOf(settings.account().publicKey());
+            Governor governor =
+                    new Governor(name, account, settings.recoveryKey(true).publicKey());
+            MemberCard card = new MemberCard(settings.validator(name), governor);
+            if (!Files.exists(settings.file(Tallystick.FILE))) {
+                writeText(settings.file(Tallystick.FILE), SettingsTemplate.of(settings, listen));
+            }
+            writeText(file, JsonText.print(card.json()));
+            String advice = "Send " + file
+                    + " to the others; it has only public keys.\nBack up the .p12 files, and store the passphrase"
+                    + " separately.";
+            if (!DeviceSigner.isAddress(settings.text(Setting.RECOVERY_KEY))) {
+                advice += "\nThen take " + settings.path(Setting.RECOVERY_KEY) + " off this machine.";
+            }
+            return new Reply(Exit.OK, advice, card.json());
+        }
+    }
+
+    @Command(name = "found", description = "Create a network's genesis from the founding members' cards.")
+    static final class CreateNetwork implements Local {
+        @Parameters(index = "0", paramLabel = "NETWORK", description = "The ledger's name.")
+        private String network;
+
+        @Parameters(
+                index = "1..*",
+                arity = "1..*",
+                paramLabel = "CARD",
+                description = "Each becomes a validator and a governor.")
+        private List<Path> files;
+
+        @Option(
+                names = "--threshold",
+                paramLabel = "N",
+                description = "Governor approvals required per proposal. Default: a majority.")
+        private Integer threshold;
+
+        @Option(
+                names = "--time-zone",
+                paramLabel = "ZONE",
+                description = "For dates: Europe/Amsterdam, or a POSIX TZ rule. Default: UTC.")
+        private String timeZone = "UTC";
+
+        @Option(
+                names = "--jar",
+                paramLabel = "JAR",
+                description = "Include this jar's contracts in the genesis. Repeatable.")
+        private List<Path> jars = new ArrayList<>();
+
+        @CommandLine.Mixin
+        private JarOptions jarOptions;
+
+        @CommandLine.Mixin
+        private EconomyOptions economyOptions;
+
+        @Option(names = "--any-account", description = "Let accounts make calls without being admitted.")
+        private boolean anyAccount;
+
+        @Option(
+                names = "--out",
+                paramLabel = "FILE",
+                defaultValue = "genesis.json",
+                description = "Default: genesis.json.")
+        private Path out;
+
+        @Override
+        public Reply run(Tallystick program) throws IOException {
+            Genesis.Builder builder = program.settings().genesisBuilderWithApplication(network, List.of());
+            jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(builder::contract);
+            List<Governor> governors = new ArrayList<>();
+            List<MemberCard> cards = new ArrayList<>();
+            for (Path file : files) {
+                MemberCard card = MemberCard.read(file);
+                cards.add(card);
+                builder.validator(card.validator());
+                governors.add(card.governor());
+            }
+            governors.sort(Comparator.comparing(Governor::account));
+            int majority = files.size() / 2 + 1;
+            int deciding = Objects.requireNonNullElse(threshold, majority);
+            int recovering = Math.max(deciding, majority);
+            Optional<Economy> economy = economyOptions.of(cards);
+            economy.ifPresent(builder::economy);
+            if (!anyAccount && economy.isEmpty()) {
+                builder = builder.closedNetwork();
+            }
+            Genesis genesis = builder.parameters(withTimeZone(timeZone))
+                    .governance(new Governance(governors, deciding, recovering))
+                    .build();
+            GenesisFile.save(out, genesis);
+            Hash id = GenesisCodec.chainId(genesis);
+            return Reply.ok(summary(genesis) + "Send " + out
+                            + " to all members, and confirm its id over a separate channel:\n" + id)
+                    .with("id", id);
+        }
+    }
+
+    /** Returns the default parameters with a time zone, given as a name known to this JDK or as a rule. */
+    static org.tallystick.model.Parameters withTimeZone(String zone) {
+        if (OFFSET_FROM_UTC.matcher(zone).matches()) {
+            throw Exit.USAGE.because("--time-zone " + zone + " is ambiguous, since a POSIX TZ rule counts hours to the"
+                    + " west; name the zone, such as Europe/Amsterdam");
+        }
+        var parameters = org.tallystick.model.Parameters.DEFAULT.toBuilder();
+        try {
+            boolean isName = ZoneId.getAvailableZoneIds().contains(zone);
+            return (isName ? parameters.timeZone(ZoneId.of(zone)) : parameters.timeZone(zone)).build();
+        } catch (IllegalArgumentException e) {
+            throw Exit.USAGE.because(
+                    "--time-zone " + zone + " is neither a supported zone name nor a POSIX TZ rule: " + e.getMessage());
+        }
+    }
+
+    /** Summarises a genesis for review by a founding member. Each line ends with a line break. */
+    static String summary(Genesis genesis) {
+        String validators =
+                commaSeparated(genesis.validators().validators().stream().map(Validator::name));
+        String contracts = commaSeparated(
+                genesis.contracts().stream().map(contract -> contract.id().name()));
+        String code = genesis.contracts().stream()
+                .flatMap(contract -> contract.code().stream())
+                .map(version -> "Code:       " + CodeCommands.line(version) + "\n")
+                .collect(Collectors.joining());
+        return "Validators: " + validators + "; " + genesis.validators().toleratedCount() + " may fail\n"
+                + genesis.governance().map(NetworkSetupCommands::governorsLine).orElse("")
+                + genesis.economy().map(EconomyOptions::summary).orElse("")
+                + GenesisPrivileges.of(genesis)
+                + "Time zone:  " + describeZone(genesis.parameters().timeZone()) + "\n"
+                + "Contracts:  " + contracts + "\n" + code;
+    }
+
+    private static String describeZone(String rule) {
+        return PosixTimeZone.parse(rule).offsets() + (rule.equals(PosixTimeZone.UTC) ? "" : ", by the rule " + rule);
+    }
+
+    private static String governorsLine(Governance governance) {
+        String names = commaSeparated(
+                governance.governors().stream().map(Governor::name).sorted());
+        return "Governors:  " + names + "; a decision needs " + governance.threshold() + "\n";
+    }
+
+    private static String commaSeparated(Stream<String> names) {
+        return names.collect(Collectors.joining(", "));
+    }
+
+    @Command(name = "join", description = "Verify a genesis and join its network.")
+    static final class Join implements Local {
+        @Parameters(index = "0", paramLabel = "GENESIS", description = "The genesis file.")
+        private Path file;
+
+        @Parameters(index = "1", paramLabel = "ID", description = "The chain id, as confirmed by the other members.")
+        private String id;
+
+        @Option(names = "--peers", paramLabel = "HOST:PORT,...", description = "Bootstrap peers.")
+        private String peers = "";
+
+        @Option(
+                names = "--accept-other-keys",
+                description = "Join although the genesis gives your account further keys or delegates.")
+        private boolean acceptsOtherKeys;
+
+        @Override
+        public Reply run(Tallystick program) throws IOException {
+            NodeSettings settings = program.wholeNodeAsOwner();
+            requireAddresses(Setting.PEERS, peers);
+            Genesis genesis = GenesisFile.load(file);
+            if (!GenesisCodec.chainId(genesis).toHex().equalsIgnoreCase(id)) {
+                throw Exit.OTHER_LEDGER.because(
+                        file + " is the genesis of another ledger than " + id + "; ask for both again");
+            } else if (Files.exists(settings.path(Setting.GENESIS))
+                    && !settings.genesis().equals(genesis)) {
+                throw Exit.OTHER_LEDGER.because("this node has joined another ledger; give another --directory");
+            }
+            MemberCard own = MemberCard.read(settings.file(MemberCard.FILE));
+            Optional<AccountId> shared = own.accountSharedBy(genesis);
+            if (shared.isPresent() && !acceptsOtherKeys) {
+                throw Exit.USAGE.because(file + " has other keys or delegates for your account " + shared.get()
+                        + ", which can act in your name; if they are yours, add --accept-other-keys");
+            }
+            boolean isValidator = genesis.validators().validators().contains(own.validator());
+            boolean isGovernor = genesis.governance()
+                    .filter(governance -> governance.governors().contains(own.governor()))
+                    .isPresent();
+            GenesisFile.save(settings.path(Setting.GENESIS), genesis);
+            if (!peers.isEmpty()) {
+                String inOneLine = peers.strip().replaceAll("[,\\s]+", ",");
+                DurableFile.appendLine(settings.file(Tallystick.FILE), "\npeers=" + inOneLine);
+            }
+            String advice =
+                    shared.map(Join::sharedAccountWarning).orElseGet(() -> advice(genesis, isValidator && isGovernor));
+            return Reply.ok(summary(genesis) + advice)
+                    .with("validator", isValidator && shared.isEmpty())
+                    .with("governor", isGovernor && shared.isEmpty());
+        }
+
+        private static String sharedAccountWarning(AccountId account) {
+            return "It has OTHER KEYS or delegates for your account " + account + ".\n"
+                    + "They can act in your name. Unless they are yours, stop here.";
+        }
+
+        private static String advice(Genesis genesis, boolean hasOwnCard) {
+            if (hasOwnCard) {
+                return "Your card is in it unchanged. Next: tallystick run";
+            }
+            return "Your card is NOT in it, or was changed. If you are a founder, stop here.\n"
+                    + (genesis.economy().isPresent()
+                            ? "Otherwise: tallystick run. Your account needs the ledger's token for its calls."
+                            : "Otherwise ask the governors to admit you, then: tallystick run");
+        }
+    }
+
+    @Command(name = "keys", description = "Show the public keys, generate a key, or export the account key.")
+    static final class ShowKeys implements Local {
+        @Option(
+                names = "--new",
+                paramLabel = "FILE",
+                description = "Generate a key for another account, for use with --key.")
+        private Path newKeyFile;
+
+        @Option(
+                names = "--export",
+                paramLabel = "FILE",
+                description = "Export the account key unencrypted, for the block explorer.")
+        private Path exported;
+
+        @Option(
+                names = "--card",
+                paramLabel = "FILE",
+                description = "Write this node's card with its current voting key.")
+        private Path card;
+
+        @Override
+        public Reply run(Tallystick program) throws IOException {
+            NodeSettings settings = program.settings();
+            Path home = settings.path(Setting.DIRECTORY);
+            if (Stream.of(newKeyFile, card)
+                    .anyMatch(file -> file != null && file.normalize().startsWith(home))) {
+                DirectoryOwner.require(settings);
+            }
+            Identity identity = settings.identity();
+            Signer key = newKeyFile == null ? settings.account() : newKey(settings);
+            if (exported != null) {
+                export(key);
+            }
+            if (card != null) {
+                MemberCard first = MemberCard.read(settings.file(MemberCard.FILE));
+                MemberCard present =
+                        new MemberCard(settings.validator(first.validator().name()), first.governor());
+                writeText(card, JsonText.print(present.json()));
+            }
+            Map<String, Object> keys = new LinkedHashMap<>();
+            keys.put("account", AccountCodec.idOf(key.publicKey()));
+            keys.put("signer", key.publicKey());
+            keys.put("node", identity.nodeId());
+            if (identity.validatorKey().isPresent()
+                    || !settings.text(Setting.VALIDATOR_KEY).isEmpty()) {
+                keys.put("voting", settings.validator("any").key());
+            }
+            // With --new, an application key may not exist yet.
+            settings.application().filter(unused -> newKeyFile == null).ifPresent(application -> {
+                NodeApplication.Values values = settings.applicationValues().orElseThrow();
+                for (String signer : application.signers()) {
+                    keys.put(
+                            signer + "-account",
+                            AccountCodec.idOf(values.signer(signer).publicKey()));
+                }
+            });
+            StringBuilder text = new StringBuilder();
+            keys.forEach((name, value) -> text.append(String.format(Locale.ROOT, "%-7s %s\n", name, value)));
+            return new Reply(Exit.OK, text.toString(), keys);
+        }
+
+        private Signer newKey(NodeSettings settings) {
+            PrivateKey key = PrivateKey.generate(JdkProvider.random());
+            KeyFile.create(newKeyFile, NodeSettings.ACCOUNT_KEY, key, settings.secret(Setting.PASSPHRASE_FILE));
+            return key;
+        }
+
+        private void export(Signer signer) throws IOException {
+            if (!(signer instanceof PrivateKey key)) {
+                throw Exit.USAGE.because("the account's key is in an HSM or Vault and cannot be exported");
+            }
+            OwnerOnlyFile.create(
+                    exported, Bytes.utf8(key.toPem(SecretAccess.granted())).toArray(), JdkProvider.random());
+        }
+    }
+}

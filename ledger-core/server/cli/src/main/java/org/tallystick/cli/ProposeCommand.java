@@ -1,0 +1,329 @@
+package org.tallystick.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Preview;
+import org.tallystick.cli.Tallystick.Remote;
+import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.EncodedCall;
+import org.tallystick.contract.governance.Change;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.Proposal;
+import org.tallystick.contract.members.MembersContract;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.contracts.poll.Poll;
+import org.tallystick.internal.code.CodePackager;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.SafeText;
+import org.tallystick.model.Validator;
+import org.tallystick.node.NodeApplication;
+import org.tallystick.node.internal.MemberCard;
+import org.tallystick.schema.ContractSchema;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Previews and submits a governance proposal with the changes on the command line. */
+@Command(
+        name = "propose",
+        description = "Propose changes that apply atomically; replaces your open proposal.",
+        footerHeading = "%nChanges:%n",
+        footer = {
+            "  call CONTRACT NAME FIELD=VALUE...  any call, made by the governors",
+            "  release JAR                        deploy or upgrade its contracts",
+            "  admit CARD                         an organisation's node and account",
+            "  add CARD                           a validator, once it is admitted",
+            "  replace VALIDATOR CARD             replace a validator, likewise",
+            "  remove VALIDATOR                   a validator",
+            "  add-governor CARD                  a governor, with its recovery key",
+            "  replace-governor NAME CARD         a governor, or its recovery key",
+            "  remove-governor NAME               a governor",
+            "  thresholds DECIDE RECOVER          how many governors are needed",
+            "  delay TIME                         governance delay, e.g. 0s, 90m or 48h",
+            "  mandate [PART]                     what this node's application needs",
+            "  anchoring                          what this node needs to make anchors",
+            "  notary                             the contract that notarize needs",
+            "  polls                              the contract for secret ballots",
+            "  poll TERMS LIST                    a poll, with the list of poll-codes",
+            "  epoch                              a new epoch, so a restored node votes"
+        })
+final class ProposeCommand implements Remote {
+    private static final Duration VALIDITY = Duration.ofDays(30);
+    private static final String ADMISSION_OVERRIDE_HINT = "move it on purpose with propose call members";
+    private static final String SEAT_OVERRIDE_HINT = "give it a seat of this name with propose call governance";
+
+    @CommandLine.Mixin
+    private RunningNode.SigningOptions signing;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Recorded on-chain permanently.")
+    private String reason = "";
+
+    @Option(names = "--dry-run", description = "Only show what it would change.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--height",
+            paramLabel = "BLOCK",
+            description = "Activation height of released code. Default: as soon as possible.")
+    private long height;
+
+    @Option(
+            names = "--grace",
+            paramLabel = "TIME",
+            description = "How long a release waits for all validators. Default and maximum: 24h.")
+    private String grace;
+
+    @CommandLine.Mixin
+    private JarOptions jarOptions;
+
+    @CommandLine.ParentCommand
+    private Tallystick program;
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "CHANGE",
+            description = "One of those below, or several with + between them.")
+    private List<String> changes;
+
+    @Override
+    public List<ContractCode> packageJars(Tallystick caller) throws IOException, InterruptedException {
+        List<Path> jars = ContractCommands.splitAtPlus(changes).stream()
+                .filter(ProposeCommand::isRelease)
+                .map(args -> caller.file(args.get(1)))
+                .toList();
+        if (height < 0 || (height > 0 && jars.isEmpty())) {
+            throw Exit.USAGE.because("--height is the number of a block, and goes with release JAR");
+        }
+        List<LedgerSettings> onLedger = jars.isEmpty() ? List.of() : caller.ledgerSettings("propose", "release");
+        return JarOptions.requireDistinctNames(jarOptions.packageAll(jars, onLedger));
+    }
+
+    @Override
+    public List<Hash> sourcesOfSettings(RunningNode node) {
+        return List.copyOf(LedgerSettings.latestCode(node).values());
+    }
+
+    private Optional<Duration> gracePeriod() {
+        Optional<Duration> period = Optional.ofNullable(grace).map(ProposeCommand::time);
+        if (period.isPresent() && period.get().compareTo(Release.DEFAULT_GRACE_PERIOD) > 0) {
+            throw Exit.USAGE.because("--grace is at most 24h");
+        }
+        return period;
+    }
+
+    private static boolean isRelease(List<String> args) {
+        return args.size() == 2 && args.get(0).equals("release");
+    }
+
+    @Override
+    public Reply run(RunningNode node) throws Exception {
+        List<EncodedCall> others = new ArrayList<>();
+        List<ContractCode> code = new ArrayList<>(program.packagedCode());
+        for (List<String> args : ContractCommands.splitAtPlus(changes)) {
+            if (!isRelease(args)) {
+                others.addAll(calls(node, args));
+            }
+            missingCode(node, args).filter(missing -> !code.contains(missing)).ifPresent(code::add);
+        }
+        if (gracePeriod().isPresent() && code.isEmpty()) {
+            throw Exit.USAGE.because("--grace goes with a change that releases code, such as release JAR");
+        }
+        ReleasePlan plan = ReleasePlan.of(node, code);
+        gracePeriod().ifPresent(period -> plan.requireSameGracePeriod(node.versions(), period));
+        Reply reply;
+        if (others.isEmpty() && plan.changed().isEmpty()) {
+            reply = Reply.ok("Nothing was proposed.");
+        } else {
+            reply = dryRun ? show(node, others, plan) : propose(node, others, plan);
+        }
+        return new Reply(reply.exit(), plan.describeUnchanged() + reply.text(), reply.json())
+                .with("releases", ReleasePlan.json(plan.reviews()))
+                .with("unchanged", plan.unchangedAsJson());
+    }
+
+    /** Returns the bundled contract that a change requires, unless a version is already active. */
+    private static Optional<ContractCode> missingCode(RunningNode node, List<String> args) {
+        if (args.equals(List.of("anchoring"))) {
+            return AnchoringCommand.missingCode(node);
+        }
+        if (args.equals(List.of("polls"))) {
+            Poll poll = new Poll();
+            boolean isActive =
+                    node.ledger().state().schemas().containsKey(poll.id().name());
+            return isActive ? Optional.empty() : Optional.of(CodePackager.of(poll));
+        }
+        return args.equals(List.of("notary")) ? NotaryStepCommand.missingCode(node) : Optional.empty();
+    }
+
+    /** Nothing is uploaded, so the releases are reviewed separately from the other calls. */
+    private Reply show(RunningNode node, List<EncodedCall> others, ReleasePlan plan) {
+        if (others.isEmpty()) {
+            return Reply.ok(plan.describeChanged());
+        }
+        Preview preview = previewOrThrow(node, others);
+        return Reply.ok(preview + "\n" + plan.describeChanged()).with("preview", preview);
+    }
+
+    private Reply propose(RunningNode node, List<EncodedCall> others, ReleasePlan plan) {
+        if (!others.isEmpty() && !plan.changed().isEmpty()) {
+            previewOrThrow(node, others); // before anything is uploaded
+        }
+        Optional<Duration> gracePeriod = gracePeriod();
+        AccountClient governor = signing.at(node);
+        List<EncodedCall> calls = new ArrayList<>(others);
+        calls.addAll(encoded(node, plan.upload(node.ledger().governance(), governor, height, gracePeriod)));
+        Preview preview = previewOrThrow(node, calls);
+        CallResult<Hash> result = governor.call(new GovernanceContract.Propose(preview.proposal()))
+                .join();
+        return VoteCommand.replyAfterVote(node, result.resultOrThrow(), preview, result, List.of(governor.id()));
+    }
+
+    private Preview previewOrThrow(RunningNode node, List<EncodedCall> calls) {
+        Ledger ledger = node.ledger();
+        Proposal proposal = Proposal.of(ledger.config().epoch(), ledger.now().plus(VALIDITY), calls)
+                .because(reason);
+        Preview preview = ledger.governance().preview(proposal, Locale.ENGLISH).join();
+        if (preview.obstacle().isPresent()) {
+            throw Exit.REJECTED.because("it would revert: " + preview.obstacle().get());
+        }
+        PollCommands.requireCapacityForPolls(ledger, preview, "nothing was proposed");
+        return preview;
+    }
+
+    /** Returns the calls for one change. Encodes a call using the on-chain schema, since the node lacks its classes. */
+    private List<EncodedCall> calls(RunningNode node, List<String> args) throws Exception {
+        if (args.get(0).equals("call")) {
+            ContractCommands.ParsedOperation call =
+                    ContractCommands.ParsedOperation.of(node, args.subList(1, args.size()), ContractSchema::calls);
+            return List.of(new EncodedCall(call.contract().name(), call.encoded()));
+        }
+        return encoded(node, builtInCalls(node, args));
+    }
+
+    private static List<EncodedCall> encoded(RunningNode node, List<? extends Call<?>> calls) {
+        return calls.stream()
+                .map(call -> EncodedCall.of(node.ledger().state().codec(call.getClass()), call))
+                .toList();
+    }
+
+    private List<Call<?>> builtInCalls(RunningNode node, List<String> args) throws IOException {
+        Ledger ledger = node.ledger();
+        String changeAndArgumentCount = args.get(0) + " " + (args.size() - 1);
+        return switch (changeAndArgumentCount) {
+            case "admit 1" -> admission(ledger, card(args));
+            case "add 1" -> List.of(new Change.AddValidator(validatorOf(card(args), ledger)));
+            case "replace 2" ->
+                List.of(new Change.ReplaceValidator(
+                        node.validator(args.get(1)).key(), validatorOf(card(args), ledger)));
+            case "remove 1" ->
+                List.of(new Change.RemoveValidator(node.validator(args.get(1)).key()));
+            case "add-governor 1" -> List.of(new Change.AddGovernor(governorOf(card(args), ledger)));
+            case "replace-governor 2" ->
+                List.of(new Change.ReplaceGovernor(
+                        node.governor(args.get(1)).account(), governorOf(card(args), ledger)));
+            case "remove-governor 1" ->
+                List.of(new Change.RemoveGovernor(node.governor(args.get(1)).account()));
+            case "thresholds 2" -> List.of(new Change.SetThresholds(count(args.get(1)), count(args.get(2))));
+            case "delay 1" -> List.of(new Change.SetDelay(time(args.get(1)).toMillis()));
+            case "anchoring 0" -> AnchoringCommand.mandate(node);
+            case "notary 0", "polls 0" -> List.of();
+            case "poll 2" -> PollCommands.proposal(node, program.file(args.get(1)), program.file(args.get(2)));
+            case "mandate 0" -> MandateParts.requireSinglePart(mandate(node));
+            case "mandate 1" -> MandateParts.part(mandate(node), count(args.get(1)));
+            // Every change ends the epoch, even one that sets the current parameters again.
+            case "epoch 0" -> List.of(new Change.SetParameters(ledger.config().parameters()));
+            default -> throw Exit.USAGE.because("there is no such change; see tallystick propose --help");
+        };
+    }
+
+    private static List<Call<?>> mandate(RunningNode node) {
+        NodeApplication application = node.settings()
+                .application()
+                .orElseThrow(() -> Exit.USAGE.because("this node runs no application; propose it where one runs"));
+        return application.mandate(node.settings().applicationValues().orElseThrow(), node.ledger());
+    }
+
+    /** A new member writes its own card, and admission by governance would reassign any key that belongs to another organisation. */
+    private static List<Call<?>> admission(Ledger ledger, MemberCard card) {
+        String name = card.validator().name();
+        NodeId node = card.validator().node();
+        AccountId account = card.governor().account();
+        requireNoOtherOwner("node", ownerOf(node, ledger), name, ADMISSION_OVERRIDE_HINT);
+        requireNoOtherOwner("account", ownerOf(account, ledger), name, ADMISSION_OVERRIDE_HINT);
+        return List.of(
+                new MembersContract.AdmitOrganisation(name),
+                new MembersContract.AdmitNode(name, node),
+                new MembersContract.AdmitAccount(name, account));
+    }
+
+    /** Governors see the name on the card, so a member must not gain an extra seat under a different name. */
+    private static Validator validatorOf(MemberCard card, Ledger ledger) {
+        Validator validator = card.validator();
+        requireNoOtherOwner("node", named(ownerOf(validator.node(), ledger)), validator.name(), SEAT_OVERRIDE_HINT);
+        return validator;
+    }
+
+    /** Like {@link #validatorOf}, for a governor seat. */
+    private static Governor governorOf(MemberCard card, Ledger ledger) {
+        Governor governor = card.governor();
+        requireNoOtherOwner("account", named(ownerOf(governor.account(), ledger)), governor.name(), SEAT_OVERRIDE_HINT);
+        return governor;
+    }
+
+    /** Observers and additional genesis governors share an unnamed organisation, which cannot hold a seat. */
+    private static Optional<String> named(Optional<String> organisation) {
+        return organisation.filter(name -> !name.isEmpty());
+    }
+
+    private static Optional<String> ownerOf(NodeId node, Ledger ledger) {
+        return ledger.genesis().lists(MembersContract.ID)
+                ? ledger.query(new MembersContract.AllMembers()).join().organisationOf(node)
+                : Optional.empty();
+    }
+
+    private static Optional<String> ownerOf(AccountId account, Ledger ledger) {
+        return ledger.genesis().lists(MembersContract.ID)
+                ? ledger.query(new MembersContract.OrganisationOf(account)).join()
+                : Optional.empty();
+    }
+
+    private static void requireNoOtherOwner(String what, Optional<String> owner, String name, String remedy) {
+        if (owner.isPresent() && !owner.get().equals(name)) {
+            throw Exit.REJECTED.because("the card's " + what + " belongs to " + SafeText.quote(owner.get())
+                    + "; ask for another card, or " + remedy);
+        }
+    }
+
+    private static int count(String arg) {
+        if (!arg.matches("[0-9]{1,3}")) {
+            throw Exit.USAGE.because("a threshold is a number of governors, such as 3");
+        }
+        return Integer.parseInt(arg);
+    }
+
+    static Duration time(String arg) {
+        if (!arg.matches("[0-9]{1,9}[smh]")) {
+            throw Exit.USAGE.because("a delay is a number of seconds, minutes or hours, such as 0s, 90m or 48h");
+        }
+        return Duration.parse("PT" + arg);
+    }
+
+    /** Reads the card given as the last argument. */
+    private MemberCard card(List<String> args) throws IOException {
+        return MemberCard.read(program.file(args.get(args.size() - 1)));
+    }
+}

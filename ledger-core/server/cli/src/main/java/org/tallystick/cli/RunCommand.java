@@ -1,0 +1,133 @@
+package org.tallystick.cli;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.channels.ServerSocketChannel;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerBuilder;
+import org.tallystick.cli.Tallystick.Local;
+import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.node.NodeHost;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.internal.ReadinessAnnouncer;
+import org.tallystick.projection.SqlProjection;
+import picocli.CommandLine.Command;
+
+/** Opens the node and serves CLI commands until a signal or a fatal error stops it. */
+@Command(name = "run", description = "Run the node until it gets SIGTERM or Ctrl-C.")
+final class RunCommand implements Local {
+    private static final long FIRST_CHECK_SECONDS = 1;
+    private static final long CHECK_INTERVAL_SECONDS = 2;
+
+    @Override
+    public Reply run(Tallystick program) throws Exception {
+        Logger log = LoggerFactory.getLogger(RunCommand.class);
+        CompletableFuture<Reply> end = new CompletableFuture<>();
+        program.serveUntil(() -> end.complete(Reply.ok("The node has stopped.")));
+        NodeSettings settings = program.wholeNodeAsOwner();
+        if (settings.flag(Setting.TENANTS)) {
+            return runHost(program, settings, end, log);
+        }
+        StartProgress progress = new StartProgress(line -> log.info("{}", line));
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        long interval = StartProgress.INTERVAL.toMillis();
+        timer.scheduleAtFixedRate(progress::report, interval, interval, TimeUnit.MILLISECONDS);
+        log.info("Starting the node in {}.", settings.path(Setting.DIRECTORY));
+        try (Ledger ledger = open(settings, progress, healthListener(log, end));
+                ServerSocketChannel control = ControlSocket.listen(settings)) {
+            end.whenComplete((reply, failure) -> close(control, log));
+            RunningNode node = new RunningNode(ledger, settings);
+            timer.scheduleWithFixedDelay(
+                    new ReadinessAnnouncer(ledger, settings)::check,
+                    FIRST_CHECK_SECONDS,
+                    CHECK_INTERVAL_SECONDS,
+                    TimeUnit.SECONDS);
+            program.printReply(startedReply(ledger));
+            ControlSocket.serve(control, node);
+            return end.join();
+        } finally {
+            timer.shutdownNow();
+        }
+    }
+
+    private static Reply runHost(Tallystick program, NodeSettings settings, CompletableFuture<Reply> end, Logger log)
+            throws IOException, InterruptedException {
+        log.info("Starting the host in {}.", settings.path(Setting.DIRECTORY));
+        NodeHost.Builder builder = NodeHost.builder(settings);
+        if (!settings.text(Setting.DATABASE_URL).isEmpty()) {
+            builder.database(PostgresSource.of(settings));
+        }
+        try (NodeHost host = builder.open();
+                ServerSocketChannel control = ControlSocket.listen(settings)) {
+            end.whenComplete((reply, failure) -> close(control, log));
+            program.printReply(Reply.ok("The host listens on " + host.listenAddress() + ". Tenants: "
+                            + host.tenants().size() + ".")
+                    .with("listen", host.listenAddress())
+                    .with("page", host.uri().orElse(null)));
+            ControlSocket.serve(control, new RunningHost(host, settings));
+            return end.join();
+        }
+    }
+
+    private static Ledger open(NodeSettings settings, StartProgress progress, Consumer<Health> onHealthChange) {
+        LedgerBuilder builder =
+                settings.builder(List.of()).onHealthChange(onHealthChange).service(progress);
+        settings.addServices(
+                builder, settings.flag(Setting.PROJECTION) ? Optional.of(projection(settings)) : Optional.empty());
+        progress.onOpeningStore();
+        Ledger ledger = builder.open();
+        progress.opened(ledger);
+        return ledger;
+    }
+
+    /** Logs health transitions, and exits after a failure that a restart may fix. */
+    private static Consumer<Health> healthListener(Logger log, CompletableFuture<Reply> end) {
+        AtomicReference<String> lastLogged = new AtomicReference<>();
+        return health -> {
+            String kind = health.describe().replaceAll("[0-9]", ""); // ignore changes in progress counters
+            if (!kind.equals(lastLogged.getAndSet(kind))) {
+                log.info("{}", health.describe());
+            }
+            if (health instanceof Health.Failed && health.needsRestart()) { // the service manager restarts the process
+                end.completeExceptionally(Exit.FAILED.because(health.describe()));
+            }
+        };
+    }
+
+    private static Reply startedReply(Ledger ledger) {
+        Optional<URI> page = ledger.service(HttpGateway.class).map(HttpGateway::uri);
+        String text = "The node listens on " + ledger.operations().listenAddress() + "."
+                + page.map(uri -> " Block explorer: " + uri).orElse("");
+        return Reply.ok(text)
+                .with("listen", ledger.operations().listenAddress())
+                .with("page", page.orElse(null));
+    }
+
+    private static void close(ServerSocketChannel control, Logger log) {
+        try {
+            control.close();
+        } catch (IOException e) {
+            log.warn("cannot close the control socket", e);
+        }
+    }
+
+    private static SqlProjection projection(NodeSettings settings) {
+        if (settings.text(Setting.DATABASE_URL).isEmpty()) {
+            return SqlProjection.embedded(settings.path(Setting.DIRECTORY));
+        }
+        return SqlProjection.into(PostgresSource.of(settings));
+    }
+}

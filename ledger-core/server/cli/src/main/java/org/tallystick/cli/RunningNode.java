@@ -1,0 +1,191 @@
+package org.tallystick.cli;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.governance.GovernanceStatus;
+import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.contract.registry.Versions;
+import org.tallystick.crypto.KeyFile;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Outcome;
+import org.tallystick.model.Validator;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.schema.ContractSchema;
+import org.tallystick.schema.SchemaDecoder;
+import picocli.CommandLine.Option;
+
+/** The running node, as seen by commands executed in its process. A failed lookup by name lists the valid names. */
+record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarget {
+    /** Options that select the signer. */
+    static final class SigningOptions {
+        @Option(names = "--key", paramLabel = "FILE", description = "Sign with this key file instead of the account's.")
+        private Path key;
+
+        @Option(
+                names = "--fee-limit",
+                paramLabel = "AMOUNT",
+                description = "Maximum fee per call, on a ledger with fees.")
+        private Long feeLimit;
+
+        @Option(names = "--tip", paramLabel = "PRICE", description = "Priority tip per unit, on a ledger with fees.")
+        private long tip;
+
+        /** Returns the signing client for a node; throws if calls cannot currently be finalised there. */
+        AccountClient at(RunningNode node) {
+            Health health = node.ledger().health();
+            if (!health.isRunning()) {
+                throw Exit.NOT_READY.because("nothing was sent. " + health.describe());
+            }
+            return client(node);
+        }
+
+        /** Returns the signing client, whatever the node's health. */
+        AccountClient client(RunningNode node) {
+            AccountClient client = key == null
+                    ? node.settings().client(node.ledger())
+                    : node.ledger().account(signer(node));
+            try {
+                return (feeLimit == null ? client : client.withFeeLimit(Amount.of(feeLimit))).withTip(tip);
+            } catch (IllegalArgumentException e) {
+                throw Exit.USAGE.because("--fee-limit or --tip: " + e.getMessage());
+            }
+        }
+
+        /** Returns the signing account, even while calls cannot be finalised. */
+        AccountId account(RunningNode node) {
+            return key == null
+                    ? node.settings().client(node.ledger()).id()
+                    : AccountCodec.idOf(signer(node).publicKey());
+        }
+
+        /** Converts these options back to command-line arguments. */
+        List<String> toArguments() {
+            List<String> words = new ArrayList<>(key == null ? List.of() : List.of("--key", key.toString()));
+            if (feeLimit != null) {
+                words.add("--fee-limit=" + feeLimit);
+            }
+            if (tip != 0) {
+                words.add("--tip=" + tip);
+            }
+            return words;
+        }
+
+        Signer signer(RunningNode node) {
+            return key == null
+                    ? node.settings().account()
+                    : KeyFile.open(
+                            key, NodeSettings.ACCOUNT_KEY, node.settings().secret(Setting.PASSPHRASE_FILE));
+        }
+    }
+
+    @Override
+    public RunningNode node(Optional<String> tenant, Duration timeout) {
+        if (tenant.isPresent()) {
+            throw noHost();
+        }
+        return this;
+    }
+
+    @Override
+    public RunningHost asHost() {
+        throw noHost();
+    }
+
+    private static Exit.CommandFailure noHost() {
+        return Exit.USAGE.because("this node runs one ledger and has no tenants; a host has the setting tenants=true");
+    }
+
+    SchemaDecoder decoder(String contract) {
+        SortedMap<String, SchemaDecoder> all = ledger.state().schemas();
+        return Optional.ofNullable(all.get(contract))
+                .orElseThrow(() -> Exit.USAGE.because("name one of the contracts " + String.join(", ", all.keySet())));
+    }
+
+    GovernanceStatus governance() {
+        return ledger.governance()
+                .status()
+                .join()
+                .orElseThrow(() -> Exit.USAGE.because("this ledger has no governors"));
+    }
+
+    /** Returns the active and pending versions. A ledger without governors always has those of its genesis. */
+    Versions versions() {
+        return ledger.genesis().lists(RegistryContract.ID)
+                ? ledger.query(new RegistryContract.AllVersions()).join()
+                : Versions.of(ledger.genesis());
+    }
+
+    /** Returns the releases of an executed proposal; empty for any other text. */
+    List<Release> releasesOf(String proposal) {
+        return proposal.matches("[0-9a-f]{64}") && ledger.genesis().lists(RegistryContract.ID)
+                ? ledger.query(new RegistryContract.ReleasesOf(Hash.fromHex(proposal)))
+                        .join()
+                : List.of();
+    }
+
+    /** Whether a proposal belongs to the current epoch and has not expired. */
+    boolean isAlive(OpenProposal open) {
+        return open.proposal().isValidAt(ledger.config().epoch(), ledger.now());
+    }
+
+    Governor governor(String name) {
+        List<Governor> all = governance().governance().governors();
+        return all.stream()
+                .filter(governor -> governor.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> Exit.USAGE.because("give the name of one of the governors "
+                        + all.stream().map(Governor::name).toList()));
+    }
+
+    Validator validator(String name) {
+        List<Validator> all = ledger.config().validators().validators();
+        List<Validator> found = all.stream()
+                .filter(validator -> validator.name().equals(name)
+                        || validator.key().toString().equals(name))
+                .toList();
+        if (found.size() != 1) {
+            throw Exit.USAGE.because("give the name or key of one of the validators "
+                    + all.stream().map(Validator::name).toList());
+        }
+        return found.get(0);
+    }
+
+    Exit.CommandFailure reverted(Outcome.Reverted why) {
+        String call = why.call().isPresent() ? "call " + (why.call().getAsInt() + 1) + ": " : "";
+        String codeOnly = "contract " + why.contract() + " reverted with " + why.code()
+                + " (a receipt has the code, but not the message)";
+        return Exit.REJECTED.because(call + declaredReason(why).orElse(codeOnly));
+    }
+
+    /** Returns the text of a revert; empty unless the contract's schema declares its reason. */
+    Optional<String> declaredReason(Outcome.Reverted why) {
+        SchemaDecoder decoder = ledger.state().schemas().get(why.contract().name());
+        if (decoder == null) {
+            return Optional.empty();
+        }
+        ContractSchema schema = decoder.schema();
+        // without a label, the text starts with the code
+        String name = schema.label(why.code(), "en").isPresent() ? why.code() + ": " : "";
+        try {
+            return Optional.of(name + schema.describe(why, "en"));
+        } catch (MalformedException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package org.tallystick.cli;
+
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.StringJoiner;
+import org.tallystick.node.NodeApplication;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+
+/**
+ * Generates the settings file that {@code init} writes: every setting with its description, mostly commented out. The
+ * application and key locations are copied from the environment, because the member card depends on them.
+ */
+final class SettingsTemplate {
+    private SettingsTemplate() {}
+
+    static String of(NodeSettings settings, String listen) {
+        Set<Setting> kept =
+                EnumSet.of(Setting.APPLICATION, Setting.VALIDATOR_KEY, Setting.RECOVERY_KEY, Setting.ACCOUNT);
+        StringJoiner text = new StringJoiner("\n");
+        for (Setting setting : Setting.values()) {
+            if (setting == Setting.LISTEN) {
+                text.add(entry(setting.meaning(), setting.key(), "", listen));
+            } else if (setting != Setting.DIRECTORY && setting != Setting.PEERS) { // the file is in the directory
+                String value = kept.contains(setting) ? settings.text(setting) : setting.preset();
+                text.add(entry(setting.meaning(), setting.key(), setting.preset(), value));
+            }
+        }
+        for (NodeApplication.Option option : settings.applicationOptions()) {
+            boolean isOfSigner = settings.application().orElseThrow().signers().stream()
+                    .anyMatch(signer -> option.key().equals(signer + "-key"));
+            String value =
+                    isOfSigner ? settings.applicationValues().orElseThrow().text(option.key()) : option.preset();
+            text.add(entry(option.meaning(), Setting.APPLICATION.key() + "." + option.key(), option.preset(), value));
+        }
+        // Goes last, next to the line that join appends, which would silently override a value set earlier in the file.
+        text.add(entry(Setting.PEERS.meaning(), Setting.PEERS.key(), "", ""));
+        return text.toString();
+    }
+
+    private static String entry(String description, String key, String defaultValue, String value) {
+        return "# " + description + ".\n" + (value.equals(defaultValue) ? "#" : "") + key + "="
+                + value.replace("\\", "\\\\") + "\n";
+    }
+}

@@ -1,0 +1,126 @@
+package org.tallystick.cli;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.Metrics;
+import org.tallystick.api.Projection;
+import org.tallystick.cli.Tallystick.Remote;
+import org.tallystick.cli.Tallystick.Reply;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** Reports the node's health; scripts and probes read the verdict from the exit code. */
+@Command(name = "status", description = "Show the node's health and the remedy for any problem.")
+final class StatusCommand implements Remote {
+    /** Validators discover each other through messages sent once per second, so some appear offline at first. */
+    private static final Duration DISCOVERY_GRACE_PERIOD = Duration.ofSeconds(3);
+
+    private static final long POLL_MS = 100;
+
+    @ParentCommand
+    private Tallystick program;
+
+    @Option(names = "--wait", description = "First wait until calls can become final and the database has caught up.")
+    private boolean waits;
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", description = "Total timeout for --wait. Default: 60.")
+    private int timeout = 60;
+
+    @Override
+    public Duration startupTimeout() {
+        return program.remainderOf(Duration.ofSeconds(waits ? timeout : 0));
+    }
+
+    /** Waits while the health status is expected to improve without intervention. */
+    private void await(Ledger ledger) throws InterruptedException {
+        long runningSince = System.nanoTime();
+        while (!startupTimeout().isZero()) {
+            Health health = ledger.health();
+            if (health instanceof Health.Running running) {
+                boolean isEarly = System.nanoTime() - runningSince < DISCOVERY_GRACE_PERIOD.toNanos();
+                boolean mayImprove = catchesUp(running) || (isEarly && missesValidators(running));
+                if (!mayImprove) {
+                    return;
+                }
+            } else if (health.isLive()) {
+                runningSince = System.nanoTime();
+            } else {
+                return;
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MS);
+        }
+    }
+
+    private static boolean catchesUp(Health.Running running) {
+        return running.warningsOf(Projection.Lag.class).stream()
+                .anyMatch(lag -> lag.problem().isEmpty());
+    }
+
+    private static boolean missesValidators(Health.Running running) {
+        return !running.warningsOf(Health.ValidatorsOffline.class).isEmpty();
+    }
+
+    private static long projectedHeight(Metrics metrics) {
+        return metrics.head().height()
+                - metrics.projection().map(Projection.Lag::blocks).orElse(0L);
+    }
+
+    /** A lagging database needs no attention if it is making progress. */
+    static Exit verdict(Health health, boolean databaseAdvanced) {
+        if (!(health instanceof Health.Running running)) {
+            return Exit.NOT_READY;
+        }
+        int harmlessWarnings = databaseAdvanced && catchesUp(running) ? 1 : 0;
+        return running.warnings().size() > harmlessWarnings ? Exit.ATTENTION : Exit.OK;
+    }
+
+    @Override
+    public Reply run(RunningNode node) throws InterruptedException {
+        Ledger ledger = node.ledger();
+        long projectedBefore = projectedHeight(ledger.operations().metrics());
+        await(ledger);
+        Metrics now = ledger.operations().metrics();
+        Health health = now.health();
+        Map<String, Object> validators = new LinkedHashMap<>();
+        now.validators()
+                .forEach(validator -> validators.put(validator.name(), validator.online() ? "online" : "offline"));
+        Map<String, Object> versions = new LinkedHashMap<>();
+        ledger.state()
+                .schemas()
+                .forEach((name, decoder) -> versions.put(name, decoder.schema().version()));
+        VersionReport report = VersionReport.of(node, health);
+        List<String> lines = new ArrayList<>(List.of(
+                health.describe(),
+                "Ledger:     " + ledger.chainId(),
+                "Last block: " + now.head().height() + " of " + now.head().timestamp() + ", epoch " + now.epoch(),
+                "Validators: " + line(validators),
+                "Contracts:  " + line(versions)));
+        lines.addAll(report.lines());
+        boolean databaseAdvanced = projectedHeight(now) > projectedBefore;
+        return Reply.of(verdict(health, databaseAdvanced), String.join("\n", lines))
+                .with("state", health.code())
+                .with("detail", health.describe())
+                .with("id", ledger.chainId())
+                .with("height", Long.toString(now.head().height()))
+                .with("block", now.head().hash())
+                .with("epoch", Long.toString(now.epoch()))
+                .with("peers", now.peers())
+                .with("validators", validators)
+                .with("contracts", versions)
+                .with("inForce", report.activeAsJson())
+                .with("coming", report.pendingAsJson())
+                .with("needsConsent", report.withheld());
+    }
+
+    private static String line(Map<String, Object> all) {
+        return all.keySet().stream().map(name -> name + " " + all.get(name)).collect(Collectors.joining(", "));
+    }
+}

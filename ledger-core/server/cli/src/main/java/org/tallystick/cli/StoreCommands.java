@@ -1,0 +1,189 @@
+package org.tallystick.cli;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.api.LedgerStores;
+import org.tallystick.api.RepairReport;
+import org.tallystick.api.StoreReport;
+import org.tallystick.cli.Tallystick.Local;
+import org.tallystick.cli.Tallystick.Remote;
+import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.internal.crypto.JdkProvider;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.model.Genesis;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.internal.tenant.FileTrees;
+import org.tallystick.proof.Checkpoint;
+import org.tallystick.spi.storage.StorageException;
+import org.tallystick.storage.rocksdb.RocksDbStorage;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Commands to back up, restore, check and repair the store. */
+final class StoreCommands {
+    /** The store's directories. The database is last, because its presence marks the store as complete. */
+    private static final List<String> PARTS = List.of("votes", "db");
+
+    private StoreCommands() {}
+
+    @Command(name = "backup", description = "Write the running node's store into a new file, without keys.")
+    static final class BackUp implements Remote {
+        @Parameters(paramLabel = "FILE", description = "The backup.")
+        private Path file;
+
+        @Override
+        public Reply run(RunningNode node) throws IOException {
+            if (Files.exists(file)) {
+                throw new FileAlreadyExistsException(file.toString());
+            }
+            long height = node.ledger().operations().backup(file).join().height();
+            return Reply.ok(file + " has the ledger up to block " + height + ".")
+                    .with("height", Long.toString(height));
+        }
+    }
+
+    @Command(
+            name = "checkpoint",
+            description = "Write the last block into a new file, for verifiers and new nodes to trust.")
+    static final class WriteCheckpoint implements Remote {
+        @Parameters(paramLabel = "FILE", description = "The checkpoint.")
+        private Path file;
+
+        @Override
+        public Reply run(RunningNode node) throws IOException {
+            Checkpoint checkpoint = node.ledger().governance().checkpoint();
+            OwnerOnlyFile.create(file, checkpoint.toBytes().toArray(), JdkProvider.random());
+            String text = file + " has block " + checkpoint.height() + " " + checkpoint.block() + " and epoch "
+                    + checkpoint.config().epoch() + ".\nConfirm its id with its users over a separate channel: "
+                    + checkpoint.id();
+            return Reply.ok(text)
+                    .with("id", checkpoint.id())
+                    .with("height", Long.toString(checkpoint.height()))
+                    .with("epoch", Long.toString(checkpoint.config().epoch()))
+                    .with("block", checkpoint.block());
+        }
+    }
+
+    @Command(name = "restore", description = "Restore the store of a stopped node from a backup.")
+    static final class Restore implements Local {
+        @Parameters(paramLabel = "FILE", description = "The backup.")
+        private Path file;
+
+        @Override
+        public Reply run(Tallystick program) throws IOException, InterruptedException {
+            if (program.tenant().isPresent()) { // the running host swaps the store
+                return Reply.ok(program.executeOnNode(
+                        List.of("tenant", "restore", program.tenant().get(), file.toString())));
+            }
+            NodeSettings settings = program.settingsAsOwner();
+            Genesis genesis = settings.genesis();
+            Path store = settings.storage().directory();
+            if (settings.storage().hasDatabase()
+                    || PARTS.stream().map(store::resolve).anyMatch(Files::exists)) {
+                throw Exit.IN_USE.because(store
+                        + " has a store; stop the node and move it away first (for a mount point, move its contents)");
+            }
+            if (!Files.exists(file)) {
+                throw new NoSuchFileException(file.toString());
+            }
+            try (FileChannel lock = FileChannel.open(
+                    settings.file("restore.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                if (lock.tryLock() == null) {
+                    throw Exit.IN_USE.because("another process is restoring " + store);
+                }
+                // An existing directory may be a mount point; staging must be on the same volume for the move.
+                Path staging = Files.exists(store) ? store.resolve("restoring") : settings.file("restoring");
+                restoreAtomically(settings, staging, store, genesis);
+            }
+            return Reply.ok(
+                            "Restored. Next: tallystick run\nA validator votes again once it has caught up; see: tallystick status")
+                    .with("store", store);
+        }
+
+        /** Restores into a staging directory, so that a bad backup or a signal leaves no partial store. */
+        private void restoreAtomically(NodeSettings settings, Path staging, Path store, Genesis genesis)
+                throws IOException {
+            deleteTree(staging); // left over from a killed restore
+            OwnerOnlyFile.directory(staging);
+            try {
+                settings.restore(file, RocksDbStorage.at(staging.resolve("store")), genesis);
+                moveInto(staging.resolve("store"), store);
+            } finally {
+                deleteTree(staging);
+            }
+        }
+
+        /** A mount point cannot be replaced, so the contents are moved into it. */
+        private static void moveInto(Path restored, Path store) throws IOException {
+            if (!Files.exists(store)) {
+                FileTrees.rename(restored, store);
+                return;
+            }
+            for (String part : PARTS) {
+                FileTrees.rename(restored.resolve(part), store.resolve(part));
+            }
+        }
+
+        private static void deleteTree(Path directory) throws IOException {
+            try (Stream<Path> tree = Files.exists(directory) ? Files.walk(directory) : Stream.empty()) {
+                for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(path);
+                }
+            }
+        }
+    }
+
+    @Command(name = "verify", description = "Check every record in the store of a stopped node.")
+    static final class Verify implements Local {
+        @Override
+        public Reply run(Tallystick program) throws IOException {
+            NodeSettings settings = program.settingsAsOwner();
+            if (!settings.storage().hasDatabase()) { // verification would create one and mask the missing store
+                throw Exit.USAGE.because(
+                        "there is no store in " + settings.storage().directory() + "; is its volume mounted?");
+            }
+            StoreReport report;
+            try {
+                report = LedgerStores.verify(
+                        RocksDbStorage.at(settings.storage().directory().toRealPath()), settings.genesis(), true);
+            } catch (StorageException e) {
+                if (e.kind() == StorageException.Kind.LOCKED && program.tenant().isPresent()) {
+                    throw Exit.IN_USE.because("the tenant's store is open; first type tallystick tenant suspend "
+                            + program.tenant().get());
+                }
+                throw e;
+            }
+            return findings(
+                    "Checked " + report.blocks() + " blocks and " + report.keys() + " keys.",
+                    report.findings(),
+                    report.more());
+        }
+    }
+
+    @Command(name = "repair", description = "Verify the running node's store and repair it from peers.")
+    static final class Repair implements Remote {
+        @Override
+        public Reply run(RunningNode node) {
+            RepairReport report = node.ledger().operations().repair().join();
+            return findings("Repaired " + report.repaired() + " records.", report.left(), report.more());
+        }
+    }
+
+    /** Builds the reply that lists corrupt records; {@code unlisted} counts further findings. */
+    private static Reply findings(String done, List<StoreReport.Finding> listed, long unlisted) {
+        long count = listed.size() + unlisted;
+        String lines = listed.stream().map(finding -> "\n  " + finding).collect(Collectors.joining());
+        return Reply.of(count == 0 ? Exit.OK : Exit.DAMAGED, done + " Corrupt records: " + count + "." + lines)
+                .with("damaged", count)
+                .with("findings", listed);
+    }
+}

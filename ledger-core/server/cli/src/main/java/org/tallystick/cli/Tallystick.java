@@ -1,0 +1,481 @@
+package org.tallystick.cli;
+
+import static org.tallystick.internal.codec.JsonText.object;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.codec.JsonText;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.internal.SettingsFile;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** Entry point of the CLI. Commands that need the ledger are forwarded verbatim to the running node and executed there. */
+@Command(
+        name = "tallystick",
+        description = "Runs and administers a blockchain node.",
+        synopsisSubcommandLabel = "COMMAND",
+        exitCodeListHeading = "%nExit codes:%n",
+        subcommands = {
+            NetworkSetupCommands.Init.class,
+            NetworkSetupCommands.CreateNetwork.class,
+            NetworkSetupCommands.Join.class,
+            RunCommand.class,
+            StatusCommand.class,
+            TemplateCommand.class,
+            TenantCommands.class,
+            ContractCommands.CallCommand.class,
+            ContractCommands.QueryCommand.class,
+            ReadCommand.class,
+            ProveCommand.class,
+            CheckProofCommand.class,
+            AnchorCommands.AddAnchor.class,
+            AnchorCommands.CheckHistory.class,
+            NotaryCommands.Notarize.class,
+            NotaryCommands.Derive.class,
+            NotaryStepCommand.class,
+            AnchoringCommand.class,
+            PollCommands.GenerateCodes.class,
+            PollCommands.UploadList.class,
+            PollVoteCommand.class,
+            PollCommands.Export.class,
+            TrusteeCommand.class,
+            VerifyPollCommand.class,
+            ProposeCommand.class,
+            VoteCommand.class,
+            StakeCommand.class,
+            CodeCommands.CheckJar.class,
+            CodeCommands.ExportJar.class,
+            CodeCommands.Accept.class,
+            RecoverCommand.class,
+            RecoverCommand.Cosign.class,
+            StoreCommands.BackUp.class,
+            StoreCommands.Restore.class,
+            StoreCommands.WriteCheckpoint.class,
+            StoreCommands.Verify.class,
+            StoreCommands.Repair.class,
+            ForkCommand.class,
+            NetworkSetupCommands.ShowKeys.class,
+            Tallystick.Completion.class
+        })
+public final class Tallystick {
+    static final String FILE = SettingsFile.NAME;
+    private static final String LEDGER_SETTINGS_OPTION = "--ledger-settings";
+    private static final Duration OUTPUT_DRAIN_TIMEOUT = Duration.ofSeconds(2);
+
+    @Option(
+            names = {"-d", "--directory"},
+            scope = ScopeType.INHERIT,
+            paramLabel = "DIR",
+            converter = VerbatimPathConverter.class,
+            description = "The node's directory. Default: ledger.")
+    private Path directory;
+
+    @Option(
+            names = {"-t", "--tenant"},
+            scope = ScopeType.INHERIT,
+            paramLabel = "NAME",
+            description = "The tenant to act on, on a multi-tenant host.")
+    private String tenant;
+
+    @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print one JSON object.")
+    private boolean json;
+
+    /** Makes a command that accepts jars return only the on-chain settings for them. */
+    @Option(names = LEDGER_SETTINGS_OPTION, hidden = true)
+    private boolean settingsRequested;
+
+    /** How long the caller has waited for this node before it could send the command. */
+    @Option(names = ControlSocket.WAITED, hidden = true)
+    private Duration waited = Duration.ZERO;
+
+    @Option(
+            names = {"-h", "--help"},
+            scope = ScopeType.INHERIT,
+            usageHelp = true,
+            description = "Show this help.")
+    boolean help;
+
+    private final long startNanos = System.nanoTime();
+    private final CallerFiles files;
+    private final Map<String, String> environment;
+    private final PrintWriter out;
+    private final PrintWriter err;
+    private final List<NodeSettings> opened = new ArrayList<>(); // closed when the command ends
+    private final Optional<? extends CommandTarget> running; // present if the command came through the control socket
+
+    /** Takes over the process's output and signal handling. Set only by {@link #main}: a host application keeps its own. */
+    private Consumer<Runnable> becomeNodeProcess = stop -> {};
+
+    /** A command that runs in the CLI process. */
+    interface Local {
+        Reply run(Tallystick program) throws Exception;
+    }
+
+    /** A command that runs in the node's process. */
+    interface Remote {
+        Reply run(RunningNode node) throws Exception;
+
+        /** Returns the arguments to forward. Runs in the CLI process. */
+        default List<String> argsForNode(List<String> typed, CallerFiles files) throws IOException {
+            return typed;
+        }
+
+        /** Packages the command's jars in the CLI process. The result is available from {@link Tallystick#packagedCode}. */
+        default List<ContractCode> packageJars(Tallystick program) throws IOException, InterruptedException {
+            return List.of();
+        }
+
+        /** Returns the on-chain code from which the command's jars inherit their settings. */
+        default List<Hash> sourcesOfSettings(RunningNode node) {
+            return List.of();
+        }
+
+        /** How much longer to wait for a node that is still starting. */
+        default Duration startupTimeout() {
+            return Duration.ZERO;
+        }
+    }
+
+    /** A command that runs in the host process and does not target a single open ledger. */
+    interface OnHost {
+        Reply run(RunningHost host) throws Exception;
+    }
+
+    /** A command's result, as text and as JSON. */
+    record Reply(Exit exit, String text, Map<String, Object> json) {
+        static Reply of(Exit exit, String text) {
+            return new Reply(exit, text, Map.of());
+        }
+
+        static Reply ok(String text) {
+            return of(Exit.OK, text);
+        }
+
+        /** Returns a copy with an additional JSON member; unchanged if the value is null. */
+        Reply with(String name, Object value) {
+            if (value == null) {
+                return this;
+            }
+            Map<String, Object> members = new LinkedHashMap<>(json);
+            members.put(name, value);
+            return new Reply(exit, text, members);
+        }
+    }
+
+    Tallystick(
+            CallerFiles files,
+            Map<String, String> environment,
+            Writer out,
+            Writer err,
+            Optional<? extends CommandTarget> running) {
+        this.files = files;
+        this.environment = environment;
+        this.out = new PrintWriter(out, true);
+        this.err = new PrintWriter(err, true);
+        this.running = running;
+    }
+
+    /** Runs a command and exits with its exit code. */
+    public static void main(String[] args) throws InterruptedException {
+        StandardStream out = new StandardStream(new FileOutputStream(FileDescriptor.out));
+        StandardStream err = new StandardStream(new FileOutputStream(FileDescriptor.err));
+        System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
+        System.setOut(System.err); // keep library and contract output out of the result
+        Tallystick program = new Tallystick(
+                CallerFiles.in(Path.of("").toAbsolutePath()),
+                System.getenv(),
+                new OutputStreamWriter(out, StandardCharsets.UTF_8),
+                new OutputStreamWriter(err, StandardCharsets.UTF_8),
+                Optional.empty());
+        program.becomeNodeProcess = stop -> {
+            out.detach();
+            err.detach();
+            Signals.ignoreHangUps();
+            Signals.onStop(stop);
+        };
+        int code = program.execute(args);
+        out.drain(OUTPUT_DRAIN_TIMEOUT);
+        err.drain(OUTPUT_DRAIN_TIMEOUT);
+        System.exit(code);
+    }
+
+    /**
+     * Runs a command in this JVM, relative to the current working directory.
+     *
+     * @return the exit code
+     */
+    public static int run(Writer out, Writer err, String... args) {
+        return new Tallystick(CallerFiles.in(Path.of("").toAbsolutePath()), System.getenv(), out, err, Optional.empty())
+                .execute(args);
+    }
+
+    /** Turns this process into a node process: output no longer blocks, and only a stop signal terminates it. */
+    void serveUntil(Runnable stop) {
+        becomeNodeProcess.accept(stop);
+    }
+
+    /** Runs a command line, and returns its exit code. */
+    int execute(String... args) {
+        int code = dispatch(args);
+        if (out.checkError() && code == Exit.OK.ordinal()) {
+            err.println("tallystick: the command was executed, but its output could not be written");
+            return Exit.OUTPUT_LOST.ordinal();
+        }
+        return code;
+    }
+
+    private CommandLine parser() {
+        CommandLine parser = new CommandLine(this)
+                .registerConverter(Path.class, files::resolve)
+                .registerConverter(Hash.class, Hash::fromHex)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setExpandAtFiles(false)
+                .setOut(out)
+                .setErr(err);
+        Map<String, String> codes = new LinkedHashMap<>();
+        for (Exit exit : Exit.values()) {
+            codes.put(String.format(Locale.ROOT, "%2d", exit.ordinal()), exit.meaning);
+        }
+        parser.getCommandSpec().usageMessage().exitCodeList(codes);
+        return parser;
+    }
+
+    /** Runs a command line, mapping any exception to a message and an exit code. */
+    private int dispatch(String[] args) {
+        try {
+            requireIntact(args);
+            return parseAndRun(parser(), args);
+        } catch (CommandLine.ParameterException e) {
+            if (e.getCause() instanceof Exit.CommandFailure ofFile) {
+                return fail(ofFile);
+            }
+            return fail(Exit.USAGE.because(e.getMessage() + "; see "
+                    + e.getCommandLine().getCommandSpec().qualifiedName() + " --help"));
+        } catch (Exception | LinkageError | VirtualMachineError e) {
+            return fail(Exit.of(e));
+        } finally {
+            opened.forEach(NodeSettings::close);
+            out.flush();
+            err.flush();
+        }
+    }
+
+    private int parseAndRun(CommandLine parser, String[] args) throws Exception {
+        CommandLine.ParseResult parsed = parser.parseArgs(args.length == 0 ? new String[] {"--help"} : args);
+        List<CommandLine> path = parsed.asCommandLineList();
+        Object command = path.get(path.size() - 1).getCommand();
+        if (acceptsUntrustedFileNames(command) && isHelpRequested(parsed)) {
+            CheckProofCommand.requireHelpAlone(parsed.subcommand().commandSpec().name(), List.of(args));
+        }
+        if (CommandLine.printHelpIfRequested(parsed)) {
+            return Exit.OK.ordinal();
+        }
+        boolean isInNode = running.isPresent();
+        if (command instanceof Remote remote) {
+            return isInNode ? printReply(runHere(remote, running.get())) : send(remote, args);
+        } else if (command instanceof OnHost onHost) {
+            return isInNode
+                    ? printReply(onHost.run(running.get().asHost()))
+                    : ControlSocket.send(hostSettings(), Duration.ZERO, files, List.of(args), out, err);
+        } else if (command instanceof Local local && !isInNode) {
+            return printReply(local.run(this));
+        } else if (command instanceof CheckProofCommand check && !isInNode) {
+            return check.run(this);
+        } else if (command instanceof VerifyPollCommand verify && !isInNode) {
+            return verify.run(this);
+        }
+        return parser.getExecutionStrategy().execute(parsed); // nothing can run here; picocli reports that
+    }
+
+    private Reply runHere(Remote command, CommandTarget process) throws Exception {
+        if (tenant == null && command instanceof StatusCommand && process instanceof RunningHost host) {
+            return host.status(command.startupTimeout());
+        } else if (tenant != null && process instanceof RunningHost host) {
+            return host.bulkhead().run(tenant, () -> runOnLedger(command, process));
+        }
+        return runOnLedger(command, process);
+    }
+
+    private Reply runOnLedger(Remote command, CommandTarget process) throws Exception {
+        RunningNode node = process.node(tenant(), command.startupTimeout());
+        return settingsRequested ? LedgerSettings.reply(node, command.sourcesOfSettings(node)) : command.run(node);
+    }
+
+    /** Returns the remainder of a timeout that started in the CLI process; never negative. */
+    Duration remainderOf(Duration timeout) {
+        Duration left = timeout.minus(waited).minusNanos(System.nanoTime() - startNanos);
+        return left.isNegative() ? Duration.ZERO : left;
+    }
+
+    /** The value of {@code --tenant}. */
+    Optional<String> tenant() {
+        return Optional.ofNullable(tenant);
+    }
+
+    private int send(Remote command, String[] args) throws IOException, InterruptedException {
+        CallerFiles withCode = files.with(command.packageJars(this));
+        List<String> forNode = command.argsForNode(List.of(args), files);
+        return ControlSocket.send(hostSettings(), command.startupTimeout(), withCode, forNode, out, err);
+    }
+
+    /** Asks the node for the settings of a command's {@linkplain Remote#sourcesOfSettings sources}. */
+    List<LedgerSettings> ledgerSettings(String... command) throws IOException, InterruptedException {
+        List<String> args = Stream.concat(Stream.of(LEDGER_SETTINGS_OPTION, "--json"), Stream.of(command))
+                .toList();
+        try {
+            return LedgerSettings.parse(executeOnNode(args));
+        } catch (MalformedException e) {
+            throw Exit.FAILED.because("the settings on the ledger cannot be read: " + e.getMessage());
+        }
+    }
+
+    /** Executes a command on the running node and returns its output. Failures are rethrown here. */
+    String executeOnNode(List<String> args) throws IOException, InterruptedException {
+        StringWriter response = new StringWriter();
+        StringWriter problem = new StringWriter();
+        List<String> forTenant = Stream.concat(tenant().map("--tenant="::concat).stream(), args.stream())
+                .toList();
+        int code = ControlSocket.send(hostSettings(), Duration.ZERO, files, forTenant, response, problem);
+        if (code != Exit.OK.ordinal()) {
+            throw Exit.values()[code].because(problem.toString().strip().replaceFirst("^tallystick: ", ""));
+        }
+        return response.toString();
+    }
+
+    /** Whether exit code 0 confirms that files with untrusted names were verified or recorded. */
+    private static boolean acceptsUntrustedFileNames(Object command) {
+        return command instanceof CheckProofCommand
+                || command instanceof VerifyPollCommand
+                || command instanceof AnchorCommands.CheckHistory
+                || command instanceof CodeCommands.CheckJar
+                || command instanceof NotaryCommands.Notarize;
+    }
+
+    private static boolean isHelpRequested(CommandLine.ParseResult parsed) {
+        return parsed.isUsageHelpRequested() || parsed.subcommand().isUsageHelpRequested();
+    }
+
+    private void requireIntact(String[] args) {
+        for (int i = 0; i < args.length; i++) {
+            Arguments.requireIntact("argument " + (i + 1), args[i]);
+        }
+        environment.forEach((name, value) -> {
+            if (name.startsWith("TALLYSTICK_")) {
+                Arguments.requireIntact("the variable " + name, value);
+            }
+        });
+    }
+
+    /** Resolves an argument to a file. Not needed for options and parameters of type {@link Path}. */
+    Path file(String arg) {
+        return files.resolve(arg);
+    }
+
+    /** Returns the contracts in the jars given on the command line. For use in the node's process. */
+    List<ContractCode> packagedCode() {
+        return files.code();
+    }
+
+    /** Prints a reply, and returns its exit code. */
+    int printReply(Reply reply) {
+        print(reply.text(), reply.json());
+        return reply.exit().ordinal();
+    }
+
+    /** Prints a result as text, or as JSON with {@code --json}. */
+    void print(String text, Map<String, Object> members) {
+        // On-chain text is untrusted: prevent terminal escape injection.
+        out.println(json ? JsonText.compact(members) : SafeText.lines(text.stripTrailing()));
+    }
+
+    /** Prints a failure as text, and also as JSON with {@code --json}. */
+    void printFailure(String kind, String message) {
+        err.println(SafeText.lines(message));
+        if (json) {
+            print("", object("error", kind, "detail", message));
+        }
+    }
+
+    private int fail(Exit.CommandFailure failure) {
+        err.println("tallystick: " + SafeText.lines(failure.getMessage()));
+        if (json) {
+            print("", object("error", failure.exit, "detail", failure.getMessage()));
+        }
+        return failure.exit.ordinal();
+    }
+
+    /** Returns the settings of the node, or of the tenant given on the command line. */
+    NodeSettings settings() throws IOException {
+        NodeSettings settings = tenant == null ? hostSettings() : hostSettings().ofTenant(tenant);
+        opened.add(settings);
+        return settings;
+    }
+
+    /** Reads the settings file in the node's directory; environment variables take precedence. */
+    private NodeSettings hostSettings() throws IOException {
+        Path home = directory != null
+                ? files.resolve(directory.toString())
+                : files.resolve(environment.getOrDefault("TALLYSTICK_DIRECTORY", Setting.DIRECTORY.preset()));
+        SettingsFile values =
+                SettingsFile.of(SettingsFile.read(home), environment).with(Setting.DIRECTORY, home.toString());
+        NodeSettings settings = new NodeSettings("the setting ", values.own(), values.ofApplication());
+        opened.add(settings);
+        return settings;
+    }
+
+    /** Returns the settings for a command that writes to the node's directory. Root-owned files there would lock the node out. */
+    NodeSettings settingsAsOwner() throws IOException {
+        return DirectoryOwner.require(settings());
+    }
+
+    /** As {@link #settingsAsOwner}, for a command that applies to an entire node or host. */
+    NodeSettings wholeNodeAsOwner() throws IOException {
+        if (tenant != null) {
+            throw Exit.USAGE.because("this command takes no --tenant; see tallystick tenant --help");
+        }
+        return settingsAsOwner();
+    }
+
+    /** The node does not check its directory against the caller's view: the command may have started before the directory existed. */
+    static final class VerbatimPathConverter implements CommandLine.ITypeConverter<Path> {
+        @Override
+        public Path convert(String name) {
+            return Path.of(name);
+        }
+    }
+
+    @Command(name = "completion", description = "For bash and zsh: source <(tallystick completion)")
+    static final class Completion implements Local {
+        @Override
+        public Reply run(Tallystick program) {
+            String script = AutoComplete.bash("tallystick", new CommandLine(program));
+            return Reply.ok(script).with("script", script);
+        }
+    }
+}

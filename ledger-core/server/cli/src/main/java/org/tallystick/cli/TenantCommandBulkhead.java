@@ -1,0 +1,51 @@
+package org.tallystick.cli;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Bulkhead that limits concurrent commands per tenant. A command continues when its caller is killed, so commands for a hung
+ * tenant accumulate and would otherwise occupy all slots. Thread-safe.
+ */
+final class TenantCommandBulkhead {
+    private final int maxConcurrent;
+    private final Duration timeout;
+    private final Map<String, Integer> running = new HashMap<>(); // guarded by this; only tenants with running commands
+
+    /** @param timeout the maximum wait for a permit */
+    TenantCommandBulkhead(int maxConcurrent, Duration timeout) {
+        this.maxConcurrent = maxConcurrent;
+        this.timeout = timeout;
+    }
+
+    /** Runs a command on this thread, or fails without starting it. */
+    <T> T run(String tenant, Callable<T> command) throws Exception {
+        acquire(tenant);
+        try {
+            return command.call();
+        } finally {
+            release(tenant);
+        }
+    }
+
+    private synchronized void acquire(String tenant) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (running.getOrDefault(tenant, 0) >= maxConcurrent) {
+            long left = deadline - System.nanoTime();
+            if (left <= 0) {
+                throw Exit.NOT_READY.because(
+                        tenant + " is busy with " + maxConcurrent + " other commands; nothing was done");
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+        running.merge(tenant, 1, Integer::sum);
+    }
+
+    private synchronized void release(String tenant) {
+        running.compute(tenant, (unused, count) -> count == 1 ? null : count - 1);
+        notifyAll();
+    }
+}

@@ -1,0 +1,312 @@
+package org.tallystick.cli;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Preview;
+import org.tallystick.cli.Tallystick.Remote;
+import org.tallystick.cli.Tallystick.Reply;
+import org.tallystick.contract.Call;
+import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.contract.governance.GovernanceStatus;
+import org.tallystick.contract.governance.OpenProposal;
+import org.tallystick.contract.registry.RegistryContract;
+import org.tallystick.contract.registry.Release;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.ContractCode;
+import org.tallystick.model.Governance;
+import org.tallystick.model.Governor;
+import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
+import org.tallystick.model.Validator;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists open proposals and submits a governor's votes. */
+@Command(name = "vote", description = "Show the open proposals, or approve one.")
+final class VoteCommand implements Remote {
+    private static final String CONSENT_NOTE = """
+        Your approval lets your node run this code. The release waits for all
+        validators until its grace period ends; then a node without consent stalls.
+        """;
+
+    @CommandLine.Mixin
+    private RunningNode.SigningOptions signing;
+
+    @Option(names = "--retract", description = "Retract your approval or objection.")
+    private boolean retract;
+
+    @Option(names = "--oppose", description = "Vote against. A proposal runs only if more approve than oppose.")
+    private boolean oppose;
+
+    @Option(
+            names = "--jar",
+            paramLabel = "JAR",
+            description = "Compare released code with your build; approve only the same. Repeatable.")
+    private List<String> jars = new ArrayList<>(); // not paths, since the node needs no access to them
+
+    @CommandLine.Mixin
+    private JarOptions jarOptions;
+
+    @CommandLine.ParentCommand
+    private Tallystick program;
+
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "The proposal id.")
+    private String id;
+
+    @Override
+    public List<ContractCode> packageJars(Tallystick caller) throws IOException, InterruptedException {
+        String[] command = id == null ? new String[] {"vote"} : new String[] {"vote", "--", id};
+        List<LedgerSettings> onLedger = jars.isEmpty() ? List.of() : caller.ledgerSettings(command);
+        return jarOptions.packageAll(jars.stream().map(caller::file).toList(), onLedger);
+    }
+
+    /** Returns the proposed code and the other contracts' code, which a jar may also contain. */
+    @Override
+    public List<Hash> sourcesOfSettings(RunningNode node) {
+        List<Release> proposed = node.governance().open().stream()
+                .filter(open ->
+                        node.isAlive(open) && (id == null || open.id().toHex().equals(id)))
+                .flatMap(open -> preview(node, open).releases().stream())
+                .map(Preview.CodeReview::release)
+                .toList();
+        Map<String, Hash> others = LedgerSettings.latestCode(node);
+        proposed.forEach(release -> others.remove(release.name()));
+        return Stream.concat(proposed.stream().flatMap(release -> release.code().stream()), others.values().stream())
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public Reply run(RunningNode node) {
+        if (id == null && (retract || oppose)) {
+            throw Exit.USAGE.because("give the id of the proposal; tallystick vote lists them");
+        }
+        GovernanceStatus status = node.governance();
+        List<OpenProposal> alive = status.open().stream().filter(node::isAlive).toList();
+        return id == null ? list(node, alive, status) : cast(node, alive);
+    }
+
+    private Reply list(RunningNode node, List<OpenProposal> alive, GovernanceStatus status) {
+        StringJoiner text = new StringJoiner("\n\n").setEmptyValue("There is no open proposal.");
+        List<Object> proposals = new ArrayList<>();
+        for (OpenProposal open : alive) {
+            Preview preview = preview(node, open);
+            String reason = SafeText.quote(open.proposal().reason());
+            StringBuilder entry = new StringBuilder(preview + "\nReason: " + reason + "\n");
+            Map<String, Object> json = json(open, preview);
+            comparison(node, releasesIn(preview)).ifPresent(comparison -> {
+                entry.append(comparison.describe()).append('\n');
+                json.put("differencesFromJar", comparison.differences());
+            });
+            text.add(entry + consentNote(preview) + progress(open, status));
+            proposals.add(json);
+        }
+        List<String> executed = executedWithoutConsent(node);
+        String lateVotes = executed.stream()
+                .map(proposal -> "\n\nThe release of " + versions(node.releasesOf(proposal))
+                        + " has passed, but lacks this node's consent. To give it:\ntallystick vote " + proposal)
+                .collect(Collectors.joining());
+        return Reply.ok(text + lateVotes).with("proposals", proposals).with("executedWithoutConsent", executed);
+    }
+
+    /** Returns the ids of the executed proposals whose code this node may not run yet. */
+    private static List<String> executedWithoutConsent(RunningNode node) {
+        return VersionReport.withheldIn(node.ledger().health()).stream()
+                .flatMap(code -> node.ledger().query(new RegistryContract.ProposalOfCode(code)).join().stream())
+                .map(Hash::toHex)
+                .distinct()
+                .toList();
+    }
+
+    private static String versions(List<Release> releases) {
+        return releases.stream()
+                .map(release -> release.name() + " " + release.version())
+                .collect(Collectors.joining(", "));
+    }
+
+    private static Map<String, Object> json(OpenProposal open, Preview preview) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("id", open.id());
+        json.put("reason", open.proposal().reason());
+        json.put("approvals", open.approvals());
+        json.put("objections", open.objections());
+        open.runsFrom().ifPresent(time -> json.put("runsFrom", time.toString()));
+        json.put("preview", preview);
+        json.put("releases", ReleasePlan.json(preview.releases()));
+        return json;
+    }
+
+    private static String consentNote(Preview preview) {
+        return preview.releases().stream()
+                        .noneMatch(review -> review.release().code().isPresent())
+                ? ""
+                : CONSENT_NOTE;
+    }
+
+    private static List<Release> releasesIn(Preview preview) {
+        return preview.releases().stream().map(Preview.CodeReview::release).toList();
+    }
+
+    private Optional<JarComparison> comparison(RunningNode node, List<Release> releases) {
+        return jars.isEmpty()
+                ? Optional.empty()
+                : Optional.of(JarComparison.of(node.ledger().governance(), releases, program.packagedCode()));
+    }
+
+    private void requireApprovable(RunningNode node, Preview preview) {
+        ReleasePlan.requireNoProblems(preview.releases(), "no vote was sent");
+        PollCommands.requireCapacityForPolls(node.ledger(), preview, "no vote was sent");
+        requireSameCode(node, releasesIn(preview));
+    }
+
+    private void requireSameCode(RunningNode node, List<Release> releases) {
+        List<String> differences =
+                comparison(node, releases).map(JarComparison::differences).orElse(List.of());
+        if (!differences.isEmpty()) {
+            throw Exit.CONTRACTS.because("no vote was sent, as your jar does not have the same code:", differences);
+        }
+    }
+
+    private Reply cast(RunningNode node, List<OpenProposal> alive) {
+        for (OpenProposal open : alive) {
+            if (open.id().toHex().equals(id)) {
+                Preview preview = preview(node, open); // before the vote, which may execute the proposal
+                if (!retract && !oppose) {
+                    requireApprovable(node, preview);
+                }
+                AccountClient governor = signing.at(node);
+                CallResult<Void> result = governor.call(vote(open)).join();
+                List<AccountId> approvals = new ArrayList<>(open.approvals());
+                approvals.remove(governor.id());
+                if (!retract && !oppose) {
+                    approvals.add(governor.id());
+                }
+                return replyAfterVote(node, open.id(), preview, result, approvals);
+            }
+        }
+        List<Release> released = node.releasesOf(id);
+        if (released.isEmpty() || retract || oppose) {
+            throw Exit.REJECTED.because("this node knows no open proposal " + id + "; tallystick vote lists them");
+        }
+        return approveLate(node, released);
+    }
+
+    /** A node that has stalled for lack of consent accepts its own governor's approval of that code. */
+    private Reply approveLate(RunningNode node, List<Release> released) {
+        requireSameCode(node, released);
+        List<Hash> withheld = VersionReport.withheldIn(node.ledger().health());
+        boolean givesConsent = node.ledger().governance().ownGovernor().equals(Optional.of(signing.account(node)))
+                && released.stream().flatMap(release -> release.code().stream()).anyMatch(withheld::contains);
+        AccountClient governor = givesConsent ? signing.client(node) : signing.at(node);
+        governor.call(new GovernanceContract.Approve(governor.id(), Hash.fromHex(id)))
+                .join()
+                .resultOrThrow();
+        return Reply.ok("It has already been executed. Your approval counts as consent to " + versions(released) + ".")
+                .with("id", id)
+                .with("executed", true);
+    }
+
+    private static Preview preview(RunningNode node, OpenProposal open) {
+        return node.ledger()
+                .governance()
+                .preview(open.proposal(), Locale.ENGLISH)
+                .join();
+    }
+
+    private Call<Void> vote(OpenProposal open) {
+        if (retract && oppose) {
+            throw Exit.USAGE.because("give either --retract or --oppose");
+        } else if (oppose) {
+            return new GovernanceContract.Oppose(open.proposer(), open.id());
+        }
+        return retract
+                ? new GovernanceContract.Retract(open.proposer(), open.id())
+                : new GovernanceContract.Approve(open.proposer(), open.id());
+    }
+
+    /**
+     * Reports a proposal's status after the call that created it or voted on it; throws if that call failed.
+     *
+     * @param approvals those known when the call was sent, and its own
+     */
+    static Reply replyAfterVote(
+            RunningNode node, Hash id, Preview preview, CallResult<?> result, List<AccountId> approvals) {
+        result.resultOrThrow();
+        boolean executed = result.events().contains(new GovernanceContract.Executed(id));
+        GovernanceStatus status = node.governance();
+        String state = executed
+                ? "It has been executed."
+                : status.open().stream()
+                        .filter(open -> open.id().equals(id))
+                        .findFirst()
+                        .map(open -> progress(open, status))
+                        .orElse("It is no longer open.");
+        if (executed && !preview.releases().isEmpty()) {
+            state +=
+                    " It takes effect when all validators have announced it,\nor a quorum after the grace period; tallystick status shows that.";
+        }
+        return Reply.ok(preview + "\n" + consentAdvice(node, preview, approvals, status.governance()) + state)
+                .with("id", id)
+                .with("executed", executed)
+                .with("preview", preview);
+    }
+
+    /** Lists the validators that the release may wait for and the commands their operators can run, as newline-terminated lines. */
+    private static String consentAdvice(
+            RunningNode node, Preview preview, List<AccountId> approvals, Governance governance) {
+        List<String> approving = approvals.stream()
+                .flatMap(account -> governance.find(account).stream())
+                .map(Governor::name)
+                .toList();
+        String silent = node.ledger().config().validators().validators().stream()
+                .map(Validator::name)
+                .filter(name -> !approving.contains(name))
+                .sorted()
+                .collect(Collectors.joining(", "));
+        String commands = preview.releases().stream()
+                .flatMap(review -> review.release().code().stream())
+                .map(code -> "tallystick accept " + code + "\n")
+                .collect(Collectors.joining());
+        if (silent.isEmpty() || commands.isEmpty()) {
+            return "";
+        }
+        return "Validators whose approval was not seen: " + silent + ".\n"
+                + "A node without consent stalls after the grace period. Its governor can vote\n"
+                + "even after the decision, or its operator types:\n" + commands;
+    }
+
+    /** The votes on an open proposal, and the command that a governor would run next. */
+    private static String progress(OpenProposal open, GovernanceStatus status) {
+        Governance governance = status.governance();
+        String opposed = open.objections().isEmpty() ? "" : "Opposed by " + names(open.objections(), governance) + ". ";
+        String next;
+        if (open.runsFrom().isEmpty()) {
+            next = "To approve:\ntallystick vote ";
+        } else if (governance.delayMs() > 0) {
+            next = "It runs from " + open.runsFrom().get() + ". To cancel it:\ntallystick vote --oppose ";
+        } else {
+            next = "It waits for a new validator or a height, or reverts:\ntallystick vote ";
+        }
+        return "Approved by " + names(open.approvals(), governance) + "; " + governance.threshold() + " are needed. "
+                + opposed + next + open.id();
+    }
+
+    private static String names(List<AccountId> accounts, Governance governance) {
+        return accounts.stream()
+                .flatMap(account -> governance.find(account).stream())
+                .map(Governor::name)
+                .collect(Collectors.joining(", "));
+    }
+}

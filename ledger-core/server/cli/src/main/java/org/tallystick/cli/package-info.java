@@ -1,0 +1,2 @@
+/** The {@code tallystick} CLI. Its commands are the public interface; these classes are not. */
+package org.tallystick.cli;

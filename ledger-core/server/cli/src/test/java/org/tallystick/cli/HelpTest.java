@@ -1,0 +1,39 @@
+package org.tallystick.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.tallystick.node.Setting;
+
+@Tag("slow")
+class HelpTest extends Terminal {
+    @Test
+    void theNameOfAFileToCheckOrRecordDoesNotPassForSuccessByHelp() {
+        for (String command : List.of("check-history", "check-jar", "notarize first.pdf")) {
+            assertThat(type("a", command + " -h.file").exit()).as(command).isEqualTo(Exit.USAGE);
+        }
+    }
+
+    @Test
+    void helpFitsEightyColumnsAndTheGuideHasEachCodeAndSetting() throws Exception {
+        for (String command :
+                "init found join run status call query read prove check-proof verify-poll propose vote stake check-jar export-jar accept recover backup restore verify repair keys"
+                        .split(" ")) {
+            assertThat(ok("a", command + " --help").lines()).allMatch(line -> line.length() <= 80);
+        }
+        assertThat(ok("a", "completion")).contains("ZSH_VERSION", "--dry-run");
+        assertThat(Files.readString(Path.of("../../docs/run/cli.md")))
+                .contains(Stream.of(Exit.values())
+                        .map(exit -> "| " + exit.ordinal() + " | " + exit.meaning + " |")
+                        .toList())
+                .contains(Stream.of(Setting.values())
+                        .map(setting ->
+                                "| `" + setting.key() + "` | " + setting.preset() + " | " + setting.meaning() + " |")
+                        .toList());
+    }
+}

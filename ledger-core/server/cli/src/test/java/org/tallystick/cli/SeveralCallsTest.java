@@ -1,0 +1,206 @@
+package org.tallystick.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerGovernance;
+import org.tallystick.codec.AccountCodec;
+import org.tallystick.contract.Contract;
+import org.tallystick.contract.ContractCodec;
+import org.tallystick.contract.access.AccessContract;
+import org.tallystick.contract.approvals.ApprovalsContract;
+import org.tallystick.contract.approvals.ApprovalsContract.Approve;
+import org.tallystick.contract.approvals.ApprovalsContract.ApproveOrder;
+import org.tallystick.contract.approvals.ApprovalsContract.Office;
+import org.tallystick.contract.approvals.ApprovalsContract.Prepare;
+import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
+import org.tallystick.contract.approvals.ApprovalsContract.Run;
+import org.tallystick.contract.approvals.ApprovalsContract.Step;
+import org.tallystick.contract.approvals.ApprovalsContract.StepResult;
+import org.tallystick.contract.batch.BatchContract;
+import org.tallystick.crypto.PrivateKey;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Notebook;
+import org.tallystick.node.Setting;
+import org.tallystick.node.Timer;
+
+/** Several calls or changes in one command, the word for no limit, and the keeper that a node has by its settings. */
+@Timeout(300)
+@Tag("slow")
+class SeveralCallsTest {
+    @TempDir
+    private static Path directory;
+
+    private static RunningNode node;
+    private static AccountId account;
+
+    @BeforeAll
+    static void open() {
+        NodeSettings settings = new NodeSettings(
+                "",
+                Map.of(
+                        Setting.DIRECTORY, directory.toString(),
+                        Setting.LISTEN, "127.0.0.1:0",
+                        Setting.DEVELOPMENT, "true"));
+        List<Contract<?>> contracts = List.of(new Notebook());
+        Ledger ledger = settings.builder(contracts).open();
+        ledger.ready().join();
+        node = new RunningNode(ledger, settings);
+        account = settings.client(ledger).id();
+    }
+
+    @AfterAll
+    static void close() {
+        node.ledger().close();
+    }
+
+    private static String run(String commandLine, Exit expected) {
+        return run(commandLine, expected.ordinal());
+    }
+
+    private static String run(String commandLine, int expectedCode) {
+        Optional<RunningNode> where = commandLine.startsWith("check-proof") ? Optional.empty() : Optional.of(node);
+        StringWriter output = new StringWriter();
+        int code = new Tallystick(CallerFiles.in(directory), Map.of(), output, output, where)
+                .execute(commandLine.split(" "));
+        assertThat(code).as("%s", output).isEqualTo(expectedCode);
+        return output.toString();
+    }
+
+    @Test
+    void aTransactionOfSeveralCallsHasTheirResultsAndAProofThatShowsEach() {
+        String issue = "token Issue symbol=EUR to=" + account + " amount=100";
+
+        String output = run("call notebook WritePage page=1 text=first + " + issue, Exit.OK);
+
+        assertThat(output).contains("Answer to call 2:").doesNotContain("call 1");
+        run("prove both.proof " + output.replaceFirst("(?s).*transaction (\\w+).*", "$1"), Exit.OK);
+        assertThat(run("check-proof both.proof --genesis genesis.json", Exit.OK))
+                .contains("call 1, of notebook: WritePage[page=1, text=first]", "call 2, of token: Issue[symbol=EUR");
+    }
+
+    @Test
+    void aProofOfAStepShowsItsCallsAndSaysWhenTheyHadNoEffect() {
+        Step step = Step.of(
+                List.of(new Notebook.WritePage(9, "ordered")), node.ledger().state()::codec);
+        List<Run> runs = approved(List.of(step, step)); // the page is taken at the second
+
+        List<String> reports = new ArrayList<>();
+        for (CallResult<StepResult> result :
+                node.settings().client(node.ledger()).callInOrder(runs).join()) {
+            String file = "step" + reports.size() + ".proof";
+            run("prove " + file + " " + result.receiptOrThrow().transactionId(), Exit.OK);
+            ProofVerdict verdict = reports.isEmpty() ? ProofVerdict.SUCCEEDED : ProofVerdict.NO_EFFECT;
+            reports.add(run("check-proof " + file + " --genesis genesis.json", verdict.exitCode));
+        }
+
+        assertThat(reports.get(0)).contains("a step of an order", "call 1, of notebook: WritePage[page=9", "succeeded");
+        assertThat(reports.get(1)).contains("none of its calls had an effect").doesNotContain("succeeded");
+    }
+
+    /** Appoints two officers, who prepare and approve the steps. */
+    private static List<Run> approved(List<Step> steps) {
+        Ledger ledger = node.ledger();
+        Office office = new Office("officer", "");
+        SecureRandom random = new SecureRandom();
+        List<PrivateKey> keys = List.of(PrivateKey.generate(random), PrivateKey.generate(random));
+        List<AccountId> staff =
+                keys.stream().map(key -> AccountCodec.idOf(key.publicKey())).toList();
+        String grant = "propose call access GrantToGuest terms.upTo=unlimited holder.scope= holder.role=";
+        run(grant + "registrar holder.account=" + account, Exit.OK);
+        for (AccountId officer : staff) {
+            run(grant + "officer holder.account=" + officer, Exit.OK);
+            run("call approvals Enrol scope= account=" + officer + " person=" + officer, Exit.OK);
+            run("propose call approvals AppointDevice scope= device=" + officer, Exit.OK);
+        }
+        Hash hash = ApprovalsContract.hashOf(steps);
+        Instant end = Instant.now().truncatedTo(ChronoUnit.MILLIS).plusSeconds(3_600);
+        PrepareOrder order = new PrepareOrder(office, "write", hash, steps.size(), end, 0, end, Optional.empty());
+        Hash id = order.id(ledger.chainId(), staff.get(0));
+        ApproveOrder approval = new ApproveOrder(office, id, hash, 0, end, Optional.empty());
+        ContractCodec codec = ledger.state().codec(Prepare.class);
+        node.settings()
+                .client(ledger)
+                .callAll(
+                        new Prepare(codec.sign(ledger.chainId(), order, staff.get(0), keys.get(0))),
+                        new Approve(codec.sign(ledger.chainId(), approval, staff.get(1), keys.get(1))))
+                .join()
+                .resultOrThrow();
+        return ApprovalsContract.runsOf(id, steps);
+    }
+
+    @Test
+    void aRevertNamesItsCallAndLeavesNothing() {
+        assertThat(run("call notebook WritePage page=2 text=a + notebook WritePage page=2 text=b", Exit.REJECTED))
+                .contains("call 2: PageTaken");
+
+        assertThat(node.ledger().query(new Notebook.ReadPage(2)).join()).isEmpty();
+    }
+
+    @Test
+    void aStrayPlusAndACallThatMustStandAloneAreExplained() {
+        assertThat(run("call notebook WritePage page=3 text=a +", Exit.USAGE)).contains("between two calls");
+        assertThat(run("propose + epoch", Exit.USAGE)).contains("between two calls");
+        assertThat(run("call notebook WritePage page=3 text=a + registry CancelRelease name=x", Exit.USAGE))
+                .contains("a separate transaction");
+    }
+
+    @Test
+    void aProposalNamesTheFieldThatItsContractCannotRead() {
+        String call = "call token Issue symbol=eur amount=1 to=" + account;
+        String reason = "a symbol is an upper-case letter";
+
+        assertThat(run(call, Exit.REJECTED)).contains(reason);
+        assertThat(run("propose " + call, Exit.REJECTED)).contains(reason);
+        assertThat(run("propose --dry-run epoch + " + call, Exit.REJECTED))
+                .contains("token cannot read call 2", reason);
+    }
+
+    @Test
+    void aProposalHasSeveralChangesAndShowsNoLimitInWords() {
+        String grant = "call access GrantToGuest holder.role=payer holder.scope= holder.account=" + account;
+
+        String preview = run("propose --dry-run " + grant + " terms.upTo=unlimited + delay 1h", Exit.OK);
+
+        assertThat(preview).contains("maximum: no limit", "3600000").doesNotContain(Long.toString(Long.MAX_VALUE));
+        LedgerGovernance governance = node.ledger().governance();
+        var inJava = new AccessContract.GrantToGuest(
+                new AccessContract.Holder("payer", account, ""), AccessContract.Terms.UNLIMITED);
+        assertThat(governance
+                        .preview(governance.proposal(inJava), Locale.forLanguageTag("nl"))
+                        .join()
+                        .toString())
+                .contains("maximum: geen limiet", "upTo=geen limiet");
+    }
+
+    @Test
+    void theNodeMakesTheDueCallsOfAContractThatIsReleasedLaterWithoutLendingItsAccount() {
+        Ledger ledger = node.ledger();
+        ledger.governance().release(node.settings().client(ledger), new Timer()).join();
+
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> ledger.state().schemas().containsKey("timer")
+                        && run("query timer Ringer", Exit.OK).contains(BatchContract.KEEPER.toString()));
+    }
+}

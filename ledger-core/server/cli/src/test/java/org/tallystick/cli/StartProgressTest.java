@@ -1,0 +1,54 @@
+package org.tallystick.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.tallystick.api.Health;
+import org.tallystick.api.Projection;
+
+class StartProgressTest {
+    private final List<String> lines = new ArrayList<>();
+    private final StartProgress progress = new StartProgress(lines::add);
+
+    private static Optional<Projection.Lag> behind(long blocks, Duration time) {
+        return Optional.of(new Projection.Lag(blocks, time, Optional.empty(), 0));
+    }
+
+    @Test
+    void eachStepIsToldUntilTheStartIsComplete() {
+        progress.report();
+        progress.onOpeningStore();
+        progress.report();
+        progress.report(Optional.empty());
+        progress.report();
+        assertThat(lines)
+                .containsExactly(
+                        "Starting, 3 s: Opening the keys and the application.",
+                        "Starting, 6 s: Opening and checking the store.",
+                        "Startup complete.");
+    }
+
+    @Test
+    void aWaitWithoutNewsIsToldOnceAMinuteAfterItsFirst() {
+        for (int round = 0; round < 100; round++) {
+            progress.report(Optional.of("No peer."));
+        }
+        progress.report(Optional.of("A peer."));
+        assertThat(lines).hasSize(20 + 4 + 1).endsWith("Starting, 303 s: A peer.");
+    }
+
+    @Test
+    void theStartIncludesCatchingUpAndTheLists() {
+        Health running = new Health.Running(Health.Role.OBSERVER, List.of());
+        assertThat(StartProgress.activity(new Health.CatchingUp(5, 90), Optional.empty()))
+                .contains("The node is catching up: block 5 of 90.");
+        assertThat(StartProgress.activity(running, behind(70, Duration.ofSeconds(3))))
+                .contains("Writing the SQL tables: 70 blocks to go.");
+        assertThat(StartProgress.activity(running, behind(1, Duration.ofMillis(5))))
+                .isEmpty();
+    }
+}

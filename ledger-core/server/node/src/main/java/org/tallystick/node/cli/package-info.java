@@ -1,2 +1,0 @@
-/** The {@code tallystick} CLI. Its commands are the public interface; these classes are not. */
-package org.tallystick.node.cli;
