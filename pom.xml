@@ -51,6 +51,7 @@
     <module>ledger-core/server/node</module>
     <module>ledger-core/server/cli</module>
     <module>ledger-core/server/application</module>
+    <module>ledger-core/server/office-files</module>
     <module>examples/municipality</module>
     <module>ledger-core/server/spring-boot-starter</module>
     <module>benchmarks</module>
@@ -276,6 +277,11 @@
         <artifactId>tallystick-application</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-office-files</artifactId>
+        <version>${project.version}</version>
+      </dependency>
 
       <!-- libraries -->
       <dependency>
@@ -326,7 +332,7 @@
         <version>${slf4j.version}</version>
       </dependency>
 
-      <!-- the application kit, and keys in devices -->
+      <!-- the application kit, office files, and keys in devices -->
       <dependency>
         <groupId>com.anyascii</groupId>
         <artifactId>anyascii</artifactId>
@@ -1066,6 +1072,7 @@
                       <exclude>org.tallystick.consensus.internal</exclude>
                       <exclude>org.tallystick.gateway.internal</exclude>
                       <exclude>org.tallystick.node.internal</exclude>
+                      <exclude>org.tallystick.officefiles.internal</exclude>
                       <exclude>org.tallystick.storage.internal</exclude>
                       <exclude>org.tallystick.cli</exclude>
                     </excludes>

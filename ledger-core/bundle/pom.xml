@@ -30,6 +30,10 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-office-files</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-contracts</artifactId>
     </dependency>
     <dependency>
@@ -85,6 +89,7 @@
                 <collect from="p2p" as="p2p" />
                 <collect from="ledger-core/server/gateway" as="gateway" />
                 <collect from="ledger-core/server/application" as="application" />
+                <collect from="ledger-core/server/office-files" as="office-files" />
                 <collect from="consensus" as="consensus" />
                 <fileset id="artifacts" dir="target/all" includes="**/*.pom **/*.jar **/*.json" />
                 <checksum algorithm="MD5" fileext=".md5"><fileset refid="artifacts" /></checksum>

@@ -69,6 +69,7 @@ class DocumentsTest {
             "p2p",
             "ledger-core/server/gateway",
             "ledger-core/server/application",
+            "ledger-core/server/office-files",
             "consensus",
             "examples",
             "examples/acceptance");

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.tallystick.application.Operation;
-import org.tallystick.application.UnreadableFileException;
-import org.tallystick.application.lists.ColumnMapping;
-import org.tallystick.application.lists.ColumnMapping.ListField;
-import org.tallystick.application.lists.ListSheet;
-import org.tallystick.application.lists.ListSheet.Line;
 import org.tallystick.contract.Blob;
+import org.tallystick.officefiles.UnreadableFileException;
+import org.tallystick.officefiles.lists.ColumnMapping;
+import org.tallystick.officefiles.lists.ColumnMapping.ListField;
+import org.tallystick.officefiles.lists.ListSheet;
+import org.tallystick.officefiles.lists.ListSheet.Line;
 
 /** An uploaded CSV file or workbook, and the fields to import from it. */
 public record ListFile(List<ListSheet> sheets, List<ListField> fields) {

@@ -4,12 +4,12 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Application;
-import org.tallystick.application.bank.Iban;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Setup;
 import org.tallystick.node.NodeApplication.Values;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
+import org.tallystick.officefiles.bank.Iban;
 
 /**
  * The town's configured details. On the auditor's node all but the name and the URL can be empty.

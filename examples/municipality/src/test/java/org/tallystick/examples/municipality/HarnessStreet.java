@@ -3,7 +3,6 @@ package org.tallystick.examples.municipality;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
@@ -28,6 +27,7 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparedPer
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.officefiles.bank.PaymentFile.PainVersion;
 
 /** A {@link HarnessTown} with one scheme, one family whose phone pays, the toy shop De Tol, and a bank. */
 public record HarnessStreet(

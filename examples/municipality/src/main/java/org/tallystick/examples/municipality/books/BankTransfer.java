@@ -3,10 +3,10 @@ package org.tallystick.examples.municipality.books;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.application.bank.BankStatement;
-import org.tallystick.application.bank.BankStatement.Detail;
-import org.tallystick.application.bank.BankStatement.Entry;
-import org.tallystick.application.bank.BankStatement.Sum;
+import org.tallystick.officefiles.bank.BankStatement;
+import org.tallystick.officefiles.bank.BankStatement.Detail;
+import org.tallystick.officefiles.bank.BankStatement.Entry;
+import org.tallystick.officefiles.bank.BankStatement.Sum;
 
 /**
  * A booked transfer on a bank statement.

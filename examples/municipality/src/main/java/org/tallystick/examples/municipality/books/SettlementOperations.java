@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
@@ -15,6 +14,7 @@ import org.tallystick.examples.municipality.books.BookEntry.EntryKind;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
+import org.tallystick.officefiles.bank.PaymentFile.PainVersion;
 
 /** Operations for payments and netting. Amounts are in cents including VAT, and negative when the organisation owes or pays. */
 public final class SettlementOperations {

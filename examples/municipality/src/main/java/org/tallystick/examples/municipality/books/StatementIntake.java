@@ -11,8 +11,6 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Operation;
-import org.tallystick.application.UnreadableFileException;
-import org.tallystick.application.bank.BankStatement;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.examples.municipality.books.BookReferences.PrintedNumber;
 import org.tallystick.examples.municipality.books.BookReferences.TransferNumber;
@@ -20,6 +18,8 @@ import org.tallystick.examples.municipality.books.Payable.Naming;
 import org.tallystick.examples.municipality.books.SettlementOperations.MatchedTransfer;
 import org.tallystick.examples.municipality.books.SettlementOperations.StatementResult;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.UnreadableFileException;
+import org.tallystick.officefiles.bank.BankStatement;
 
 /**
  * Processes one upload of bank statements. Transfers are matched by reference, never by amount alone. The file is not stored,

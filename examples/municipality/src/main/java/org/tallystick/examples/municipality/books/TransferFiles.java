@@ -10,10 +10,6 @@ import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.application.WriteRequest;
-import org.tallystick.application.bank.Iban;
-import org.tallystick.application.bank.PaymentFile;
-import org.tallystick.application.bank.PaymentFile.Credit;
-import org.tallystick.application.bank.PaymentFile.Debtor;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
@@ -27,6 +23,10 @@ import org.tallystick.examples.municipality.books.SettlementOperations.FetchTran
 import org.tallystick.examples.municipality.books.SettlementOperations.TransferFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.bank.Iban;
+import org.tallystick.officefiles.bank.PaymentFile;
+import org.tallystick.officefiles.bank.PaymentFile.Credit;
+import org.tallystick.officefiles.bank.PaymentFile.Debtor;
 
 /**
  * Generates an order's payment file. The first download freezes its transfers and date. Later downloads have the same id and

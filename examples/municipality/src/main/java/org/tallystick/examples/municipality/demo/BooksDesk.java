@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
@@ -36,6 +35,7 @@ import org.tallystick.examples.municipality.books.SettlementOperations.Statement
 import org.tallystick.examples.municipality.books.SettlementOperations.TransferFile;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Bytes;
+import org.tallystick.officefiles.bank.PaymentFile.PainVersion;
 
 /**
  * HTTP client that simulates an organisation's payment and financial system screens. Stateless; each step can be retried after

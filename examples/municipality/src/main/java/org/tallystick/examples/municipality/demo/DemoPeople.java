@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.application.lists.CellValues;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.examples.municipality.Address;
 import org.tallystick.examples.municipality.Offer;
@@ -17,6 +16,7 @@ import org.tallystick.examples.municipality.Offer.Form;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
+import org.tallystick.officefiles.lists.CellValues;
 
 /** Deterministic generator of synthetic families, shops and offers. */
 public final class DemoPeople {

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.application.KitOperations.ShowChange;
 import org.tallystick.application.Secrets;
-import org.tallystick.application.lists.CellValues;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Household;
@@ -25,6 +24,7 @@ import org.tallystick.examples.municipality.families.ListOperations.Upload;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.lists.CellValues;
 
 /** HTTP client that simulates the officer's screens for lists and families. */
 public final class FamiliesDesk {

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
@@ -25,6 +24,7 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeri
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ShowPeriod;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.bank.PaymentFile.PainVersion;
 
 /** HTTP client that simulates the payout screens. The first officer prepares, and the second approves. */
 public record Treasury(DemoTown town) {

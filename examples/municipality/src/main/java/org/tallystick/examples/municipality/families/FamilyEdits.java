@@ -13,7 +13,6 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Step;
 import org.tallystick.application.WriteRequest;
-import org.tallystick.application.bank.Iban;
 import org.tallystick.contract.Call;
 import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
 import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
@@ -37,6 +36,7 @@ import org.tallystick.examples.municipality.families.Grants.Grant;
 import org.tallystick.examples.municipality.families.Register.Entitled;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.bank.Iban;
 
 /** Prepares the orders that create and change families, and that move their members. */
 record FamilyEdits(Town town, FamilyOrders orders) {

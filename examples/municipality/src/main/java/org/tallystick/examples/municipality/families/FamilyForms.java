@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.tallystick.application.Operation;
-import org.tallystick.application.lists.CellValues;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.examples.municipality.Address;
 import org.tallystick.examples.municipality.Household;
@@ -17,6 +16,7 @@ import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
+import org.tallystick.officefiles.lists.CellValues;
 
 /**
  * Builds households from form input. Each method rejects invalid input with a reason that names the field.

@@ -12,11 +12,11 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.application.lists.CellValues;
-import org.tallystick.application.lists.CellValues.Assumption;
-import org.tallystick.application.lists.ColumnMapping;
-import org.tallystick.application.lists.ListSheet.Line;
 import org.tallystick.examples.municipality.families.ListOperations.Remark;
+import org.tallystick.officefiles.lists.CellValues;
+import org.tallystick.officefiles.lists.CellValues.Assumption;
+import org.tallystick.officefiles.lists.ColumnMapping;
+import org.tallystick.officefiles.lists.ListSheet.Line;
 
 /** The families in an uploaded list, validated without consulting dossiers. Contradictory rows are all skipped. */
 final class FamilyList {

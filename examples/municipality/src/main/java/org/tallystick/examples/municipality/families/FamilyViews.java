@@ -5,8 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.application.Dossiers.Version;
-import org.tallystick.application.bank.Iban;
-import org.tallystick.application.lists.CellValues;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.RightRecords.Right;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
@@ -26,6 +24,8 @@ import org.tallystick.examples.municipality.families.FamilyOperations.RightView;
 import org.tallystick.examples.municipality.families.FamilyOperations.VersionView;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.bank.Iban;
+import org.tallystick.officefiles.lists.CellValues;
 
 /** Finds families, and shows them to an officer. */
 record FamilyViews(Town town) {

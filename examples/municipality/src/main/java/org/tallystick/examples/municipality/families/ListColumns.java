@@ -3,11 +3,11 @@ package org.tallystick.examples.municipality.families;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
-import org.tallystick.application.lists.ColumnMapping.ListField;
 import org.tallystick.contract.Blob;
 import org.tallystick.examples.municipality.ListFile;
 import org.tallystick.examples.municipality.ListFile.MappedLines;
 import org.tallystick.examples.municipality.families.ListOperations.Upload;
+import org.tallystick.officefiles.lists.ColumnMapping.ListField;
 
 /** The fields the town imports from a list, and the sheet and columns they map to. */
 final class ListColumns {

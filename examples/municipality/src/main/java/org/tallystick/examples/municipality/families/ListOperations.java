@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.application.lists.ColumnMapping;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.ListFile.ListLayout;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
+import org.tallystick.officefiles.lists.ColumnMapping;
 
 /** Officers' operations on uploaded lists, and their responses. See {@code docs/families.md}. */
 public final class ListOperations {

@@ -5,13 +5,13 @@ import java.time.LocalDate;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.tallystick.application.bank.Iban;
-import org.tallystick.application.lists.CellValues;
-import org.tallystick.application.lists.CellValues.ListedDate;
 import org.tallystick.examples.municipality.Address;
 import org.tallystick.examples.municipality.families.ListOperations.Aspect;
 import org.tallystick.examples.municipality.families.ListOperations.ListChange;
 import org.tallystick.examples.municipality.families.ListOperations.Remark;
+import org.tallystick.officefiles.bank.Iban;
+import org.tallystick.officefiles.lists.CellValues;
+import org.tallystick.officefiles.lists.CellValues.ListedDate;
 
 /**
  * A line of a list whose values could all be read.

@@ -2,9 +2,9 @@ package org.tallystick.examples.municipality.parties;
 
 import java.util.Locale;
 import org.tallystick.application.Operation;
-import org.tallystick.application.bank.Iban;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.officefiles.bank.Iban;
 
 /** Normalises entered particulars, and rejects those that the contract would reject. */
 public final class ParticularsInput {

@@ -11,14 +11,14 @@ import org.tallystick.application.Orders.SignedBy;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.Staff;
 import org.tallystick.application.Staff.StaffName;
-import org.tallystick.application.bank.PaymentFile.PainVersion;
-import org.tallystick.application.bank.Reconciliation.Booking;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.Versions;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.bank.PaymentFile.PainVersion;
+import org.tallystick.officefiles.bank.Reconciliation.Booking;
 
 /** This package's remaining dossier kinds. Only {@link BankFile} contains personal data. */
 public final class BankDossiers {

@@ -11,8 +11,6 @@ import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Step;
 import org.tallystick.application.WriteRequest;
-import org.tallystick.application.bank.BankStatement;
-import org.tallystick.application.bank.Iban;
 import org.tallystick.contract.Blob;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Household;
@@ -23,6 +21,8 @@ import org.tallystick.examples.municipality.payouts.PayoutBook.Line;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Download;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.bank.BankStatement;
+import org.tallystick.officefiles.bank.Iban;
 
 /** Stores uploaded bank files and records who uploaded them. Thread-safe; methods block. */
 record BankEvidence(Town town) {

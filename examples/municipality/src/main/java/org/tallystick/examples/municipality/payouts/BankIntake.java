@@ -13,12 +13,7 @@ import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
-import org.tallystick.application.UnreadableFileException;
-import org.tallystick.application.UnreadableFileException.Problem;
 import org.tallystick.application.WriteRequest;
-import org.tallystick.application.bank.BankStatement;
-import org.tallystick.application.bank.PaymentFile;
-import org.tallystick.application.bank.PaymentFile.Rejected;
 import org.tallystick.contracts.entitlement.PayoutRecords.NoteDebit;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.examples.municipality.Town;
@@ -28,6 +23,11 @@ import org.tallystick.examples.municipality.payouts.BankOperations.UploadBankFil
 import org.tallystick.examples.municipality.payouts.BankOperations.UploadReport;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.UnreadableFileException;
+import org.tallystick.officefiles.UnreadableFileException.Problem;
+import org.tallystick.officefiles.bank.BankStatement;
+import org.tallystick.officefiles.bank.PaymentFile;
+import org.tallystick.officefiles.bank.PaymentFile.Rejected;
 
 /**
  * Imports a bank file. One officer's upload only records debits and raises tasks; neither makes money payable.

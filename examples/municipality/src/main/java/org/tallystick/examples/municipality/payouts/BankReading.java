@@ -14,14 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.application.bank.BankStatement;
-import org.tallystick.application.bank.Iban;
-import org.tallystick.application.bank.PaymentFile.Rejected;
-import org.tallystick.application.bank.Reconciliation;
-import org.tallystick.application.bank.Reconciliation.Booking;
-import org.tallystick.application.bank.Reconciliation.Conclusion;
-import org.tallystick.application.bank.Reconciliation.Finding;
-import org.tallystick.application.bank.Reconciliation.Ordered;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.examples.municipality.Town;
@@ -31,6 +23,14 @@ import org.tallystick.examples.municipality.payouts.BankDossiers.SeenBookings;
 import org.tallystick.examples.municipality.payouts.BankOperations.UploadReport;
 import org.tallystick.examples.municipality.payouts.PayoutBook.Line;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.bank.BankStatement;
+import org.tallystick.officefiles.bank.Iban;
+import org.tallystick.officefiles.bank.PaymentFile.Rejected;
+import org.tallystick.officefiles.bank.Reconciliation;
+import org.tallystick.officefiles.bank.Reconciliation.Booking;
+import org.tallystick.officefiles.bank.Reconciliation.Conclusion;
+import org.tallystick.officefiles.bank.Reconciliation.Finding;
+import org.tallystick.officefiles.bank.Reconciliation.Ordered;
 
 /** Matches one uploaded file against the payouts of some periods. Read-only and request-scoped. */
 final class BankReading {

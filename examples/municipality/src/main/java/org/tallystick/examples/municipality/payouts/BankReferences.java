@@ -3,7 +3,6 @@ package org.tallystick.examples.municipality.payouts;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.tallystick.application.bank.BankStatement;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
@@ -11,6 +10,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.bank.BankStatement;
 
 /**
  * The ids that identify payment files and transfers to a bank. They are derived from the ledger alone, and each includes its

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
-import org.tallystick.application.bank.PaymentFile.Rejected;
-import org.tallystick.application.bank.Reconciliation.Booking;
-import org.tallystick.application.bank.Reconciliation.Conclusion;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.bank.PaymentFile.Rejected;
+import org.tallystick.officefiles.bank.Reconciliation.Booking;
+import org.tallystick.officefiles.bank.Reconciliation.Conclusion;
 
 /**
  * Dossier for an item in a bank file that needs manual review. Its id is derived from the finding, so it is created once. It

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
-import org.tallystick.application.bank.BankStatement;
-import org.tallystick.application.bank.BankStatement.BalanceCheck;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.bank.BankStatement;
+import org.tallystick.officefiles.bank.BankStatement.BalanceCheck;
 
 /**
  * Records who uploaded a bank file. Contains no payee names or accounts, and the auditor can read it.

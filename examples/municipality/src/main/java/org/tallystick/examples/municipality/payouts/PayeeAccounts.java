@@ -13,7 +13,6 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Request;
 import org.tallystick.application.WriteRequest;
-import org.tallystick.application.bank.Iban;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.examples.municipality.BankAccount;
@@ -29,6 +28,7 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnPayout;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PayoutRow;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ReportNotReceived;
 import org.tallystick.model.AccountId;
+import org.tallystick.officefiles.bank.Iban;
 
 /** Changes a family's account by an order, and shows shops and families their own account and payouts. */
 final class PayeeAccounts {

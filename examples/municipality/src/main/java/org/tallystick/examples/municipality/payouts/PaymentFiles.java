@@ -10,11 +10,6 @@ import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.SignedBy;
 import org.tallystick.application.WriteRequest;
-import org.tallystick.application.bank.Iban;
-import org.tallystick.application.bank.PaymentFile;
-import org.tallystick.application.bank.PaymentFile.Credit;
-import org.tallystick.application.bank.PaymentFile.Debtor;
-import org.tallystick.application.bank.Reconciliation.Conclusion;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.crypto.Sha256;
@@ -29,6 +24,11 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.FileDigest;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PayoutRow;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.officefiles.bank.Iban;
+import org.tallystick.officefiles.bank.PaymentFile;
+import org.tallystick.officefiles.bank.PaymentFile.Credit;
+import org.tallystick.officefiles.bank.PaymentFile.Debtor;
+import org.tallystick.officefiles.bank.Reconciliation.Conclusion;
 
 /** Generates a period's payment file from the ledger and the approved accounts. */
 record PaymentFiles(Town town) {

@@ -9,7 +9,6 @@ import org.tallystick.application.Operation.Write;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.SignedBy;
 import org.tallystick.application.Orders.Summary;
-import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
@@ -18,6 +17,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
+import org.tallystick.officefiles.bank.PaymentFile.PainVersion;
 
 /** Operations on amounts owed and payouts, and their responses. All amounts are in cents. */
 public final class PayoutOperations {

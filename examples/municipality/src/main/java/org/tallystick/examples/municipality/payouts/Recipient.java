@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.tallystick.application.Dossiers.Version;
-import org.tallystick.application.bank.Iban;
 import org.tallystick.examples.municipality.BankAccount;
 import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Creditor;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.bank.Iban;
 
 /** A shop or family as of one dossier version. */
 record Recipient(Version<?> dossier, boolean isShop, String name, Optional<BankAccount> account) {

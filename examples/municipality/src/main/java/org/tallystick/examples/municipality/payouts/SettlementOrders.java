@@ -18,7 +18,6 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Orders.Step;
 import org.tallystick.application.WriteRequest;
-import org.tallystick.application.bank.Reconciliation.Booking;
 import org.tallystick.contracts.entitlement.PayoutRecords.BalanceOf;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settle;
@@ -29,6 +28,7 @@ import org.tallystick.examples.municipality.payouts.BankDossiers.BankDecision;
 import org.tallystick.examples.municipality.payouts.BankOperations.SettleByHand;
 import org.tallystick.examples.municipality.payouts.PayoutBook.Line;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.bank.Reconciliation.Booking;
 
 /** Prepares orders that book returns and rejections or close tasks, and shows the approver the supporting evidence. */
 final class SettlementOrders {

@@ -13,19 +13,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.application.Operation;
-import org.tallystick.application.UnreadableFileException;
-import org.tallystick.application.bank.BankStatement;
-import org.tallystick.application.bank.Iban;
-import org.tallystick.application.bank.Reconciliation;
-import org.tallystick.application.bank.Reconciliation.Conclusion;
-import org.tallystick.application.bank.Reconciliation.Finding;
-import org.tallystick.application.bank.Reconciliation.Ordered;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.payouts.BankOperations.CheckStatement;
 import org.tallystick.examples.municipality.payouts.BankOperations.Discrepancy;
 import org.tallystick.examples.municipality.payouts.BankOperations.StatementCheck;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PayoutRow;
+import org.tallystick.officefiles.UnreadableFileException;
+import org.tallystick.officefiles.bank.BankStatement;
+import org.tallystick.officefiles.bank.Iban;
+import org.tallystick.officefiles.bank.Reconciliation;
+import org.tallystick.officefiles.bank.Reconciliation.Conclusion;
+import org.tallystick.officefiles.bank.Reconciliation.Finding;
+import org.tallystick.officefiles.bank.Reconciliation.Ordered;
 
 /** Reconciles a bank statement with the approved payouts, without trusting officers' reports of bank activity. Read-only. */
 record StatementAudit(Town town) {

@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Staff;
-import org.tallystick.application.lists.ColumnMapping;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
 import org.tallystick.contracts.poll.PollRecords.Head;
@@ -16,6 +15,7 @@ import org.tallystick.examples.municipality.ListFile.ListLayout;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
+import org.tallystick.officefiles.lists.ColumnMapping;
 
 /** Officers' operations on polls, and their responses. None reveals who has voted. See {@code docs/polls.md}. */
 public final class PollOperations {

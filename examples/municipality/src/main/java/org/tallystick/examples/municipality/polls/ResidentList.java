@@ -13,9 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.tallystick.application.lists.ColumnMapping;
-import org.tallystick.application.lists.ColumnMapping.ListField;
-import org.tallystick.application.lists.ListSheet.Line;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.examples.municipality.ListFile;
 import org.tallystick.examples.municipality.ListFile.ListLayout;
@@ -28,6 +25,9 @@ import org.tallystick.examples.municipality.polls.PollOperations.LineFlaw;
 import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
 import org.tallystick.examples.municipality.polls.PollOperations.ResidentCount;
 import org.tallystick.examples.municipality.polls.PollOperations.ResidentFile;
+import org.tallystick.officefiles.lists.ColumnMapping;
+import org.tallystick.officefiles.lists.ColumnMapping.ListField;
+import org.tallystick.officefiles.lists.ListSheet.Line;
 
 /** An uploaded resident list, split into rows that are eligible for a letter and rows that are not. */
 final class ResidentList {

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.application.Operation;
-import org.tallystick.application.bank.Iban;
 import org.tallystick.examples.municipality.Address;
 import org.tallystick.examples.municipality.BankAccount;
 import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 import org.tallystick.model.AccountId;
+import org.tallystick.officefiles.bank.Iban;
 
 /** Validates and normalises entered shop details. */
 final class ShopForm {

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.tallystick.application.lists.ColumnMapping;
-import org.tallystick.application.lists.ColumnMapping.ListField;
-import org.tallystick.application.lists.ListSheet.Line;
 import org.tallystick.contract.Blob;
 import org.tallystick.examples.municipality.ListFile;
 import org.tallystick.examples.municipality.ListFile.MappedLines;
 import org.tallystick.examples.municipality.statements.WorkOperations.HoursFile;
 import org.tallystick.examples.municipality.statements.WorkOperations.TypedLine;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkRemark;
+import org.tallystick.officefiles.lists.ColumnMapping;
+import org.tallystick.officefiles.lists.ColumnMapping.ListField;
+import org.tallystick.officefiles.lists.ListSheet.Line;
 
 /** Parses a time-tracking export into form rows. */
 final class HoursFiles {

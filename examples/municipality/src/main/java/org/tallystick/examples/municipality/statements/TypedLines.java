@@ -18,15 +18,15 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.application.Secrets;
-import org.tallystick.application.lists.CellValues;
-import org.tallystick.application.lists.CellValues.Assumption;
-import org.tallystick.application.lists.CellValues.ListedDate;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.agreements.Wording;
 import org.tallystick.examples.municipality.agreements.Wording.RateName;
 import org.tallystick.examples.municipality.statements.Timesheet.TimeLine;
 import org.tallystick.examples.municipality.statements.WorkOperations.TypedLine;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkRemark;
+import org.tallystick.officefiles.lists.CellValues;
+import org.tallystick.officefiles.lists.CellValues.Assumption;
+import org.tallystick.officefiles.lists.CellValues.ListedDate;
 
 /** Converts form or file rows into one timesheet per worker, and collects validation remarks. Not thread-safe. */
 public final class TypedLines {

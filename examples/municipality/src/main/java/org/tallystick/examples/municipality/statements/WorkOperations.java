@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.application.lists.ColumnMapping;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Signed;
 import org.tallystick.contracts.agreement.WorkRecords.WorkList;
@@ -18,6 +17,7 @@ import org.tallystick.examples.municipality.statements.WorkViews.WorkPeriodView;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
+import org.tallystick.officefiles.lists.ColumnMapping;
 
 /** Operations on work statements and credits, for both staff and outside suppliers. See {@code docs/statements.md}. */
 public final class WorkOperations {

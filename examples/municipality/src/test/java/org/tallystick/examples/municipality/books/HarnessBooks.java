@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.agreement.InvoiceRecords.DuesOf;
 import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceOf;
@@ -31,6 +30,7 @@ import org.tallystick.examples.municipality.invoices.HarnessDeal;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeParticulars;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.bank.PaymentFile.PainVersion;
 
 /** Two members that work for one another. An hour costs 121 euros with VAT. The town has a financial system if a test gives it one. */
 abstract class HarnessBooks {

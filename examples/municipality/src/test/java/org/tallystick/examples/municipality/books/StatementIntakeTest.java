@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.tallystick.application.bank.BankStatement;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.books.SettlementOperations.CloseDiscrepancy;
@@ -31,6 +30,7 @@ import org.tallystick.examples.municipality.books.SettlementOperations.Statement
 import org.tallystick.examples.municipality.demo.FakeBank;
 import org.tallystick.examples.municipality.demo.FakeBank.Style;
 import org.tallystick.examples.municipality.invoices.HarnessDeal;
+import org.tallystick.officefiles.bank.BankStatement;
 
 class StatementIntakeTest extends HarnessBooks {
     private FakeBank bank;

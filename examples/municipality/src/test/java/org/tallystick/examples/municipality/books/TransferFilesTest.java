@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.PublishParticulars;
 import org.tallystick.examples.municipality.HarnessOrganisation;
@@ -31,6 +30,7 @@ import org.tallystick.examples.municipality.demo.FakeBank.Style;
 import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.invoices.HarnessDeal;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeParticulars;
+import org.tallystick.officefiles.bank.PaymentFile.PainVersion;
 
 class TransferFilesTest extends HarnessBooks {
     private static final FetchTransferFile AGAIN = new FetchTransferFile(1, PainVersion.V09, true);

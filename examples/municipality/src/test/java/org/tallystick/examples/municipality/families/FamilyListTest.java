@@ -20,15 +20,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tallystick.application.lists.ColumnMapping;
-import org.tallystick.application.lists.ColumnMapping.Source;
-import org.tallystick.application.lists.ListSheet;
-import org.tallystick.application.lists.ListSheet.Line;
 import org.tallystick.contract.Blob;
 import org.tallystick.examples.municipality.ListFile;
 import org.tallystick.examples.municipality.families.ListOperations.Remark;
 import org.tallystick.examples.municipality.families.ListOperations.Upload;
 import org.tallystick.model.Bytes;
+import org.tallystick.officefiles.lists.ColumnMapping;
+import org.tallystick.officefiles.lists.ColumnMapping.Source;
+import org.tallystick.officefiles.lists.ListSheet;
+import org.tallystick.officefiles.lists.ListSheet.Line;
 
 class FamilyListTest {
     @Test

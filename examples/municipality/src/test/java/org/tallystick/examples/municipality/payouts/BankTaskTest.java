@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.application.bank.Reconciliation.Booking;
-import org.tallystick.application.bank.Reconciliation.Conclusion;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.bank.Reconciliation.Booking;
+import org.tallystick.officefiles.bank.Reconciliation.Conclusion;
 
 class BankTaskTest {
     private static BankTask task(String matter, String code) {

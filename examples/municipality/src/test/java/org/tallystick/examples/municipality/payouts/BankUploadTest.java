@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tallystick.application.UnreadableFileException;
-import org.tallystick.application.bank.BankStatement;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.FakeBank;
 import org.tallystick.examples.municipality.demo.FakeBank.Style;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.UnreadableFileException;
+import org.tallystick.officefiles.bank.BankStatement;
 
 class BankUploadTest {
     private final FakeBank bank = new FakeBank(DemoTown.IBAN, 100);

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
@@ -26,6 +25,7 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeri
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparedPeriod;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
+import org.tallystick.officefiles.bank.PaymentFile.PainVersion;
 
 /** The bank pays a transfer after all, whose amount is in the next payment file already. */
 class LateDebitsTest {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
@@ -36,6 +35,7 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeri
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ShowPeriod;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
+import org.tallystick.officefiles.bank.PaymentFile.PainVersion;
 
 /** Tests payouts against the balances of a fake bank. */
 @Timeout(300)

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.examples.municipality.demo.DemoTown;
@@ -19,6 +18,7 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.Hold;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Owed;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeriod;
 import org.tallystick.model.Bytes;
+import org.tallystick.officefiles.bank.PaymentFile.PainVersion;
 
 /** Runs payouts through a fake bank, whose balances must then match the shadow accounts. Not thread-safe. */
 final class Payday {

@@ -1,2 +1,0 @@
-/** SEPA payment files, bank statements and reconciliation. All types are immutable. */
-package org.tallystick.application.bank;

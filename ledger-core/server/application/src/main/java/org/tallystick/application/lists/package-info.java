@@ -1,2 +1,0 @@
-/** Spreadsheet import: CSV and xlsx parsing, column mapping and cell values. All types are immutable. */
-package org.tallystick.application.lists;

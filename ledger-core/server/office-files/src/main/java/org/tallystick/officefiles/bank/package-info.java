@@ -1,0 +1,2 @@
+/** SEPA payment files, bank statements and reconciliation. All types are immutable. */
+package org.tallystick.officefiles.bank;

@@ -1,0 +1,2 @@
+/** Bank files and spreadsheet import. This package has the exception that both report. */
+package org.tallystick.officefiles;
