@@ -40,6 +40,7 @@
     <module>consensus/simulations</module>
     <module>storage</module>
     <module>p2p</module>
+    <module>ledger-core/fixtures</module>
     <module>storage/projection</module>
     <module>ledger-core/server/gateway</module>
     <module>ledger-core/extensions/signers</module>
@@ -185,6 +186,11 @@
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-fixtures</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
         <artifactId>tallystick-contracts</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -213,12 +219,6 @@
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-projection</artifactId>
         <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-projection</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>

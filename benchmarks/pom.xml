@@ -49,8 +49,7 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-projection</artifactId>
-      <type>test-jar</type>
+      <artifactId>tallystick-fixtures</artifactId>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>

@@ -36,6 +36,11 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-testkit</artifactId>
       <scope>test</scope>
     </dependency>
@@ -58,28 +63,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <!-- The benchmarks use fixtures of these tests, so they are compiled and packed even with -Dmaven.test.skip. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <skip>false</skip>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <skip>false</skip>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>

@@ -133,8 +133,7 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-projection</artifactId>
-      <type>test-jar</type>
+      <artifactId>tallystick-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

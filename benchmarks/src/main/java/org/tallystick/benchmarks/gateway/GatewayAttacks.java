@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.tallystick.api.Ledger;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.AccessToken;
-import org.tallystick.projection.Town;
 
 /** Attacks a gateway from one loopback address, without valid credentials. */
 final class GatewayAttacks {

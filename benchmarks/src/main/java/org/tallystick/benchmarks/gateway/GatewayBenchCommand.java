@@ -10,10 +10,10 @@ import java.util.concurrent.TimeUnit;
 import org.tallystick.api.Projection;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
+import org.tallystick.fixtures.Postgres;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.HttpGateway;
-import org.tallystick.projection.Postgres;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.projection.Town;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -36,6 +36,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
+import org.tallystick.fixtures.Grants;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
@@ -47,7 +48,6 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.node.cluster.LocalCluster;
-import org.tallystick.projection.Grants;
 import org.tallystick.schema.ValueJson;
 
 /** In-process validators on RocksDB and real sockets, with 200 clients that send transfers to the first validator. */

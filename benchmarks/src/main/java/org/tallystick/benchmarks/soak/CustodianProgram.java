@@ -30,11 +30,11 @@ import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.GovernanceContract;
+import org.tallystick.fixtures.Grants;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.node.cluster.LocalCluster;
-import org.tallystick.projection.Grants;
 import org.tallystick.projection.SqlProjection;
 
 /** The entry point of a custodian process. Responds to each command on standard input with one line: a result or an exception. */

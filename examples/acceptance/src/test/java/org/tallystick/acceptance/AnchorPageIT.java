@@ -22,9 +22,9 @@ import org.tallystick.anchor.FakeTimeStampAuthority;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.Bytes;
-import org.tallystick.projection.Town;
 
 /** Anchors on the ledger's page: fetching one, trusting an authority, and checking a kept file against a rewritten ledger. */
 class AnchorPageIT extends InBrowser {

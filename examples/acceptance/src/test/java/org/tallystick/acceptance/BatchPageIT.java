@@ -21,13 +21,13 @@ import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.approvals.ApprovalsContract.Run;
 import org.tallystick.contract.approvals.ApprovalsContract.StepResult;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Town;
+import org.tallystick.fixtures.TownOffice;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Receipt;
-import org.tallystick.projection.Grants;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.projection.Town;
-import org.tallystick.projection.TownOffice;
 
 /** How the page shows a transaction with several calls, and how its forms take "no limit". */
 @Tag("smoke")

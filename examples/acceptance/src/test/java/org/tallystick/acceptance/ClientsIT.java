@@ -21,11 +21,11 @@ import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.governance.Change;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.projection.Town;
 
 /** Programs that users point at a gateway: Node, Prometheus, a shell. */
 class ClientsIT {

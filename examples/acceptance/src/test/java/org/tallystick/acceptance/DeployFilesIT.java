@@ -24,12 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Genesis;
 import org.tallystick.node.Setting;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.projection.Town;
 import org.tallystick.testkit.store.InMemoryAttachments;
 import org.yaml.snakeyaml.Yaml;
 

@@ -2,8 +2,8 @@ package org.tallystick.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.tallystick.projection.Town.FAMILY;
-import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.fixtures.Town.FAMILY;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
@@ -25,12 +25,12 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.crypto.SecretAccess;
+import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.projection.Grants;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.projection.Town;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
 /** Personal data and erasure orders on the page, in Chromium. */

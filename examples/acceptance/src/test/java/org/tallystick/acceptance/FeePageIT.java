@@ -1,7 +1,7 @@
 package org.tallystick.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import com.microsoft.playwright.Page;
 import java.io.IOException;
@@ -16,6 +16,8 @@ import org.tallystick.api.Ledger;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
+import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -26,8 +28,6 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
-import org.tallystick.projection.Grants;
-import org.tallystick.projection.Town;
 
 /** Fees as the page and the JavaScript client pay, show and prove them. */
 class FeePageIT extends InBrowser {

@@ -1,7 +1,7 @@
 package org.tallystick.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import com.microsoft.playwright.Page;
 import java.io.IOException;
@@ -20,10 +20,10 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.Unit;
 import org.tallystick.crypto.SecretAccess;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.Decimal;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.projection.Town;
 
 /** Dates, months, durations and decimals from a form to a proven row, on a ledger with a time zone. */
 class FieldTypesPageIT extends InBrowser {

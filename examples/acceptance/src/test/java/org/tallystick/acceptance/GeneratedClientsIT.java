@@ -19,11 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.projection.Town;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
 /** Clients that OpenAPI Generator makes for {@link AwkwardNames} and the built-in contracts compile, and carry values both ways. */

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.cli.Tallystick;
+import org.tallystick.fixtures.Postgres;
 import org.tallystick.node.internal.tenant.PodSet;
-import org.tallystick.projection.Postgres;
 
 /**
  * Types the commands of {@code deploy.md} for many ledgers at a real API server, and plays the pods of Assen as processes. Breda

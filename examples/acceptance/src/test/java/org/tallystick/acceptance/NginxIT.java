@@ -22,11 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.projection.Town;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
 /** Node and Chromium reach a gateway through nginx with TLS: set up as the project recommends, and set up carelessly. */

@@ -1,7 +1,7 @@
 package org.tallystick.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import com.microsoft.playwright.Page;
 import java.io.IOException;
@@ -21,6 +21,8 @@ import org.tallystick.contract.members.QuotaRecords.Quota;
 import org.tallystick.contract.members.QuotaRecords.SetQuota;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.SecretAccess;
+import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Genesis;
@@ -28,8 +30,6 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
-import org.tallystick.projection.Grants;
-import org.tallystick.projection.Town;
 
 /** A quota that is used up, as the page and the JavaScript client show it. */
 class QuotaPageIT extends InBrowser {

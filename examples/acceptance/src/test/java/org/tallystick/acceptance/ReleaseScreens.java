@@ -12,12 +12,12 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
+import org.tallystick.fixtures.ClockPets;
+import org.tallystick.fixtures.Jars;
+import org.tallystick.fixtures.MorePets;
+import org.tallystick.fixtures.Pets;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.Hash;
-import org.tallystick.projection.ClockPets;
-import org.tallystick.projection.Jars;
-import org.tallystick.projection.MorePets;
-import org.tallystick.projection.Pets;
-import org.tallystick.projection.Town;
 
 /**
  * Two governors release version 2 of {@link Pets} on the page.

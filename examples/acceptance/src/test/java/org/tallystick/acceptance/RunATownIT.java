@@ -45,10 +45,10 @@ import org.tallystick.examples.municipality.TownApplication.AboutTown;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
+import org.tallystick.fixtures.Postgres;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.model.Hash;
 import org.tallystick.node.cluster.ChildJvm;
-import org.tallystick.projection.Postgres;
 
 /** Runs the commands of {@code run-a-town.md}. Each node is a separate process; short CLI commands run in this JVM. */
 @Tag("on-demand")

@@ -18,6 +18,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.token.TokenContract.Issue;
+import org.tallystick.fixtures.Postgres;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Governor;
 import org.tallystick.model.PublicKey;
@@ -25,7 +26,6 @@ import org.tallystick.node.LedgerTemplate;
 import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
-import org.tallystick.projection.Postgres;
 
 /** A tenant that fills its quota in the database that it shares with others. */
 @EnabledIf(value = "isInstalled", disabledReason = "needs the programs of PostgreSQL")

@@ -1,8 +1,8 @@
 package org.tallystick.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.projection.Town.FAMILY;
-import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.fixtures.Town.FAMILY;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
@@ -23,12 +23,12 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.HttpPort;
 import org.tallystick.model.Genesis;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.projection.Town;
 
 /**
  * Chromium visits two hidden ledgers of one host. It goes through nginx to the first of two ports, which has Delft and forwards

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.SecretAccess;
+import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -26,8 +28,6 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.StakingTerms;
 import org.tallystick.model.Validator;
-import org.tallystick.projection.Grants;
-import org.tallystick.projection.Town;
 
 /** The screen with validators, stake and rewards, and a delegator's calls from it. */
 class StakePageIT extends InBrowser {

@@ -31,6 +31,7 @@ import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.model.AccountId;
@@ -38,7 +39,6 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.projection.Town;
 
 /** Sentences, units, names of accounts and charts on the page of a ledger with members and an application. */
 class WordsPageIT extends InBrowser {

@@ -3,8 +3,8 @@ package org.tallystick.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.tallystick.projection.Town.call;
-import static org.tallystick.projection.Town.grant;
+import static org.tallystick.fixtures.Town.call;
+import static org.tallystick.fixtures.Town.grant;
 
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -22,6 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Postgres;
+import org.tallystick.fixtures.Town;
 
 /** Tenants whose schemas in PostgreSQL are locked, and their neighbour. One ledger feeds them all, which spares starting ten. */
 @EnabledIf(value = "isInstalled", disabledReason = "needs the programs of PostgreSQL")

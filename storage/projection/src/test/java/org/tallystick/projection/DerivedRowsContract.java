@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.attachments.AttachmentRecords.Erase;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.store.InMemoryAttachments;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.fixtures.Town;
 
 /** The files that H2 leaves when its process is killed while it saves. */
 class EmbeddedDatabaseTest {

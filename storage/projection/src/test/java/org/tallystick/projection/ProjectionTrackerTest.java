@@ -28,6 +28,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.LedgerState;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.DerivedRows.Reference;
 import org.tallystick.projection.ProjectionTracker.Status;

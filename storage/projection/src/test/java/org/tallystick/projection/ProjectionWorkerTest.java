@@ -19,6 +19,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.fixtures.Town;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** Tests scheduling and failures. {@link ProjectionContract} covers the written data. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;

@@ -31,6 +31,7 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Projection;
 import org.tallystick.api.Projection.Selection;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 import org.tallystick.testkit.store.InMemoryAttachments;

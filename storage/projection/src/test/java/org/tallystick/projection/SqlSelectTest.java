@@ -17,6 +17,7 @@ import org.tallystick.api.Projection.Row;
 import org.tallystick.api.Projection.RowPage;
 import org.tallystick.api.Projection.Selection;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
+import static org.tallystick.fixtures.Town.call;
+import static org.tallystick.fixtures.Town.grant;
 import static org.tallystick.projection.ProjectionContract.TIMEOUT;
 import static org.tallystick.projection.ProjectionContract.inStep;
-import static org.tallystick.projection.Town.call;
-import static org.tallystick.projection.Town.grant;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Projection.Selection;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.Hash;
 
 /** Several ledgers in one database. */

@@ -23,12 +23,12 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.crypto.Signer;
+import org.tallystick.fixtures.Grants;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
-import org.tallystick.projection.Grants;
 
 /**
  * Runs all attacks concurrently. Each has a fixed rate and does not wait for responses, so defences cannot slow it down and it

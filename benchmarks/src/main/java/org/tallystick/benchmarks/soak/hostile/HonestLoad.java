@@ -14,9 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.Recorder;
 import org.tallystick.contract.Call;
 import org.tallystick.crypto.Signer;
+import org.tallystick.fixtures.Grants;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
-import org.tallystick.projection.Grants;
 
 /**
  * The honest organisations' clients, each using its own organisation's gateway. A client has one call in flight and does not

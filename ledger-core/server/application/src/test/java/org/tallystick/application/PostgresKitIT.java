@@ -19,8 +19,8 @@ import org.tallystick.application.KitOperations.ListJournal;
 import org.tallystick.application.KitOperations.ListOrders;
 import org.tallystick.application.KitOperations.TouchView;
 import org.tallystick.contract.attachments.AttachmentRecords;
+import org.tallystick.fixtures.Postgres;
 import org.tallystick.model.Hash;
-import org.tallystick.projection.Postgres;
 import org.tallystick.projection.SqlProjection;
 
 /** Each statement of the kit's SQL, on PostgreSQL. */

@@ -27,10 +27,10 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.Projection.Selection;
 import org.tallystick.api.RevertedException;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.projection.Town;
 
 /** A client that repeats a request which fails does not fill the log. */
 class RepeatedFaultsTest {

@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.Signer;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.projection.Town;
 
 class AccessTokenTest {
     private static final Hash CHAIN = Hash.fromHex("11".repeat(Hash.SIZE));

@@ -2,9 +2,9 @@ package org.tallystick.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.tallystick.projection.Town.FAMILY;
-import static org.tallystick.projection.Town.FOUNDATION;
-import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.fixtures.Town.FAMILY;
+import static org.tallystick.fixtures.Town.FOUNDATION;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.net.URI;
 import java.net.URL;
@@ -31,6 +31,8 @@ import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
+import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -40,8 +42,6 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
-import org.tallystick.projection.Grants;
-import org.tallystick.projection.Town;
 import org.tallystick.testkit.store.InMemoryAttachments;
 import tools.jackson.databind.JsonNode;
 

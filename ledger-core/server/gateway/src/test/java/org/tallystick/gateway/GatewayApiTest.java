@@ -3,9 +3,9 @@ package org.tallystick.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.tallystick.projection.Town.FAMILY;
-import static org.tallystick.projection.Town.FOUNDATION;
-import static org.tallystick.projection.Town.NASTY;
+import static org.tallystick.fixtures.Town.FAMILY;
+import static org.tallystick.fixtures.Town.FOUNDATION;
+import static org.tallystick.fixtures.Town.NASTY;
 
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
@@ -29,11 +29,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.model.Bytes;
-import org.tallystick.projection.Grants;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.projection.Town;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,8 +1,8 @@
 package org.tallystick.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.projection.Town.FAMILY;
-import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.fixtures.Town.FAMILY;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.projection.Grants;
-import org.tallystick.projection.Town;
 import org.tallystick.testkit.store.InMemoryAttachments;
 import tools.jackson.databind.JsonNode;
 

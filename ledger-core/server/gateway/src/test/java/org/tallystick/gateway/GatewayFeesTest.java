@@ -1,8 +1,8 @@
 package org.tallystick.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.projection.Town.FAMILY;
-import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.fixtures.Town.FAMILY;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.net.http.HttpResponse;
 import java.time.Instant;
@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -22,8 +24,6 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
-import org.tallystick.projection.Grants;
-import org.tallystick.projection.Town;
 import tools.jackson.databind.JsonNode;
 
 /** A client that lets the gateway encode its calls, on a ledger with fees. */

@@ -1,6 +1,6 @@
 package org.tallystick.gateway;
 
-import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -22,8 +22,8 @@ import org.tallystick.api.LedgerBuilder;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.AccountId;
-import org.tallystick.projection.Town;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Projection;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.internal.response.ChainPosition;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.projection.Town;
 import tools.jackson.databind.JsonNode;
 
 /** Two nodes with the same genesis and different blocks alternate behind a gateway, as before and after a restore. */

@@ -2,9 +2,9 @@ package org.tallystick.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.tallystick.projection.Town.FAMILY;
-import static org.tallystick.projection.Town.FOUNDATION;
-import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.fixtures.Town.FAMILY;
+import static org.tallystick.fixtures.Town.FOUNDATION;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.lang.reflect.Proxy;
 import java.net.Socket;
@@ -23,12 +23,12 @@ import org.tallystick.api.LedgerService;
 import org.tallystick.api.LedgerState;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.token.TokenContract;
+import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Town;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
-import org.tallystick.projection.Grants;
-import org.tallystick.projection.Town;
 import org.tallystick.schema.ValueJson;
 
 @Tag("slow")

@@ -2,7 +2,7 @@ package org.tallystick.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +15,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Economy;
@@ -23,7 +24,6 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
-import org.tallystick.projection.Town;
 import org.tallystick.testkit.ContractTestHarness;
 import tools.jackson.databind.JsonNode;
 

@@ -2,7 +2,7 @@ package org.tallystick.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.internal.response.ChainPosition;
-import org.tallystick.projection.Town;
 
 /** Requests in the forms that proxies, load balancers and browsers give them. */
 @Tag("slow")

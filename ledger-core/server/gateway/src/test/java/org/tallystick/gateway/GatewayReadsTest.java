@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.projection.Town;
 import tools.jackson.databind.JsonNode;
 
 /** Blocks, proofs, lanes and previews, as a client sees them. */

@@ -2,8 +2,8 @@ package org.tallystick.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.tallystick.projection.Town.FAMILY;
-import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.fixtures.Town.FAMILY;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -36,14 +36,14 @@ import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.fixtures.Grants;
+import org.tallystick.fixtures.Town;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Transaction;
-import org.tallystick.projection.Grants;
-import org.tallystick.projection.Town;
 import org.tallystick.schema.ValueJson;
 
 /** No client can starve the others, and all capacity is released. */

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.tallystick.projection.Town.FAMILY;
-import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.fixtures.Town.FAMILY;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.Metrics;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.projection.Town;
+import org.tallystick.fixtures.Town;
 
 /** Several ledgers on one port, and on two ports that forward to each other. */
 @Tag("slow")

@@ -31,10 +31,10 @@ import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
 import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.contracts.poll.TrusteeRecords.Consent;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
-import org.tallystick.projection.Town;
 
 /** One node with a relay, and the trustees of three governors. The guide to polls shows its code. */
 final class PollingNode implements AutoCloseable {

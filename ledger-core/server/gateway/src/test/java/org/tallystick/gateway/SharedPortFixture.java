@@ -1,6 +1,6 @@
 package org.tallystick.gateway;
 
-import static org.tallystick.projection.Town.MUNICIPALITY;
+import static org.tallystick.fixtures.Town.MUNICIPALITY;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
-import org.tallystick.projection.Town;
 
 /** Two ledgers with the same governors, and clients. Each test gives them new gateways on ports of its own. */
 @Timeout(120)

@@ -43,10 +43,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.tallystick.fixtures.Postgres;
+import org.tallystick.fixtures.Town;
 import org.tallystick.model.Hash;
-import org.tallystick.projection.Postgres;
 import org.tallystick.projection.SqlProjection;
-import org.tallystick.projection.Town;
 import org.tallystick.spring.ListenerPositions.Cursor;
 
 /** The starter with Spring Boot's own pool, migrations and JPA, on a new database of PostgreSQL for each test. */

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.Signer;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.model.Hash;
-import org.tallystick.projection.Town;
 
 class AccessTokenCodecTest {
     private static AccessToken signedBy(int keys) {

@@ -18,13 +18,13 @@ import org.tallystick.api.LedgerState;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
-import org.tallystick.projection.Town;
 
 class AccessTokenVerifierTest {
     private static final Instant NOW = Instant.parse("2027-03-01T12:00:00Z");

@@ -1,7 +1,7 @@
 package org.tallystick.gateway.internal.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.projection.Town.FAMILY;
+import static org.tallystick.fixtures.Town.FAMILY;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.ManualRuntime;
 import org.tallystick.gateway.internal.TestRequests;
@@ -21,7 +22,6 @@ import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.projection.Town;
 
 /** The clock starts at 0, and only the test advances it. */
 class HiddenLedgerFilterTest {

@@ -21,6 +21,7 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SignatureProvider;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.internal.ManualRuntime;
@@ -33,7 +34,6 @@ import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.model.Genesis;
-import org.tallystick.projection.Town;
 
 /** Against one closed network. Each test has accounts of its own, and decides when the workers run. */
 @Timeout(120)

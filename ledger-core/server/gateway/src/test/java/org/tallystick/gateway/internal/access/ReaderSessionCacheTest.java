@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.access.ReaderSessionCache.DatedDecision;
 import org.tallystick.gateway.internal.access.ReaderSessionCache.Session;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.model.AccountId;
-import org.tallystick.projection.Town;
 
 class ReaderSessionCacheTest {
     private static final AccountId READER = Town.id(Town.FAMILY);

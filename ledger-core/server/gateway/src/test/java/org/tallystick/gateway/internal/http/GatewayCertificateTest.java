@@ -38,10 +38,10 @@ import org.junit.jupiter.api.condition.EnabledOnJre;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
-import org.tallystick.projection.Town;
 
 /** What renewal jobs, and time, do to the gateway's certificate. */
 @Tag("slow")

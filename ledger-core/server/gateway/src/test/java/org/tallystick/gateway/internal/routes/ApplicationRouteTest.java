@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.internal.ManualRuntime;
 import org.tallystick.gateway.internal.TestRequests;
@@ -18,7 +19,6 @@ import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.model.Bytes;
-import org.tallystick.projection.Town;
 
 class ApplicationRouteTest {
     private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);

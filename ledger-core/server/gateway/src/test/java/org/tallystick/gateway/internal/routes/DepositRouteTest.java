@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerAttachments;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
@@ -23,7 +24,6 @@ import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.contract.CopiesLeftException;
-import org.tallystick.projection.Town;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** The cost of a failed deposit to its payer. The custodians are stubbed; {@code GatewayDepositTest} uses real ones. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.internal.ManualRuntime;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.response.ChainPosition;
@@ -25,7 +26,6 @@ import org.tallystick.gateway.internal.routes.EventFeed.StreamChunk;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.model.Hash;
-import org.tallystick.projection.Town;
 
 /** Against one chain: block 1 has a small grant, and the blocks after it have more large ones than fit in a piece. */
 @Timeout(120)

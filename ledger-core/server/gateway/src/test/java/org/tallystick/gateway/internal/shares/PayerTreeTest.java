@@ -6,8 +6,8 @@ import io.netty.util.NetUtil;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
-import org.tallystick.projection.Town;
 
 class PayerTreeTest {
     private final PayerTree<String> tree = new PayerTree<>();

@@ -10,8 +10,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
-import org.tallystick.projection.Town;
 
 class WorkBudgetsTest {
     private static final int STEP_MILLIS = 10;
