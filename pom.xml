@@ -81,8 +81,6 @@
     <test.optimising>${jvm.c1}</test.optimising>
     <!-- Test output goes to target/*-reports. -Dtest.quiet=false prints it on the console. -->
     <test.quiet>true</test.quiet>
-    <!-- The tests of the module consensus that consensus/simulations runs instead, so that no module waits for them. -->
-    <test.simulations>**/sim/*Test.java,**/*SimulationTest.java,**/MutantsTest.java,**/OutageTest.java</test.simulations>
     <!-- Set by the profile "coverage". -->
     <coverage.agent />
     <!-- A module that tests the classes of another one appends to the file of that module. -->
@@ -211,9 +209,8 @@
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-consensus</artifactId>
+        <artifactId>tallystick-simulations</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>

@@ -34,11 +34,11 @@ take_collector() {
     done
 }
 
-# The tests of consensus and of the projection count as sources, because the benchmarks use their fixtures.
+# The sources are every pom.xml and everything in a src/main folder.
 is_up_to_date() {
     [ -f "$jar" ] && [ -d "$target/lib" ] && [ -z "$(
-        cd "$root" && find pom.xml ./*/pom.xml ./*/*/pom.xml ./*/*/*/pom.xml ./*/src/main ./*/*/src/main ./*/*/*/src/main \
-            consensus/src/test storage/projection/src/test -newer "$jar" | head -n 1
+        cd "$root" && find . \( -name target -o -name node_modules -o -name .git -o -path '*/src/test' \) -prune -o \
+            \( -name pom.xml -o -path '*/src/main*' \) -newer "$jar" -print | head -n 1
     )" ]
 }
 

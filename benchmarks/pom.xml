@@ -73,8 +73,7 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-consensus</artifactId>
-      <type>test-jar</type>
+      <artifactId>tallystick-simulations</artifactId>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>

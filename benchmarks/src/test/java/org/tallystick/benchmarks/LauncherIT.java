@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code .mvn/launch.sh} in a fake checkout, with a script in the place of Maven. */
@@ -44,12 +45,10 @@ class LauncherIT {
     @BeforeEach
     void makeCheckout() throws IOException {
         root = directory.resolve("a checkout");
-        for (String module : List.of("program", "storage/projection")) {
+        for (String module : List.of("program", "library/in/a/folder")) {
             Files.createDirectories(root.resolve(module).resolve("src/main"));
             Files.createFile(root.resolve(module).resolve("pom.xml"));
         }
-        Files.createDirectories(root.resolve("consensus/src/test"));
-        Files.createDirectories(root.resolve("storage/projection/src/test"));
         Files.createFile(root.resolve("pom.xml"));
         source = Files.createFile(root.resolve("program/src/main/Main.java"));
         FileTime yesterday = FileTime.from(Instant.now().minus(Duration.ofDays(1)));
@@ -79,6 +78,20 @@ class LauncherIT {
         Files.setLastModifiedTime(source, FileTime.from(Instant.now().plus(Duration.ofMinutes(1))));
         launch(WORKING_MAVEN);
         assertThat(builds()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pom.xml, 2", "src/main/Library.java, 2", "src/test/LibraryTest.java, 1", "target/pom.xml, 1"})
+    void onlyThePomAndTheMainSourcesOfAnyModuleCauseABuild(String file, int builds) throws Exception {
+        launch(WORKING_MAVEN);
+
+        Path changed = root.resolve("library/in/a/folder").resolve(file);
+        Files.createDirectories(changed.getParent());
+        Files.writeString(changed, "changed");
+        Files.setLastModifiedTime(changed, FileTime.from(Instant.now().plus(Duration.ofMinutes(1))));
+
+        launch(WORKING_MAVEN);
+        assertThat(builds()).hasSize(builds);
     }
 
     @Test

@@ -71,6 +71,7 @@ class DocumentsTest {
             "ledger-core/server/application",
             "ledger-core/server/office-files",
             "consensus",
+            "consensus/simulations",
             "examples",
             "examples/acceptance");
 
