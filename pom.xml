@@ -54,6 +54,7 @@
     <module>ledger-core/server/application</module>
     <module>ledger-core/server/office-files</module>
     <module>examples/municipality</module>
+    <module>examples/municipality/demo</module>
     <module>ledger-core/server/spring-boot-starter</module>
     <module>benchmarks</module>
   </modules>
@@ -277,6 +278,16 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-office-files</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-municipality</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-municipality-demo</artifactId>
         <version>${project.version}</version>
       </dependency>
 

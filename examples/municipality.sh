@@ -3,7 +3,7 @@
 # shellcheck disable=SC2086 # options are split into words
 set -eu
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
-module=examples/municipality
+module=examples/municipality/demo
 . "$root/.mvn/launch.sh"
 pages=-XX:-UseLargePages
 [ "$(uname)" = Linux ] && pages=-XX:+UseTransparentHugePages

@@ -19,14 +19,13 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- This module is built last and runs alone. A browser test mostly waits for one process at a time. -->
     <test.processes>2</test.processes>
-    <test.tuning>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=../municipality/compiler.directives</test.tuning>
+    <test.tuning>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=../municipality/demo/compiler.directives</test.tuning>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-municipality</artifactId>
-      <version>${project.version}</version>
+      <artifactId>tallystick-municipality-demo</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -160,10 +160,10 @@ class LauncherIT {
     }
 
     private Launch launchTown(String javaOptions) throws IOException, InterruptedException {
-        ProcessBuilder shell = script("examples/municipality.sh", "examples/municipality/compiler.directives");
+        ProcessBuilder shell = script("examples/municipality.sh", "examples/municipality/demo/compiler.directives");
         shell.environment().put("JAVA_TOOL_OPTIONS", javaOptions);
         return run(
-                shell, "mkdir -p examples/municipality/target && touch examples/municipality/target/municipality.jar");
+                shell, "mkdir -p examples/municipality/demo/target && touch examples/municipality/demo/target/demo.jar");
     }
 
     /** Starts, from outside the checkout, a program that prints its class path. */

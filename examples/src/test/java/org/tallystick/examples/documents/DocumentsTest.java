@@ -63,6 +63,7 @@ class DocumentsTest {
             "ledger-core/extensions/certificates",
             "ledger-core/extensions/anchor",
             "examples/municipality",
+            "examples/municipality/demo",
             "ledger-core/server/spring-boot-starter",
             "storage",
             "storage/projection",

@@ -35,9 +35,7 @@ class TownArchitectureTest {
     }
 
     private static List<Path> sourcesOfTheService() throws IOException {
-        return files(SOURCES, ".java").stream()
-                .filter(file -> !file.startsWith(SOURCES.resolve("demo")))
-                .toList();
+        return files(SOURCES, ".java");
     }
 
     @Test

@@ -63,7 +63,7 @@ class OverviewsTest {
 
     @Test
     void eachKindOfTaskHasALabel() throws IOException {
-        Path texts = Path.of("src/main/resources/org/tallystick/examples/municipality/pages/overview/en.js");
+        Path texts = Path.of("../src/main/resources/org/tallystick/examples/municipality/pages/overview/en.js");
         String english = Files.readString(texts);
 
         assertThat(ChoreKind.values()).allMatch(kind -> english.contains("'chore." + kind + "'"));
