@@ -57,6 +57,7 @@
     <module>examples/municipality/demo</module>
     <module>ledger-core/server/spring-boot-starter</module>
     <module>benchmarks</module>
+    <module>benchmarks/soak</module>
   </modules>
 
   <properties>
@@ -288,6 +289,11 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-municipality-demo</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-benchmarks</artifactId>
         <version>${project.version}</version>
       </dependency>
 

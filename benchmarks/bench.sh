@@ -4,7 +4,7 @@
 # shellcheck disable=SC2086 # flags are split into words
 set -eu
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
-module=benchmarks
+module=benchmarks/soak # it depends on benchmarks, so its class path has every command
 . "$root/.mvn/launch.sh"
 
 main=org.tallystick.benchmarks.Bench

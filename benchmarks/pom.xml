@@ -48,14 +48,6 @@
       <artifactId>tallystick-projection</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-fixtures</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-epoll</artifactId>
       <classifier>linux-x86_64</classifier>

@@ -3,5 +3,5 @@
 # Spring Boot 3.5 and 4 on JDK 17 and 25, Micronaut, plain Java. It finds JDKs in /usr/lib/jvm, or by JAVA_17_HOME and JAVA_25_HOME.
 set -eu
 cd "$(dirname "$0")/.."
-exec mvn -B -Pacceptance -pl '!benchmarks' -Dacceptance.excluded=none -Dit.test=HostsIT -Dfailsafe.failIfNoSpecifiedTests=false \
+exec mvn -B -Pacceptance -pl '!benchmarks,!benchmarks/soak' -Dacceptance.excluded=none -Dit.test=HostsIT -Dfailsafe.failIfNoSpecifiedTests=false \
     -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false "$@" install

@@ -4,20 +4,17 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ServiceLoader;
 import org.tallystick.benchmarks.cluster.ClusterCommand;
 import org.tallystick.benchmarks.cold.ColdCommand;
 import org.tallystick.benchmarks.cold.WarmCommand;
-import org.tallystick.benchmarks.flood.FloodCommand;
-import org.tallystick.benchmarks.gateway.GatewayBenchCommand;
 import org.tallystick.benchmarks.jmh.CompareCommitsCommand;
 import org.tallystick.benchmarks.jmh.JmhCommand;
 import org.tallystick.benchmarks.lab.Lab;
 import org.tallystick.benchmarks.lab.MutantsCommand;
 import org.tallystick.benchmarks.poll.PollBenchCommand;
-import org.tallystick.benchmarks.soak.Soak;
 import org.tallystick.benchmarks.start.StartCommand;
 import org.tallystick.benchmarks.state.StateCommitCommand;
-import org.tallystick.benchmarks.tenants.TenantsCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,7 +28,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * The root command of the benchmark CLI, {@code benchmarks/bench.sh}.
  *
  * <p>To add a benchmark, write a picocli command that returns an {@link ExitStatus} and register it here or in a command group.
- * {@code bench.sh} sets its JVM flags.
+ * Other modules add theirs with a {@link BenchCommandProvider}. {@code bench.sh} sets its JVM flags.
  */
 @Command(
         name = "bench.sh",
@@ -45,12 +42,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             CompareCommitsCommand.class,
             Lab.class,
             MutantsCommand.class,
-            Soak.class,
             StateCommitCommand.class,
             StartCommand.class,
-            TenantsCommand.class,
-            GatewayBenchCommand.class,
-            FloodCommand.class,
             PollBenchCommand.class
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -98,8 +91,12 @@ public final class Bench {
     }
 
     static CommandLine commandLine() {
-        CommandLine tree = new CommandLine(new Bench())
-                .setCaseInsensitiveEnumValuesAllowed(true)
+        CommandLine tree = new CommandLine(new Bench());
+        for (BenchCommandProvider provider : ServiceLoader.load(BenchCommandProvider.class)) {
+            provider.commands().forEach(tree::addSubcommand);
+        }
+        // These settings apply only to the commands that the tree has by now.
+        tree.setCaseInsensitiveEnumValuesAllowed(true)
                 .registerConverter(Duration.class, Bench::duration)
                 .setParameterExceptionHandler((usageError, arguments) -> reportUsageError(usageError))
                 .setExecutionExceptionHandler(Bench::reportFailure);

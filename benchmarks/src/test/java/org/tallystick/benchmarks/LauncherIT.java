@@ -132,7 +132,7 @@ class LauncherIT {
 
         Launch launch = run(shell, """
                 "$JAVA_HOME/bin/java" -XX:+UseSerialGC $MAVEN_OPTS -version || exit
-                mkdir -p benchmarks/target && touch benchmarks/target/benchmarks.jar
+                mkdir -p benchmarks/soak/target && touch benchmarks/soak/target/soak.jar
                 """);
 
         assertThat(launch.err()).contains("Could not find or load main class", "-Dkept='a  b'  -Xss1m");
@@ -163,7 +163,8 @@ class LauncherIT {
         ProcessBuilder shell = script("examples/municipality.sh", "examples/municipality/demo/compiler.directives");
         shell.environment().put("JAVA_TOOL_OPTIONS", javaOptions);
         return run(
-                shell, "mkdir -p examples/municipality/demo/target && touch examples/municipality/demo/target/demo.jar");
+                shell,
+                "mkdir -p examples/municipality/demo/target && touch examples/municipality/demo/target/demo.jar");
     }
 
     /** Starts, from outside the checkout, a program that prints its class path. */

@@ -40,7 +40,12 @@ class TownDocumentsTest {
     @Test
     void theTestsThatDocumentsNameExist() throws IOException {
         Map<String, Path> tests = new HashMap<>();
-        for (String module : List.of(".", "demo", "../acceptance", "../../ledger-core/extensions/contracts", "../../ledger-core/server/application")) {
+        for (String module : List.of(
+                ".",
+                "demo",
+                "../acceptance",
+                "../../ledger-core/extensions/contracts",
+                "../../ledger-core/server/application")) {
             try (Stream<Path> files = Files.walk(Path.of(module, "src/test/java"))) {
                 files.forEach(file -> tests.put(file.getFileName().toString(), file));
             }

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Timeout;
 import org.tallystick.officefiles.UnreadableFileException;
 import org.tallystick.officefiles.UnreadableFileException.Problem;
 import org.tallystick.officefiles.bank.PaymentFile.Rejected;
-import org.tallystick.officefiles.internal.SampleFiles;
 
 class StatusReportReaderTest {
     private static byte[] report(String groupStatus, String batch) {

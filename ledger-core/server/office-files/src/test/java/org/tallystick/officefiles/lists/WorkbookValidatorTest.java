@@ -10,7 +10,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.officefiles.UnreadableFileException;
 import org.tallystick.officefiles.UnreadableFileException.Problem;
-import org.tallystick.officefiles.internal.SampleFiles;
 
 class WorkbookValidatorTest {
     private static final String SHEET = "xl/worksheets/first.xml";
