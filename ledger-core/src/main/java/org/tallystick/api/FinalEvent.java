@@ -62,6 +62,11 @@ public record FinalEvent<E extends Event>(E event, Position at, Receipt receipt)
             return index == END_OF_BLOCK ? height + 1 : height;
         }
 
+        /** Returns the cursor after this position's block, to check that the block is still in the chain. */
+        public ChainCursor cursor() {
+            return block.map(hash -> ChainCursor.after(height, hash)).orElseGet(() -> ChainCursor.startAt(height));
+        }
+
         /** Returns whether this position precedes another on the same chain. */
         public boolean isBefore(Position other) {
             return height < other.height || (height == other.height && index < other.index);

@@ -21,8 +21,8 @@ public interface LedgerChain {
     CompletableFuture<Optional<FinalBlock>> block(Hash hash);
 
     /**
-     * Returns the hash of the final block at a height, even if it is pruned. Before you trust a stored height, compare this
-     * with the hash stored with it: a restore or a recovery can lose blocks.
+     * Returns the hash of the final block at a height, even if it is pruned. To verify a stored height and hash, use a
+     * {@link ChainCursor}.
      *
      * @return empty above the head, and for old blocks that this node skipped with a snapshot
      */

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor;
+import org.tallystick.api.FinalBlock;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Health;
@@ -74,6 +76,17 @@ abstract class Snippets {
             }
         });
         return subscription;
+    }
+
+    abstract void process(FinalBlock block, ChainCursor cursor);
+
+    void resume(Ledger ledger, Hash chainId, long height, Hash hash) {
+        ChainCursor cursor = ChainCursor.after(height, hash).inLedger(chainId);
+        if (cursor.check(ledger).join() == ChainCursor.Status.RESUMABLE) {
+            ledger.chain().block(cursor.nextHeight()).join().ifPresent(block -> {
+                cursor.advance(block).ifPresent(next -> process(block, next));
+            });
+        }
     }
 
     void followEvents(Ledger ledger, FinalEvent.Position from) {

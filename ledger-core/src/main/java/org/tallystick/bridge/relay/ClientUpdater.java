@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.LedgerState;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
@@ -135,9 +136,7 @@ record ClientUpdater(RelayTarget target) {
         Optional<KnownBlock> conflicting = client.known().stream()
                 .filter(known -> known.height() <= head)
                 .reduce((lower, higher) -> higher)
-                .filter(known -> source.blockHash(known.height())
-                        .filter(own -> !own.equals(known.block()))
-                        .isPresent());
+                .filter(known -> source.hasDiverged(ChainCursor.after(known.height(), known.block())));
         if (conflicting.isPresent()) {
             long height = conflicting.get().height();
             long epoch = Math.min(client.epoch(), source.ledger().config().epoch());
@@ -167,9 +166,7 @@ record ClientUpdater(RelayTarget target) {
                 source.ledger().config().epoch() > epoch; // read first, so its end is not above the head
         long head = source.height();
         if (trusted.height() <= head) {
-            return source.blockHash(trusted.height())
-                    .filter(hash -> !hash.equals(trusted.block()))
-                    .isPresent();
+            return source.hasDiverged(ChainCursor.after(trusted.height(), trusted.block()));
         }
         return hasEpochEnded
                 || source.block(head)

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
@@ -49,18 +50,15 @@ final class EventForwarder {
     private static final long MAX_BLOCKS_WHILE_PRUNING = Retention.MIN_BLOCKS / 2;
 
     /** The genesis block has no events. */
-    private static final Position START = new Position(0, Hash.ZERO);
+    private static final ChainCursor START = ChainCursor.startAt(1);
 
     private final RelayTarget target;
     private final RelayStatus status;
     private final ParkedEvents parked = new ParkedEvents();
     private Hash routesId = Hash.ZERO;
     private Optional<Bookmark> saved = Optional.empty();
-    private Position position = START;
+    private ChainCursor position = START;
     private int window = 1; // probe with one call at startup, and after a failure that affects all events
-
-    /** The last processed block. The hash is zero if unknown. */
-    private record Position(long height, Hash block) {}
 
     EventForwarder(RelayTarget target, RelayStatus status) {
         this.target = target;
@@ -78,20 +76,20 @@ final class EventForwarder {
         List<Delivery> events = new ArrayList<>(parked.dueAt(now()));
         int retried = events.size();
         long head = source.height();
-        Position reached = position;
+        ChainCursor reached = position;
         try {
             while (reached.height() < Math.min(head, position.height() + MAX_BLOCKS)
                     && events.size() - retried < WINDOW) {
-                long next = reached.height() + 1;
+                long next = reached.nextHeight();
                 FinalBlock block = source.block(next)
                         .orElseThrow(() -> new LedgerException("block " + next + " of that ledger is not here"));
-                if (!reached.block().equals(Hash.ZERO)
-                        && !reached.block().equals(block.block().header().parent())) {
+                Optional<ChainCursor> advanced = reached.advance(block);
+                if (advanced.isEmpty()) {
                     position = START; // the source has just reached that height, on a different fork
                     return Duration.ZERO;
                 }
                 collect(block, routes, events);
-                reached = new Position(next, block.hash());
+                reached = advanced.get();
             }
             events.stream().map(Delivery::route).distinct().map(routes::get).forEach(prepare);
             if (events.size() > retried && target.client().height() < reached.height()) {
@@ -119,8 +117,7 @@ final class EventForwarder {
         if (!id.equals(routesId) || !stored.equals(saved)) {
             routesId = id;
             saved = stored;
-            position = stored.map(mark -> new Position(mark.height(), mark.block()))
-                    .orElse(START);
+            position = stored.flatMap(EventForwarder::cursorOf).orElse(START);
             List<Delivery> listed = stored.map(Bookmark::parked).orElse(List.of());
             parked.replaceBy(
                     listed.stream()
@@ -128,21 +125,24 @@ final class EventForwarder {
                             .toList(),
                     now());
         }
-        Hash known = position.block();
-        if (!known.equals(Hash.ZERO)
-                && source.blockHash(position.height())
-                        .filter(hash -> !hash.equals(known))
-                        .isPresent()) {
+        if (source.hasDiverged(position)) {
             position = START; // a recovery of the source has replaced that block
         }
         long firstKept = source.ledger().chain().firstRetained();
-        if (position.height() + 1 < firstKept) {
+        if (position.nextHeight() < firstKept) {
             status.warn(
                     Concern.PRUNED,
-                    "has skipped blocks " + (position.height() + 1) + " to " + (firstKept - 1) + ", which this node"
+                    "has skipped blocks " + position.nextHeight() + " to " + (firstKept - 1) + ", which this node"
                             + " does not keep. Run a relay with another account on a node that keeps them.");
-            position = new Position(firstKept - 1, Hash.ZERO);
+            position = source.cursorBefore(firstKept);
         }
+    }
+
+    /** Empty for a bookmark without a hash, which could be in any history. Repeating its deliveries is harmless. */
+    private static Optional<ChainCursor> cursorOf(Bookmark bookmark) {
+        return bookmark.block().equals(Hash.ZERO)
+                ? Optional.empty()
+                : Optional.of(ChainCursor.after(bookmark.height(), bookmark.block()));
     }
 
     private static Hash idOf(Hash source, List<RelayRoute> routes) {
@@ -242,7 +242,7 @@ final class EventForwarder {
     /** Blocks without events are cheap to re-read, so the cursor is saved only periodically for them. */
     private void save(boolean hasHandledEvents, boolean sourcePrunes) {
         long interval = sourcePrunes ? MAX_BLOCKS_WHILE_PRUNING : MAX_BLOCKS;
-        Bookmark bookmark = new Bookmark(position.height(), position.block(), parked.all());
+        Bookmark bookmark = new Bookmark(position.height(), position.hash().orElse(Hash.ZERO), parked.all());
         if (hasHandledEvents
                 || !bookmark.parked().equals(saved.map(Bookmark::parked).orElse(List.of()))
                 || position.height() >= saved.map(Bookmark::height).orElse(0L) + interval) {

@@ -5,12 +5,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.bridge.BridgeContract.Client;
-import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
 /** The ledger that a relay reads from. Methods are blocking and may throw {@link LedgerException}. */
@@ -36,8 +36,14 @@ record RelaySource(Ledger ledger) {
         return ledger.head().height();
     }
 
-    Optional<Hash> blockHash(long height) {
-        return await(ledger.chain().blockHash(height));
+    /** Whether this node has another block at the cursor's height. A missing block is inconclusive. */
+    boolean hasDiverged(ChainCursor cursor) {
+        return await(cursor.check(ledger)) == ChainCursor.Status.DIVERGED;
+    }
+
+    /** Returns the cursor that precedes a height, with the hash of this node's block if that is known. */
+    ChainCursor cursorBefore(long height) {
+        return await(ChainCursor.find(ledger, height - 1)).orElse(ChainCursor.startAt(height));
     }
 
     Optional<FinalBlock> block(long height) {

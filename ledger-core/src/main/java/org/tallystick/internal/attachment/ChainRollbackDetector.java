@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.model.Hash;
 
 /**
@@ -14,7 +15,7 @@ final class ChainRollbackDetector {
 
     private final Supplier<BlockRef> head;
     private final LongFunction<Optional<Hash>> hashAt;
-    private BlockRef last;
+    private ChainCursor cursor;
     private boolean broken;
 
     ChainRollbackDetector(AttachmentLink link) {
@@ -25,18 +26,14 @@ final class ChainRollbackDetector {
     ChainRollbackDetector(Supplier<BlockRef> head, LongFunction<Optional<Hash>> hashAt) {
         this.head = head;
         this.hashAt = hashAt;
-        this.last = head.get();
+        this.cursor = ChainCursor.after(head.get());
     }
 
     /** Whether the chain has only been extended since construction. Once false, always false. */
     synchronized boolean isIntact() {
         BlockRef present = head.get();
-        if (!broken && !present.equals(last)) {
-            boolean hasGrown = present.height() > last.height()
-                    && hashAt.apply(last.height()).equals(Optional.of(last.hash()));
-            broken = !hasGrown;
-            last = present;
-        }
+        broken = broken || !cursor.check(present, hashAt).isOnChain();
+        cursor = ChainCursor.after(present);
         return !broken;
     }
 }

@@ -14,6 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.BlockListener;
 import org.tallystick.api.BlocksPrunedException;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.api.HistoryMismatchException;
@@ -21,7 +22,6 @@ import org.tallystick.api.LedgerClosedException;
 import org.tallystick.api.Subscription;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -122,7 +122,7 @@ final class BlockSubscriptions {
                 } else if (next < chain.retainedFrom()) {
                     terminate(new BlocksPrunedException(next, chain.retainedFrom()));
                     return;
-                } else if (conflictsWith(head.height(), head.hash())) {
+                } else if (seen.cursor().check(head.ref()) == ChainCursor.Status.DIVERGED) {
                     failOnMismatch();
                     return;
                 } else if (next <= head.height()) {
@@ -130,10 +130,6 @@ final class BlockSubscriptions {
                     return;
                 }
             } while (!woken.compareAndSet(wakeUps, 0));
-        }
-
-        private boolean conflictsWith(long height, Hash hash) {
-            return seen.height() == height && !seen.block().orElse(hash).equals(hash);
         }
 
         private void failOnMismatch() {
@@ -154,8 +150,7 @@ final class BlockSubscriptions {
                 return;
             }
             FinalBlock found = block.get();
-            if (conflictsWith(found.height(), found.hash())
-                    || conflictsWith(found.height() - 1, found.block().header().parent())) {
+            if (seen.cursor().conflictsWith(found)) {
                 failOnMismatch();
                 return;
             }

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Ledger;
 import org.tallystick.model.Hash;
 import org.tallystick.model.ValidatorSet;
@@ -47,6 +48,11 @@ final class SqlPosition {
             return Math.max(height, events);
         }
 
+        /** Returns the cursor of the state tables. */
+        ChainCursor cursor() {
+            return hasState() ? ChainCursor.after(height, hash) : ChainCursor.startAt(0);
+        }
+
         Mark withState(long newHeight, Hash newHash) {
             return new Mark(newHeight, newHash, events, skipped, soleValidator);
         }
@@ -55,9 +61,6 @@ final class SqlPosition {
             return new Mark(height, hash, newEvents, newSkipped, soleValidator);
         }
     }
-
-    /** A block whose events are in the database. */
-    record LoggedBlock(long height, Hash hash) {}
 
     /** An inclusive range of blocks whose events the database lacks. */
     record Gap(long first, long last) {}
@@ -99,17 +102,18 @@ final class SqlPosition {
     }
 
     private Mark markOf(ResultSet row) throws SQLException {
-        if (!row.getString("chain_id").equals(ledger.chainId().toHex())) {
-            throw new SQLException(
-                    sql.prefixed(TABLE) + " belongs to another ledger; use another database or prefix",
-                    SqlSession.MISMATCH);
-        }
-        return new Mark(
+        Mark mark = new Mark(
                 row.getLong("block_height"),
                 Hash.fromHex(row.getString("block_hash")),
                 row.getLong("events_height"),
                 row.getLong("skipped_blocks"),
                 row.getBoolean("sole_validator"));
+        if (!mark.cursor().inLedger(Hash.fromHex(row.getString("chain_id"))).belongsTo(ledger)) {
+            throw new SQLException(
+                    sql.prefixed(TABLE) + " belongs to another ledger; use another database or prefix",
+                    SqlSession.MISMATCH);
+        }
+        return mark;
     }
 
     void save(Mark mark) throws SQLException {
@@ -144,17 +148,27 @@ final class SqlPosition {
 
     /** The height of the last block whose hash is recorded, or 0. */
     long lastLogged() throws SQLException {
-        return loggedUpTo(Long.MAX_VALUE).map(LoggedBlock::height).orElse(0L);
+        return loggedUpTo(Long.MAX_VALUE).map(ChainCursor::height).orElse(0L);
+    }
+
+    /**
+     * Returns the cursor from which the event logs continue after a height. It has a hash only at the end of the logs, since
+     * {@link #lastHeightBeforeLoss} resolves a conflict only there.
+     */
+    ChainCursor eventCursor(long height) throws SQLException {
+        return loggedUpTo(Long.MAX_VALUE)
+                .filter(last -> last.height() == height)
+                .orElse(ChainCursor.startAt(height + 1));
     }
 
     /** Records the hashes of blocks whose events have been written. */
-    void log(List<LoggedBlock> blocks) throws SQLException {
+    void log(List<ChainCursor> blocks) throws SQLException {
         sql.upsert(
                 sql.prefixed(BLOCKS),
                 List.of("block_height", "block_hash"),
                 blocks.stream()
-                        .map(block ->
-                                List.<Object>of(block.height(), block.hash().toHex()))
+                        .map(block -> List.<Object>of(
+                                block.height(), block.hash().orElseThrow().toHex()))
                         .toList());
     }
 
@@ -191,7 +205,7 @@ final class SqlPosition {
     }
 
     static boolean isOnChain(Mark mark, Ledger ledger) {
-        return mark.hasState() && ledger.chain().blockHash(mark.height()).join().equals(Optional.of(mark.hash()));
+        return mark.hasState() && mark.cursor().check(ledger).join().isOnChain();
     }
 
     /**
@@ -202,7 +216,7 @@ final class SqlPosition {
      * lacking a block that it wrote.
      */
     OptionalLong lastHeightBeforeLoss(Mark mark, long head) throws SQLException {
-        Optional<LoggedBlock> last = loggedUpTo(head);
+        Optional<ChainCursor> last = loggedUpTo(head);
         if (last.isPresent() && isLost(last.get())) {
             return OptionalLong.of(lastCommonBelow(last.get().height()));
         }
@@ -214,8 +228,7 @@ final class SqlPosition {
             boolean cannotCatchUp = mark.soleValidator() && isSoleValidator();
             return cannotCatchUp ? OptionalLong.of(head) : OptionalLong.empty();
         }
-        boolean lost = mark.hasState() && isLost(new LoggedBlock(mark.height(), mark.hash()));
-        return lost ? OptionalLong.of(head) : OptionalLong.empty();
+        return isLost(mark.cursor()) ? OptionalLong.of(head) : OptionalLong.empty();
     }
 
     /** Whether {@link #invalidate} has left only the hash of a mark, and this node has no such block. */
@@ -232,7 +245,7 @@ final class SqlPosition {
         long lost = lostHeight;
         while (lost - common > 1) {
             long middle = common + (lost - common) / 2;
-            Optional<LoggedBlock> block = loggedUpTo(middle).filter(this::isLost);
+            Optional<ChainCursor> block = loggedUpTo(middle).filter(this::isLost);
             if (block.isPresent()) {
                 lost = block.get().height();
             } else {
@@ -243,21 +256,17 @@ final class SqlPosition {
     }
 
     /** The last logged block at or below a height. */
-    private Optional<LoggedBlock> loggedUpTo(long height) throws SQLException {
+    private Optional<ChainCursor> loggedUpTo(long height) throws SQLException {
         return sql.queryFirst(
                 "select block_height, block_hash from " + sql.prefixed(BLOCKS)
                         + " where block_height <= ? order by block_height desc limit 1",
-                row -> new LoggedBlock(row.getLong("block_height"), Hash.fromHex(row.getString("block_hash"))),
+                row -> ChainCursor.after(row.getLong("block_height"), Hash.fromHex(row.getString("block_hash"))),
                 height);
     }
 
     /** Whether this node has a different block at that height. A missing block is inconclusive. */
-    private boolean isLost(LoggedBlock block) {
-        return ledger.chain()
-                .blockHash(block.height())
-                .join()
-                .filter(here -> !here.equals(block.hash()))
-                .isPresent();
+    private boolean isLost(ChainCursor block) {
+        return block.check(ledger).join() == ChainCursor.Status.DIVERGED;
     }
 
     private boolean isSoleValidator() {

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerBusyException;
@@ -332,8 +333,8 @@ public final class SqlProjection implements Projection {
         Mark mark = now.verified();
         BlockRef head = ledger.head();
         // A node that replaces a corrupt store rolls back, and may not return to the same blocks.
-        boolean wentBack = head.height() < mark.height()
-                || (head.height() == mark.height() && !head.hash().equals(mark.hash()));
+        ChainCursor.Status atHead = mark.cursor().check(head);
+        boolean wentBack = atHead == ChainCursor.Status.AHEAD || atHead == ChainCursor.Status.DIVERGED;
         long blocks = head.height() - (wentBack ? Mark.NONE : mark).events();
         boolean caughtUp = blocks == 0 && now.problem().isEmpty();
         return new Lag(blocks, caughtUp ? Duration.ZERO : projectionWorker.behindFor(), now.problem(), mark.skipped());

@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
@@ -32,7 +33,6 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
 import org.tallystick.projection.SqlPosition.Gap;
-import org.tallystick.projection.SqlPosition.LoggedBlock;
 import org.tallystick.projection.SqlPosition.Mark;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.SchemaDecoder;
@@ -313,28 +313,36 @@ final class SqlWriter {
     /** Advances the event logs, but never beyond the state tables or the head. */
     private Mark writeEvents(Mark mark, long head) throws SQLException {
         long last = Math.min(mark.height(), head);
-        long done = mark.events();
+        if (mark.events() >= last) {
+            return mark;
+        }
+        ChainCursor cursor = position.eventCursor(mark.events());
         long skipped = mark.skipped();
-        List<LoggedBlock> logged = new ArrayList<>();
+        List<ChainCursor> logged = new ArrayList<>();
         int receipts = 0;
-        while (done < last && logged.size() < MAX_BLOCKS && receipts < MAX_RECEIPTS) {
-            Optional<FinalBlock> block = ledger.chain().block(done + 1).join();
+        while (cursor.height() < last && logged.size() < MAX_BLOCKS && receipts < MAX_RECEIPTS) {
+            long next = cursor.nextHeight();
+            Optional<FinalBlock> block = ledger.chain().block(next).join();
             if (block.isPresent()) {
+                Optional<ChainCursor> advanced = cursor.advance(block.get());
+                if (advanced.isEmpty()) {
+                    break; // the node's history has just changed, which the next step detects
+                }
                 write(block.get());
                 receipts += block.get().receipts().size();
-                done++;
-                logged.add(new LoggedBlock(done, block.get().hash()));
+                cursor = advanced.get();
+                logged.add(cursor);
             } else {
-                long pruned = Math.min(ledger.chain().firstRetained() - 1, last) - done;
-                if (pruned <= 0) {
-                    throw new LedgerException("block " + (done + 1) + " cannot be read");
+                long lastPruned = Math.min(ledger.chain().firstRetained() - 1, last);
+                if (lastPruned < next) {
+                    throw new LedgerException("block " + next + " cannot be read");
                 }
-                skipped += lackedAmong(done + 1, done + pruned);
-                done += pruned;
+                skipped += lackedAmong(next, lastPruned);
+                cursor = ChainCursor.startAt(lastPruned + 1);
             }
         }
         position.log(logged);
-        return mark.withEvents(done, skipped);
+        return mark.withEvents(cursor.height(), skipped);
     }
 
     /** Counts the pruned blocks in the range whose events are missing from the database. */

@@ -287,6 +287,42 @@ class ProjectionTrackerTest {
         assertVerified(tracker.step(), headOfSlowNode);
     }
 
+    /** A node that has another block at a height, until the first block is read from it. */
+    private static Ledger replacingItsHistory(long height, Hash lostBlock) {
+        AtomicBoolean isReplaced = new AtomicBoolean();
+        LedgerChain chain = proxy(LedgerChain.class, (proxy, method, arguments) -> {
+            isReplaced.compareAndSet(false, method.getName().equals("block"));
+            if (!isReplaced.get() && method.getName().equals("blockHash") && (long) arguments[0] == height) {
+                return CompletableFuture.completedFuture(Optional.of(lostBlock));
+            }
+            return method.invoke(ledger.chain(), arguments);
+        });
+        return proxy(
+                Ledger.class,
+                (proxy, method, arguments) ->
+                        method.getName().equals("chain") ? chain : method.invoke(ledger, arguments));
+    }
+
+    @Test
+    void theEventsOfAHistoryThatIsReplacedDuringAStepAreRemoved() throws SQLException {
+        long lost = trackerOf(ledger).step().verified().events();
+        List<Long> events = heightsOfEvents();
+        commit("update ledger_blocks set block_hash = ? where block_height = ?", Hash.ZERO.toHex(), lost);
+        commit(
+                "insert into ledger_grants_given_events (row_key, row_value, block_height) values (?, x'', ?)",
+                ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
+                        .putLong(lost)
+                        .putInt(99)
+                        .array(),
+                lost);
+        BlockRef next = nextBlock();
+
+        trackerOf(replacingItsHistory(lost, Hash.ZERO)).step();
+
+        assertVerified(trackerOf(ledger).step(), next);
+        assertThat(heightsOfEvents()).filteredOn(height -> height <= lost).isEqualTo(events);
+    }
+
     @Test
     void noBlockIsVerifiedWhileATableOfDerivedRowsIsMissing() throws SQLException {
         ProjectionTracker tracker = trackerOf(ledger, CHILDREN);

@@ -11,6 +11,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ReflectionUtils;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor.Status;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.FinalEvent;
 import org.tallystick.api.FinalEvent.Position;
@@ -19,7 +20,6 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Event;
 import org.tallystick.model.ContractEvent;
-import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
@@ -143,23 +143,30 @@ final class ListenerRunner implements Runnable {
     private Optional<Position> resume() {
         Position furthest = cursor.scanned().orElse(cursor.handled());
         awaitBriefly(furthest.height());
+        BlockRef head = ledger.head(); // read before the checks, so it is below any position that they find ahead
         Position handled = cursor.handled();
-        if (handled.block().isEmpty() && handled.height() > ledger.head().height() + 1) {
+        Status ofHandled = statusOf(handled);
+        if (handled.block().isEmpty() && ofHandled == Status.AHEAD) {
             // The listener started after pruned blocks that the ledger has since lost, and has handled nothing that
             // needs undoing.
             advance(firstCursor(), () -> {});
             return Optional.empty();
         }
-        if (isOnChain(furthest)) {
+        Status ofFurthest = statusOf(furthest);
+        if (ofFurthest.isOnChain()) {
             return Optional.of(furthest);
         }
-        if (isOnChain(handled)) {
-            // Blocks scanned past this position had no events for the listener, so losing them would undo nothing.
-            boolean mustWait = handled.nextHeight() < ledger.chain().firstRetained()
-                    && furthest.height() > ledger.head().height();
-            return mustWait ? reportAhead(furthest) : Optional.of(handled);
-        }
-        return resumeFromUnknownBlock(handled);
+        return switch (ofHandled) {
+            case RESUMABLE, PRUNED -> {
+                // Blocks scanned past this position had no events for the listener, so losing them would undo nothing.
+                boolean isPruned = handled.nextHeight() < ledger.chain().firstRetained();
+                yield isPruned && ofFurthest == Status.AHEAD ? reportAhead(furthest) : Optional.of(handled);
+            }
+            case UNVERIFIABLE -> Optional.of(handled); // reading the next block reports the remedy
+            // Timestamps increase along the chain, so the block can still arrive only if the head is older.
+            case AHEAD -> head.timestamp().isBefore(cursor.time()) ? reportAhead(handled) : resetAndReplay();
+            case DIVERGED, OTHER_LEDGER -> resetAndReplay();
+        };
     }
 
     /** Waits briefly for this node to reach a block that another instance has seen. */
@@ -169,28 +176,8 @@ final class ListenerRunner implements Runnable {
         }
     }
 
-    /** The last handled event's block is not in this node's chain: it has not arrived yet, was skipped, or was lost. */
-    private Optional<Position> resumeFromUnknownBlock(Position handled) {
-        BlockRef head = ledger.head();
-        if (handled.height() > head.height()) {
-            // Timestamps increase along the chain, so the block can still arrive only if the head is older.
-            if (head.timestamp().isBefore(cursor.time())) {
-                return reportAhead(handled);
-            }
-        } else {
-            Optional<Hash> here = ledger.chain().blockHash(handled.height()).join();
-            if (here.isEmpty() || here.equals(handled.block())) { // skipped by a snapshot, or just arrived
-                return Optional.of(handled);
-            }
-        }
-        resetAndReplay();
-        return Optional.empty();
-    }
-
-    private boolean isOnChain(Position position) {
-        return position.block().isEmpty()
-                || position.block()
-                        .equals(ledger.chain().blockHash(position.height()).join());
+    private Status statusOf(Position position) {
+        return position.cursor().check(ledger).join();
     }
 
     private Optional<Position> reportAhead(Position position) {
@@ -203,7 +190,7 @@ final class ListenerRunner implements Runnable {
     }
 
     /** Handles the loss of events that were already delivered. Only the listener's own code can undo their effects. */
-    private void resetAndReplay() {
+    private Optional<Position> resetAndReplay() {
         if (reset.isEmpty() || ledger.chain().firstRetained() > 1) {
             String remedy = reset.isEmpty()
                     ? ", or give it a reset method"
@@ -215,6 +202,7 @@ final class ListenerRunner implements Runnable {
         }
         LOG.warn("the ledger has lost events that the listener {} has handled; it is reset and starts again", name);
         advance(firstCursor(), () -> reset.get().invoke());
+        return Optional.empty();
     }
 
     /** Follows the chain until the stored cursor or the node's chain diverges from the one being followed. */
@@ -231,7 +219,7 @@ final class ListenerRunner implements Runnable {
                 continue;
             }
             FinalBlock block = read(seen.nextHeight());
-            if (!continues(block, seen) || !deliver(block, seen)) {
+            if (seen.cursor().conflictsWith(block) || !deliver(block, seen)) {
                 return;
             }
             seen = Position.after(block.height(), block.hash());
@@ -242,21 +230,13 @@ final class ListenerRunner implements Runnable {
         }
     }
 
-    /** Whether a block is the position's block or its child. A position without a block matches any chain. */
-    private static boolean continues(FinalBlock block, Position seen) {
-        Hash atHeightOfPosition = block.height() == seen.height()
-                ? block.hash()
-                : block.block().header().parent();
-        return seen.block().map(atHeightOfPosition::equals).orElse(true);
-    }
-
     private boolean markScanned(Position seen) {
         return advance(new Cursor(cursor.handled(), cursor.time(), Optional.of(seen)), () -> {});
     }
 
     /** Detects a restored database while the listener is idle. */
     private boolean isCurrent(Position seen) {
-        return load().handled().equals(cursor.handled()) && isOnChain(seen);
+        return load().handled().equals(cursor.handled()) && statusOf(seen).isOnChain();
     }
 
     private FinalBlock read(long height) {

@@ -118,6 +118,16 @@ class EventForwarderTest {
     }
 
     @Test
+    void aBookmarkWithoutAHashIsNotTrusted() {
+        source.send(target, 1);
+        setBookmark(new Bookmark(source.ledger.head().height(), Hash.ZERO, List.of()));
+
+        round(carrier);
+
+        assertThat(target.countOf(1)).isOne();
+    }
+
+    @Test
     void aBookmarkBeyondTheSourcesLastBlockIsAWarningAndNoSilentWait() {
         source.send(target, 1);
         setBookmark(new Bookmark(source.ledger.head().height() + 1, Hash.fromHex("11".repeat(32)), List.of()));

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.DossierContract.ChangesAfter;
@@ -262,19 +262,20 @@ final class DossierIndex {
     }
 
     private boolean isOnCurrentChain(Cursor cursor) {
-        return ServiceAccount.await(serviceAccount.ledger().chain().blockHash(cursor.height()))
+        return ServiceAccount.await(ChainCursor.find(serviceAccount.ledger(), cursor.height()))
                 .map(this::fingerprintOf)
                 .equals(Optional.of(cursor.fingerprint()));
     }
 
     /** Rows depend on the entire state from which they were computed, so call this after the last read for them. */
     private Cursor cursorAt(long change) {
-        BlockRef block = serviceAccount.blockOfState();
-        return new Cursor(change, block.height(), fingerprintOf(block.hash()));
+        ChainCursor block = ChainCursor.after(serviceAccount.blockOfState());
+        return new Cursor(change, block.height(), fingerprintOf(block));
     }
 
-    private String fingerprintOf(Hash block) {
-        return Sha256.hash(Bytes.utf8(block.toHex() + " " + crashesAtCursor + " " + kinds.fingerprint()))
+    private String fingerprintOf(ChainCursor block) {
+        Hash hash = block.hash().orElseThrow();
+        return Sha256.hash(Bytes.utf8(hash.toHex() + " " + crashesAtCursor + " " + kinds.fingerprint()))
                 .toHex();
     }
 

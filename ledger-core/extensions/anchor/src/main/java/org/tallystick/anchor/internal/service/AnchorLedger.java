@@ -1,6 +1,7 @@
 package org.tallystick.anchor.internal.service;
 
 import java.time.Instant;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
 import org.tallystick.model.AccountId;
@@ -21,8 +22,11 @@ public interface AnchorLedger {
     /** Whether a version of the contract is active. */
     boolean hasContract();
 
-    /** The height of the last final block. */
-    long height();
+    /** The cursor after the last final block. */
+    ChainCursor head();
+
+    /** Whether the node's chain still includes the cursor's block. */
+    boolean isOnChain(ChainCursor cursor) throws InterruptedException;
 
     /** Whether a final block contains a transaction unrelated to anchoring. Conservatively true for a pruned block. */
     boolean hasOtherTransactions(long height) throws InterruptedException;

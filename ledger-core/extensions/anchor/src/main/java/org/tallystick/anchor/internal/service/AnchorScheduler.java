@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.anchor.HistoryHead;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.contracts.anchors.Anchors.Anchor;
@@ -25,6 +26,7 @@ public final class AnchorScheduler extends ServiceTask {
     private final Duration interval;
     private final AtomicLong requestedHeight = new AtomicLong(-1);
     private long idleBelow; // the blocks from the last anchor up to here have nothing to anchor
+    private ChainCursor history = ChainCursor.startAt(0); // those blocks are ancestors of this one
 
     public AnchorScheduler(AnchorLedger ledger, CheckpointSigner signer, Duration interval) {
         super(ledger::now);
@@ -36,7 +38,7 @@ public final class AnchorScheduler extends ServiceTask {
     /** Requests an anchor over the current head, regardless of the schedule and even if the ledger is idle. */
     @Override
     public void skipBackoff() {
-        requestedHeight.accumulateAndGet(ledger.height(), Math::max);
+        requestedHeight.accumulateAndGet(ledger.head().height(), Math::max);
         super.skipBackoff();
     }
 
@@ -45,6 +47,9 @@ public final class AnchorScheduler extends ServiceTask {
         if (!ledger.isRunning()) {
             return false;
         }
+        // After a loss of blocks, a request above the head would cause one anchor after another.
+        requestedHeight.updateAndGet(
+                requested -> Math.min(requested, ledger.head().height()));
         Optional<Anchor> last = ledger.query(new Anchors.LastAnchorOf(ledger.account()));
         boolean isUnpublished = last.filter(anchor -> anchor.note().size() == 0).isPresent();
         if (!isUnpublished && last.isPresent() && !isNextDue(last.get())) {
@@ -79,8 +84,10 @@ public final class AnchorScheduler extends ServiceTask {
     }
 
     private boolean hasActivityAfter(Anchor last) throws InterruptedException {
-        idleBelow = Math.max(idleBelow, last.size());
-        long end = Math.min(ledger.height() + 1, idleBelow + MAX_BLOCKS_PER_STEP);
+        ChainCursor head = ledger.head();
+        idleBelow = ledger.isOnChain(history) ? Math.max(idleBelow, last.size()) : last.size();
+        history = head;
+        long end = Math.min(head.nextHeight(), idleBelow + MAX_BLOCKS_PER_STEP);
         while (idleBelow < end) {
             if (ledger.hasOtherTransactions(idleBelow)) {
                 return true;

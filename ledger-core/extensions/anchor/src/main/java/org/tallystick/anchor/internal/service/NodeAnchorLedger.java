@@ -4,6 +4,7 @@ import static org.tallystick.internal.runtime.ServiceFutures.await;
 
 import java.time.Instant;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
@@ -49,8 +50,13 @@ public final class NodeAnchorLedger implements AnchorLedger {
     }
 
     @Override
-    public long height() {
-        return ledger.head().height();
+    public ChainCursor head() {
+        return ChainCursor.after(ledger.head());
+    }
+
+    @Override
+    public boolean isOnChain(ChainCursor cursor) throws InterruptedException {
+        return await(cursor.check(ledger)).isOnChain();
     }
 
     @Override

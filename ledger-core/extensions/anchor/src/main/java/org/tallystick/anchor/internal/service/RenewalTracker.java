@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.Hash;
@@ -25,6 +26,7 @@ final class RenewalTracker {
     private final Duration margin;
     private long renewed;
     private long nextEntry;
+    private ChainCursor history = ChainCursor.startAt(0); // the entries read so far are in this block's state
     private WallClockDelay backoff = WallClockDelay.NONE;
     private Optional<Instant> ownDeadline = Optional.empty();
     private volatile Optional<Instant> deadline = Optional.empty();
@@ -47,12 +49,14 @@ final class RenewalTracker {
      */
     boolean catchUp(long renewedNow) throws InterruptedException {
         long count = ledger.query(new Anchors.EntryCount());
-        if (renewedNow != renewed || nextEntry > count) {
+        ChainCursor head = ledger.head();
+        if (renewedNow != renewed || nextEntry > count || !ledger.isOnChain(history)) {
             renewed = renewedNow;
             nextEntry = renewedNow;
             deadline = Optional.empty();
             ownDeadline = Optional.empty();
         }
+        history = head;
         long end = Math.min(count, nextEntry + MAX_ENTRIES_PER_STEP);
         while (nextEntry < end) {
             track(ledger.query(new Anchors.EntryOf(nextEntry)).orElseThrow());

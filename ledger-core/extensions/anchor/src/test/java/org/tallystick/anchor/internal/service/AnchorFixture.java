@@ -8,13 +8,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.runtime.ServiceTask;
 import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.testkit.ContractTestHarness;
@@ -23,7 +27,7 @@ import org.tallystick.testkit.ContractTestHarness;
 final class AnchorFixture implements AnchorLedger {
     static final Duration INTERVAL = Duration.ofHours(1);
 
-    final ContractTestHarness harness = new ContractTestHarness(new Anchors());
+    ContractTestHarness harness = new ContractTestHarness(new Anchors());
     final AccountId account = harness.grant(harness.account("anchorer"), Anchors.ANCHORER, "");
     final List<Call<?>> calls = new ArrayList<>();
     boolean isRunning = true;
@@ -31,6 +35,7 @@ final class AnchorFixture implements AnchorLedger {
     int blocksRead;
 
     private final Set<Long> news = new HashSet<>();
+    private int recoveries;
 
     AnchorScheduler schedule() {
         return new AnchorScheduler(
@@ -42,6 +47,14 @@ final class AnchorFixture implements AnchorLedger {
         news.add(harness.nextHeight());
         harness.skip(1);
         harness.advance(time);
+    }
+
+    /** Starts another history, as a recovery that loses all blocks does. */
+    void loseAllBlocks() {
+        harness = new ContractTestHarness(new Anchors());
+        harness.grant(account, Anchors.ANCHORER, "");
+        news.clear();
+        recoveries++;
     }
 
     /** Takes steps until none is left at the present time. */
@@ -93,9 +106,23 @@ final class AnchorFixture implements AnchorLedger {
         return true;
     }
 
-    @Override
-    public long height() {
+    long height() {
         return harness.nextHeight() - 1;
+    }
+
+    private Hash hashAt(long height) {
+        return Sha256.hash(Bytes.utf8(recoveries + " " + height));
+    }
+
+    @Override
+    public ChainCursor head() {
+        return ChainCursor.after(height(), hashAt(height()));
+    }
+
+    @Override
+    public boolean isOnChain(ChainCursor cursor) {
+        BlockRef head = new BlockRef(height(), hashAt(height()), Hash.ZERO, now());
+        return cursor.check(head, height -> Optional.of(hashAt(height))).isOnChain();
     }
 
     @Override

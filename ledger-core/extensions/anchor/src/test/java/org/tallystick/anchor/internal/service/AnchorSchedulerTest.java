@@ -76,6 +76,33 @@ class AnchorSchedulerTest {
     }
 
     @Test
+    void activityAtHeightsThatWereIdleInALostHistoryIsAnchored() throws Exception {
+        anchor();
+        ledger.harness.skip(100);
+        ledger.harness.advance(INTERVAL);
+        anchor();
+
+        ledger.loseAllBlocks();
+        long first = anchor();
+        ledger.work(INTERVAL);
+        ledger.harness.skip(200);
+
+        assertThat(anchor()).isGreaterThan(first);
+    }
+
+    @Test
+    void aRequestInALostHistoryCausesNoSeriesOfAnchors() throws Exception {
+        ledger.harness.skip(100);
+        schedule.skipBackoff();
+        anchor();
+
+        ledger.loseAllBlocks();
+        long first = anchor();
+
+        assertThat(anchor()).isEqualTo(first);
+    }
+
+    @Test
     void theNextWaitsForAReceiptOfTheLast() throws Exception {
         settle(schedule);
 

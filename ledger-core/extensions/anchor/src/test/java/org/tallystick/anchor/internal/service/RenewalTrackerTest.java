@@ -67,6 +67,20 @@ class RenewalTrackerTest {
     }
 
     @Test
+    void theDeadlineOfALostHistoryWithAsManyEntriesIsDiscarded() throws Exception {
+        RenewalTracker tracker = new RenewalTracker(ledger, "rfc3161", MARGIN);
+        settle(schedule, task());
+        tracker.catchUp(0);
+
+        ledger.loseAllBlocks();
+        certificateEnd = Optional.of(firstEnd.minus(MARGIN));
+        settle(schedule, task());
+        tracker.catchUp(0);
+
+        assertThat(tracker.deadline()).isEqualTo(certificateEnd);
+    }
+
+    @Test
     void overTenIdleYearsOneStampAYearRenewsAllBeforeTheyEnd() throws Exception {
         for (int anchor = 0; anchor < 5; anchor++) {
             settle(schedule, task());

@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Ledger;
 import org.tallystick.model.Hash;
 
 /**
- * A client's cursor in the chain. A restore or recovery can put different blocks at the same heights, so a position includes
- * the hash of the last block that the client has seen, which commits to all earlier blocks.
+ * A client's position in a stream or list: a {@link ChainCursor} with a message index, a text form, and HTTP errors.
  *
  * @param height of the block that has the next message
  * @param index of the next message in that block
@@ -67,43 +67,48 @@ public record ChainPosition(long height, int index, Optional<Hash> seen) {
         return index == 0 ? height - 1 : height;
     }
 
+    private ChainCursor cursor() {
+        return seen.map(hash -> ChainCursor.after(seenHeight(), hash)).orElseGet(() -> ChainCursor.startAt(height));
+    }
+
     /** Throws LOST_HISTORY unless this position is consistent with the given hashes of the block at its height. */
     public void requireLeadsInto(Hash parent, Hash hash) {
-        requireSeen(index == 0 ? parent : hash);
+        if (cursor().conflictsWith(height, hash, parent)) {
+            throw lostHistory(index == 0 ? parent : hash);
+        }
     }
 
     /** Throws if the node's head shows that it has not reached this position, or has a different history. */
     public void requireConsistentWith(BlockRef head) {
-        if (seen.isPresent() && seenHeight() > head.height()) {
+        ChainCursor.Status status = cursor().check(head);
+        if (status == ChainCursor.Status.AHEAD && seen.isPresent()) { // a bare height may be in the future
             throw behind("this node", head.height(), seenHeight());
-        } else if (seenHeight() == head.height()) {
-            requireSeen(head.hash());
+        } else if (status == ChainCursor.Status.DIVERGED) {
+            throw lostHistory(head.hash());
         }
     }
 
     /** Throws BEHIND, LOST_HISTORY or PRUNED unless the node has the history of this position. May read the store. */
     public void requireOn(Ledger ledger) {
-        BlockRef head = ledger.head();
-        requireConsistentWith(head);
-        if (seen.isPresent() && seenHeight() < head.height()) {
-            Optional<Hash> actual = ledger.chain().blockHash(seenHeight()).join();
-            if (actual.isEmpty()) {
-                throw HttpProblem.pruned(
-                        "block " + seenHeight() + " is not known here; start again without a position");
+        requireConsistentWith(ledger.head());
+        if (seen.isPresent()) {
+            ChainCursor actual = ChainCursor.find(ledger, seenHeight())
+                    .join()
+                    .orElseThrow(() -> HttpProblem.pruned(
+                            "block " + seenHeight() + " is not known here; start again without a position"));
+            if (!actual.equals(cursor())) {
+                throw lostHistory(actual.hash().orElseThrow());
             }
-            requireSeen(actual.get());
         }
     }
 
-    private void requireSeen(Hash actual) {
-        if (seen.isPresent() && !seen.get().equals(actual)) {
-            throw new HttpProblem(
-                    HttpStatus.CONFLICT,
-                    "LOST_HISTORY",
-                    "block " + seenHeight() + " is " + actual + " here, not " + seen.get()
-                            + ": the ledger was restored or recovered, or this is another ledger."
-                            + " Discard what was derived from the lost blocks, and read again");
-        }
+    private HttpProblem lostHistory(Hash actual) {
+        return new HttpProblem(
+                HttpStatus.CONFLICT,
+                "LOST_HISTORY",
+                "block " + seenHeight() + " is " + actual + " here, not " + seen.orElseThrow()
+                        + ": the ledger was restored or recovered, or this is another ledger."
+                        + " Discard what was derived from the lost blocks, and read again");
     }
 
     @Override

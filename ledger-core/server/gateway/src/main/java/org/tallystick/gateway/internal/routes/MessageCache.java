@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.api.BlockRef;
+import org.tallystick.api.ChainCursor;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
-import org.tallystick.gateway.internal.response.ChainPosition;
 import org.tallystick.gateway.internal.response.Documents.RowDocument;
 import org.tallystick.gateway.internal.response.EventStream.StreamKind;
 import org.tallystick.gateway.internal.response.HttpProblem;
@@ -41,8 +41,8 @@ final class MessageCache {
     private long cachedBytes;
     private boolean wasUsedSinceTrim;
 
-    /** All cached blocks belong to the history that ends at this position. */
-    private ChainPosition history = ChainPosition.startOf(0);
+    /** All cached blocks belong to the history that ends at this cursor. */
+    private ChainCursor history = ChainCursor.startAt(0);
 
     private record KindAndHeight(StreamKind kind, long height) {}
 
@@ -62,12 +62,10 @@ final class MessageCache {
 
     /** A node can replace its store while the gateway runs. Clears the cache unless the head descends from the cached blocks. */
     void evictLostBlocks(BlockRef head) {
-        try {
-            history.requireOn(ledger);
-        } catch (HttpProblem lost) {
+        if (!history.check(ledger).join().isOnChain()) {
             clear();
         }
-        history = ChainPosition.after(head);
+        history = ChainCursor.after(head);
     }
 
     /**
