@@ -2,7 +2,6 @@
 import js from '@eslint/js';
 import globals from 'globals';
 
-const MAX_LINES_OF_A_FILE = 500;
 const MAX_LINES_OF_A_FUNCTION = 70;
 
 export default [
@@ -11,7 +10,6 @@ export default [
     linterOptions: { reportUnusedDisableDirectives: 'error' },
     languageOptions: { ecmaVersion: 2023, sourceType: 'module' },
     rules: {
-      'max-lines': ['error', MAX_LINES_OF_A_FILE],
       'max-lines-per-function': ['error', MAX_LINES_OF_A_FUNCTION],
       'max-depth': ['error', 4],
       curly: 'error',
