@@ -1082,6 +1082,11 @@
                   <parameter>
                     <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                     <excludes>
+                      <exclude>@org.tallystick.support.Experimental</exclude>
+                      <!-- japicmp does not read the annotations of packages. -->
+                      <exclude>org.tallystick.bridge</exclude>
+                      <exclude>org.tallystick.contract.fees</exclude>
+                      <exclude>org.tallystick.contract.staking</exclude>
                       <exclude>org.tallystick.internal</exclude>
                       <exclude>org.tallystick.consensus.internal</exclude>
                       <exclude>org.tallystick.gateway.internal</exclude>

@@ -11,6 +11,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.SignedTransaction;
+import org.tallystick.support.Experimental;
 
 /**
  * Client that signs, submits and retries smart contract calls for one account. Each call is executed at most once. Thread-safe.
@@ -29,6 +30,7 @@ public interface AccountClient {
      * Returns a client with a maximum fee per transaction. A call that needs more is not signed, and is rejected with
      * {@code FEE_TOO_LOW}. The default is {@link org.tallystick.model.Economy#defaultFeeLimit()}.
      */
+    @Experimental
     AccountClient withFeeLimit(Amount limit);
 
     /** Returns a client that pays a priority tip per unit; 0 by default. See {@link org.tallystick.model.Fee}. */
@@ -40,6 +42,7 @@ public interface AccountClient {
      * @param keys the sponsor's keys. If the sponsor signs elsewhere, omit them and send it the result of
      *     {@link #signTransaction}, for use with {@link org.tallystick.codec.TransactionCodec#sponsor}
      */
+    @Experimental
     AccountClient sponsoredBy(AccountId sponsor, Signer... keys);
 
     /** Calls the contract that declares the given record. The transaction is valid for 60 seconds. */

@@ -19,6 +19,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.support.Experimental;
 
 /**
  * Low-level access to contract state: historical queries, and encoded access for callers without the contracts' classes. See
@@ -155,6 +156,7 @@ public interface LedgerState {
      * @return empty if no fee is needed: on a ledger without an economy, and for the free calls of governors, validators and
      *     the emergency stop
      */
+    @Experimental
     default CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call) {
         return quoteAs(sender, sender, contract, call);
     }
@@ -163,6 +165,7 @@ public interface LedgerState {
      * Like {@link #quote}, for a client that need not be the sender. Contracts see it as the {@linkplain StateReader#reader()
      * reader}, so the estimate does not depend on query results that it may not see.
      */
+    @Experimental
     CompletableFuture<Optional<Fee.Quote>> quoteAs(AccountId reader, AccountId sender, ContractId contract, Bytes call);
 
     /**

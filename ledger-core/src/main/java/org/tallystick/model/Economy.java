@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.tallystick.internal.text.TextBounds;
+import org.tallystick.support.Experimental;
 
 /**
  * The fee token of a ledger, and its initial fee terms. The token is an asset of the contract {@code token} whose issuer has no
@@ -17,6 +18,7 @@ import org.tallystick.internal.text.TextBounds;
  * @param fees the initial terms; governors can change them
  * @param staking present under proof of stake, where fees reward the validators
  */
+@Experimental
 public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees, Optional<Staking> staking) {
     /** The maximum number of initial balances. */
     public static final int MAX_BALANCES = 10_000;

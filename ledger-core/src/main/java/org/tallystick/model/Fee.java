@@ -3,6 +3,7 @@ package org.tallystick.model;
 import java.util.Objects;
 import java.util.Optional;
 import org.tallystick.model.Economy.FeeTerms;
+import org.tallystick.support.Experimental;
 
 /**
  * A transaction's fee offer on a ledger with an {@link Economy}. It pays its block's base price plus the tip for each unit of
@@ -12,6 +13,7 @@ import org.tallystick.model.Economy.FeeTerms;
  * @param tip the priority fee per unit; higher tips go first. From 0 to {@link FeeTerms#MAX_PRICE}
  * @param sponsor the account that pays and co-signs; empty if the sender pays
  */
+@Experimental
 public record Fee(Amount max, long tip, Optional<AccountId> sponsor) {
     /** The fee that a final transaction paid. */
     public record Paid(AccountId payer, Amount amount) {

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.tallystick.internal.text.TextBounds;
+import org.tallystick.support.Experimental;
 
 /**
  * The genesis of a ledger. The hash of its canonical binary encoding is the chain id.
@@ -235,6 +236,7 @@ public record Genesis(
     }
 
     /** Returns the staking terms and initial stakes of a proof-of-stake ledger. */
+    @Experimental
     public Optional<Economy.Staking> staking() {
         return economy.flatMap(Economy::staking);
     }
@@ -367,6 +369,7 @@ public record Genesis(
          * staking it also lists {@code staking}, derives voting powers from the stakes, and sets a heartbeat of at most an hour
          * if the parameters have none.
          */
+        @Experimental
         public Builder economy(Economy value) {
             economy = Objects.requireNonNull(value, "value");
             if (value.staking().isPresent()) {

@@ -2,6 +2,7 @@ package org.tallystick.model;
 
 import java.time.Duration;
 import java.util.Objects;
+import org.tallystick.support.Experimental;
 
 /**
  * The proof-of-stake rules of an open network. They are defined in the genesis and never change, since delegators and light
@@ -16,6 +17,7 @@ import java.util.Objects;
  * @param maxMissedRounds after how many missed rounds in a row a validator is suspended; at least 2
  * @param slashPercent the part of its stake that a validator loses, once, for any number of offences; 1 to 100
  */
+@Experimental
 public record StakingTerms(
         int maxValidators,
         Amount minStake,

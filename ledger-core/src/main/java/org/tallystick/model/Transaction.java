@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.tallystick.support.Experimental;
 
 /**
  * The body of a transaction: one call of one contract. The hash of this body is the transaction id, so a changed signature
@@ -68,11 +69,13 @@ public record Transaction(
     }
 
     /** The account that pays in place of the sender. */
+    @Experimental
     public Optional<AccountId> sponsor() {
         return fee.isEmpty() ? Optional.empty() : fee.get().sponsor();
     }
 
     /** Returns the account that pays any fee: the sponsor if present, otherwise the sender. */
+    @Experimental
     public AccountId feePayer() {
         return sponsor().orElse(sender);
     }
@@ -142,6 +145,7 @@ public record Transaction(
         }
 
         /** Sets the fee offer, on a ledger with an {@link Economy}. */
+        @Experimental
         public Builder fee(Fee value) {
             fee = Optional.of(value);
             return this;

@@ -1,8 +1,10 @@
 package org.tallystick.testkit;
 
 import java.lang.management.ManagementFactory;
+import org.tallystick.support.Experimental;
 
 /** Measures the memory that a piece of code allocates. */
+@Experimental
 public final class Allocation {
     private Allocation() {}
 

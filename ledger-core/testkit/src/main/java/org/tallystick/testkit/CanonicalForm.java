@@ -7,6 +7,7 @@ import java.util.Random;
 import java.util.function.Function;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
+import org.tallystick.support.Experimental;
 
 /**
  * Checks that an encoding is canonical: every value has one encoding, and the decoder accepts nothing else.
@@ -15,6 +16,7 @@ import org.tallystick.model.Bytes;
  * @param encoder encodes a value
  * @param decoder decodes it; may throw only {@link MalformedException}
  */
+@Experimental
 public record CanonicalForm<T>(Function<T, Bytes> encoder, Decoder<T> decoder) {
     /** The decoding budget of one check, in bytes. Encodings of up to a thousand bytes are tested at every offset. */
     private static final int DECODE_BUDGET = 1_000_000;

@@ -11,6 +11,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateReader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.support.Experimental;
 
 /**
  * A fault-injecting wrapper around a contract.
@@ -18,6 +19,7 @@ import org.tallystick.model.ContractId;
  * @param contract handles all other calls and queries
  * @param isFaulty whether a requested fault is triggered; otherwise the call does nothing
  */
+@Experimental
 public record FaultyContract(Contract<?> contract, Predicate<Fault> isFaulty) implements Contract<Bytes> {
     private static final String DECODE = "decode ";
 

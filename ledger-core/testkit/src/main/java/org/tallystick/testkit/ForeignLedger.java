@@ -24,11 +24,13 @@ import org.tallystick.model.Receipt;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
+import org.tallystick.support.Experimental;
 
 /**
  * Simulates another ledger for a {@link ContractTestHarness}: it emits events on request, and proves them. The harness verifies
  * the proofs as a node does. Its blocks use the harness's clock, and its contracts do not run. Not thread-safe.
  */
+@Experimental
 public final class ForeignLedger {
     /** How long the harness trusts this ledger after a block. */
     public static final Duration TRUSTING_PERIOD = Duration.ofDays(30);

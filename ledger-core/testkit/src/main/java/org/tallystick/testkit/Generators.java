@@ -36,11 +36,13 @@ import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Experimental;
 
 /**
  * Generates valid model values for property-based tests, biased towards boundary values. The same seed and calls give the same
  * values. Public keys and signatures are random bytes unless a method says otherwise.
  */
+@Experimental
 public final class Generators {
     private static final String LOWER = "abcdefghijklmnopqrstuvwxyz";
     private static final String[] CHARACTERS = {

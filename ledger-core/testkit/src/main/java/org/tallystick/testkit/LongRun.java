@@ -5,6 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
+import org.tallystick.support.Experimental;
 
 /**
  * Marks a test that is too slow for every build. An annotated unit test gets its length from {@link RunLength}: the usual tier
@@ -13,4 +14,5 @@ import org.junit.jupiter.api.Tag;
 @Tag("long-run")
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
+@Experimental
 public @interface LongRun {}

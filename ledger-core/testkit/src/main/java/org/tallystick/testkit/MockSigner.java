@@ -8,11 +8,13 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
+import org.tallystick.support.Experimental;
 
 /**
  * An insecure signer, about a hundred times faster than Ed25519; anyone can forge its signatures. For simulations of thousands
  * of clusters, where signatures only have to distinguish senders and messages. Use with {@link MockVerifier}. Thread-safe.
  */
+@Experimental
 public final class MockSigner implements Signer {
     private static final ThreadLocal<MessageDigest> DIGEST = ThreadLocal.withInitial(Sha256::digest);
 

@@ -5,11 +5,13 @@ import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
+import org.tallystick.support.Experimental;
 
 /**
  * An insecure verifier that accepts only {@link MockSigner} signatures. Each thread caches recent valid signatures, since all
  * nodes of a simulated cluster verify the same ones. A cache hit requires identical key, message and signature.
  */
+@Experimental
 public final class MockVerifier implements SignatureVerifier {
     private static final int CACHE_SIZE = 1 << 10;
 

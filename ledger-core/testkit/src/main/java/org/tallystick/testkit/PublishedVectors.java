@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.tallystick.support.Experimental;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** Third-party test vectors, read from the directory set by the system property that {@link Required} checks. */
+@Experimental
 public final class PublishedVectors {
     private PublishedVectors() {}
 

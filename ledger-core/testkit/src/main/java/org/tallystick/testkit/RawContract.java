@@ -6,12 +6,14 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.StateReader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.support.Experimental;
 
 /**
  * A contract that accepts any bytes as a call, and supports no queries.
  *
  * @param execution gives the result of a call
  */
+@Experimental
 public record RawContract(ContractId id, BiFunction<Bytes, CallContext, Bytes> execution) implements Contract<Bytes> {
     @Override
     public int version() {

@@ -1,6 +1,9 @@
 package org.tallystick.testkit;
 
+import org.tallystick.support.Experimental;
+
 /** The length of a {@link LongRun}: short, unless the system property {@code tallystick.runs} is {@code full}. */
+@Experimental
 public final class RunLength {
     private RunLength() {}
 

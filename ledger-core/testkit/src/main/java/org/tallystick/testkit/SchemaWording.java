@@ -6,6 +6,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.schema.ContractSchema;
+import org.tallystick.support.Experimental;
 
 /**
  * Checks that a contract is fully localised: {@code SchemaWording.check(new Voucher(), "en", "nl")}.
@@ -18,6 +19,7 @@ import org.tallystick.schema.ContractSchema;
  *   <li>Every amount has a unit. An amount that is not a field, such as a result, takes the unit that all fields share.
  * </ul>
  */
+@Experimental
 public final class SchemaWording {
     private SchemaWording() {}
 

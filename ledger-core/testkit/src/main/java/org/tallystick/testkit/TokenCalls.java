@@ -6,8 +6,10 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
+import org.tallystick.support.Experimental;
 
 /** Encodes token calls, for tests that build their own transactions. */
+@Experimental
 public final class TokenCalls {
     private static final ContractCodec RECORDS = new TokenContract().codec();
 

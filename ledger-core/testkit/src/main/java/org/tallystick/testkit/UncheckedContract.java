@@ -5,6 +5,7 @@ import org.tallystick.contract.CallContext;
 import org.tallystick.contract.Contract;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
+import org.tallystick.support.Experimental;
 
 /**
  * A contract that no checker would accept: its calls depend on the node, or take uncounted time. Each node gets its own
@@ -22,6 +23,7 @@ import org.tallystick.model.ContractId;
  * @param node the node's number, from 0
  * @param stall takes far too long, or never returns
  */
+@Experimental
 public record UncheckedContract(int node, Runnable stall) implements Contract<Character> {
     /** The contract id. */
     public static final ContractId ID = new ContractId("unchecked");

@@ -2,4 +2,7 @@
  * Architecture rules that the build enforces: banned calls, dependency direction, and types exposed by the public API. Each
  * library module extends {@link org.tallystick.testkit.architecture.ArchitectureContract}.
  */
+@Experimental
 package org.tallystick.testkit.architecture;
+
+import org.tallystick.support.Experimental;

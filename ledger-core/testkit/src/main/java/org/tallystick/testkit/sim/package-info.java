@@ -5,4 +5,7 @@
  * <p>Start with {@link org.tallystick.testkit.sim.Scenario} for random runs, and with
  * {@link org.tallystick.testkit.sim.SimCluster} for scripted faults.
  */
+@Experimental
 package org.tallystick.testkit.sim;
+
+import org.tallystick.support.Experimental;

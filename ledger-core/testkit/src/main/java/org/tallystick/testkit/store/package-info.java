@@ -1,2 +1,5 @@
 /** Storage test support: an in-memory store with disk semantics, fault injection, and conformance tests for storage plug-ins. */
+@Experimental
 package org.tallystick.testkit.store;
+
+import org.tallystick.support.Experimental;

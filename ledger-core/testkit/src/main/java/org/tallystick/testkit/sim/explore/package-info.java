@@ -2,4 +2,7 @@
  * Searches many random scenarios for failures, and shrinks each failure to a minimal case. Runs are independent, so they can
  * execute in parallel and be reproduced individually.
  */
+@Experimental
 package org.tallystick.testkit.sim.explore;
+
+import org.tallystick.support.Experimental;

@@ -3,4 +3,7 @@
  * {@code loss=0.2,crash=1}. {@link org.tallystick.testkit.sim.fault.FaultCatalogue} lists and parses them; to add a fault,
  * write a class and register it there.
  */
+@Experimental
 package org.tallystick.testkit.sim.fault;
+
+import org.tallystick.support.Experimental;
