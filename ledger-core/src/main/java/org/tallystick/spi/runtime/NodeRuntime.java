@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
+import org.tallystick.support.Scheduler;
 
 /**
  * Provides a node's clock, threads and randomness. In production these come from the operating system; the simulator supplies a
@@ -11,7 +12,7 @@ import java.util.random.RandomGenerator;
  *
  * <p>A runtime belongs to one node. {@link #close()} stops its threads.
  */
-public interface NodeRuntime extends AutoCloseable {
+public interface NodeRuntime extends Scheduler, AutoCloseable {
     /** Milliseconds since 1970-01-01T00:00Z. May jump; used only for timestamps and expiry. */
     long wallClockMillis();
 
@@ -56,6 +57,7 @@ public interface NodeRuntime extends AutoCloseable {
      * Runs a task once after a delay, on an unspecified thread of the runtime; the task must be short and must not
      * block, so it usually only hands work to a serial executor.
      */
+    @Override
     Scheduled schedule(Duration delay, Runnable task);
 
     /**
@@ -99,12 +101,6 @@ public interface NodeRuntime extends AutoCloseable {
      */
     default void supervise(Runnable task, LongPredicate shouldAbandon) {
         task.run();
-    }
-
-    /** A handle to a scheduled task. */
-    interface Scheduled {
-        /** Cancels the task if it has not started. Idempotent. */
-        void cancel();
     }
 
     /** Stops accepting tasks and waits for all threads to terminate, except those blocked in application code. Idempotent. */

@@ -12,13 +12,13 @@ import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
 import org.tallystick.contracts.agreement.InvoiceRecords.NoteBooked;
 import org.tallystick.contracts.agreement.InvoiceRecords.NoteDelivery;
 import org.tallystick.contracts.agreement.InvoiceRecords.PostingKind;
-import org.tallystick.examples.municipality.books.Backoff.Streak;
 import org.tallystick.examples.municipality.books.DeliveryOperations.AsideEntry;
 import org.tallystick.examples.municipality.books.DeliveryOperations.BookedByHand;
 import org.tallystick.examples.municipality.books.DeliveryOperations.DeliveryStatus;
 import org.tallystick.examples.municipality.books.DeliveryOperations.LinkTrouble;
 import org.tallystick.examples.municipality.books.DeliveryOperations.OfferEntries;
 import org.tallystick.examples.municipality.books.DeliveryOperations.SetEntryAside;
+import org.tallystick.examples.municipality.books.LinkBackoff.Streak;
 
 /**
  * Runs the link to the financial system and reports its status. Thread-safe, with one thread for each of its two background
@@ -34,16 +34,16 @@ final class Deliveries {
     private final BookEntries entries;
     private final Optional<FinanceLink> link;
     private final Optional<EntryDispatcher> dispatcher;
-    private final Backoff deliveryBackoff;
-    private final Backoff readBackoff;
+    private final LinkBackoff deliveryBackoff;
+    private final LinkBackoff readBackoff;
     private volatile BookProgress lastSeen = new BookProgress(0, 0, 0);
 
     Deliveries(OwnBooks books, Optional<FinanceLink> link) {
         this.books = books;
         this.entries = new BookEntries(books);
         this.link = link;
-        this.deliveryBackoff = new Backoff(books.kit()::now);
-        this.readBackoff = new Backoff(books.kit()::now);
+        this.deliveryBackoff = new LinkBackoff(books.kit()::now);
+        this.readBackoff = new LinkBackoff(books.kit()::now);
         this.dispatcher = link.map(present -> new EntryDispatcher(entries, present, deliveryBackoff));
     }
 
@@ -89,7 +89,7 @@ final class Deliveries {
         return warnings;
     }
 
-    private static Optional<Streak> persistentFailure(Backoff backoff) {
+    private static Optional<Streak> persistentFailure(LinkBackoff backoff) {
         return backoff.streak().filter(streak -> streak.count() >= WARN_AFTER_FAILURES);
     }
 
@@ -118,7 +118,7 @@ final class Deliveries {
                         .toList());
     }
 
-    private static Optional<LinkTrouble> failureOf(Backoff backoff) {
+    private static Optional<LinkTrouble> failureOf(LinkBackoff backoff) {
         return backoff.streak()
                 .map(streak -> new LinkTrouble(
                         streak.fault().kind(), streak.fault().status(), streak.since(), streak.nextTry()));

@@ -36,13 +36,13 @@ final class EntryDispatcher {
 
     private final Source source;
     private final FinanceLink link;
-    private final Backoff backoff;
+    private final LinkBackoff backoff;
     private final Lock deliveryLock = new ReentrantLock(/* fair= */ true);
 
     /** Rejection reasons could contain personal data, so they are kept only in memory. */
     private final Map<Long, String> reasons = new ConcurrentHashMap<>();
 
-    EntryDispatcher(Source source, FinanceLink link, Backoff backoff) {
+    EntryDispatcher(Source source, FinanceLink link, LinkBackoff backoff) {
         this.source = source;
         this.link = link;
         this.backoff = backoff;

@@ -22,6 +22,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.statements.WorkRows.StatedWork;
 import org.tallystick.model.Hash;
+import org.tallystick.support.Backoff;
 
 /**
  * The client's background task that fetches, validates, copies and acknowledges the lines of approved work statements, or
@@ -39,7 +40,7 @@ final class LineCollector {
 
     private static final Logger LOG = LoggerFactory.getLogger(LineCollector.class);
     private static final int DOSSIERS_PER_ROUND = 8;
-    private static final int MAX_DOUBLINGS = 5;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(32));
 
     /** The contract limits the number of open work statements per agreement. */
     private static final String APPROVED = "select supplier_name, entry_dossier, id from ledger_agreement_works"
@@ -59,7 +60,7 @@ final class LineCollector {
         }
 
         boolean isBackingOffAt(Instant now) {
-            return now.isBefore(last.plusSeconds(1L << Math.min(count - 1, MAX_DOUBLINGS)));
+            return now.isBefore(last.plus(BACKOFF.delay(count)));
         }
 
         boolean isWithholding() {

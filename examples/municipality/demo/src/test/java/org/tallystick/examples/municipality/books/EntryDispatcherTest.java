@@ -27,7 +27,7 @@ import org.tallystick.examples.municipality.demo.FakeFinanceServer;
 class EntryDispatcherTest implements EntryDispatcher.Source, EntryDispatcher.ProgressLog {
     private final List<Long> setAside = new ArrayList<>();
     private Instant now = Instant.EPOCH;
-    private Backoff backoff;
+    private LinkBackoff backoff;
     private FakeFinanceServer finance;
     private FakeBookkeeper books;
     private FinanceLink link;
@@ -71,7 +71,7 @@ class EntryDispatcherTest implements EntryDispatcher.Source, EntryDispatcher.Pro
     }
 
     private void restart() {
-        backoff = new Backoff(() -> now);
+        backoff = new LinkBackoff(() -> now);
         courier = new EntryDispatcher(this, link, backoff);
     }
 
@@ -81,7 +81,7 @@ class EntryDispatcherTest implements EntryDispatcher.Source, EntryDispatcher.Pro
     }
 
     private void turnLater() {
-        now = now.plus(Backoff.MAX_DELAY);
+        now = now.plus(LinkBackoff.MAX_DELAY);
         courier.deliverPending(this);
     }
 

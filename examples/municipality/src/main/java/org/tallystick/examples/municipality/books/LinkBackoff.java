@@ -4,12 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.tallystick.support.Backoff;
 
-/** Exponential backoff after consecutive failures, starting at one second. Thread-safe. */
-final class Backoff {
+/** The consecutive failures of a finance link, with exponential backoff from one second. Thread-safe. */
+final class LinkBackoff {
     static final Duration MAX_DELAY = Duration.ofMinutes(5);
 
-    private static final int MAX_DOUBLINGS = 10;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), MAX_DELAY);
 
     /** The latest of several consecutive failures, the first of which occurred at {@code since}. */
     record Streak(FinanceLinkException fault, int count, Instant since, Instant nextTry) {}
@@ -17,7 +18,7 @@ final class Backoff {
     private final InstantSource clock;
     private Optional<Streak> streak = Optional.empty();
 
-    Backoff(InstantSource clock) {
+    LinkBackoff(InstantSource clock) {
         this.clock = clock;
     }
 
@@ -36,9 +37,8 @@ final class Backoff {
     synchronized void failed(FinanceLinkException fault) {
         Instant now = clock.instant();
         int earlier = streak.map(Streak::count).orElse(0);
-        long seconds = Math.min(1L << Math.min(earlier, MAX_DOUBLINGS), MAX_DELAY.toSeconds());
-        streak = Optional.of(
-                new Streak(fault, earlier + 1, streak.map(Streak::since).orElse(now), now.plusSeconds(seconds)));
+        streak = Optional.of(new Streak(
+                fault, earlier + 1, streak.map(Streak::since).orElse(now), now.plus(BACKOFF.delay(earlier + 1))));
     }
 
     synchronized void succeeded() {

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class BackoffTest {
+class LinkBackoffTest {
     private final FinanceLinkException fault = new FinanceLinkException(FinanceLinkException.Kind.UNREACHABLE);
 
     private Instant now = Instant.EPOCH;
-    private final Backoff backoff = new Backoff(() -> now);
+    private final LinkBackoff backoff = new LinkBackoff(() -> now);
 
     @Test
     void thePauseDoublesUpToFiveMinutes() {

@@ -1,0 +1,31 @@
+package org.tallystick.support;
+
+import java.util.concurrent.CompletionException;
+
+/** Helpers for reporting exceptions. */
+public final class Failures {
+    private static final int MAX_CAUSES = 8;
+
+    private Failures() {}
+
+    /** Returns the cause of a {@link CompletionException}, and any other failure itself. */
+    public static Throwable unwrap(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+
+    /**
+     * Returns a copy for logging that has only the class names and stack traces of a failure and its first eight causes.
+     * Messages may hold personal data or untrusted text.
+     */
+    public static Throwable withoutMessages(Throwable failure) {
+        return withoutMessages(failure, MAX_CAUSES);
+    }
+
+    private static Throwable withoutMessages(Throwable failure, int causes) {
+        Throwable cause =
+                failure.getCause() == null || causes == 0 ? null : withoutMessages(failure.getCause(), causes - 1);
+        Throwable copy = new RuntimeException(failure.getClass().getName(), cause);
+        copy.setStackTrace(failure.getStackTrace());
+        return copy;
+    }
+}
