@@ -16,6 +16,7 @@ module org.tallystick.core {
     requires transitive org.tallystick.support;
 
     exports org.tallystick.api;
+    exports org.tallystick.api.bootstrap;
     exports org.tallystick.bridge;
     exports org.tallystick.bridge.relay;
     exports org.tallystick.codec;
@@ -36,6 +37,7 @@ module org.tallystick.core {
     exports org.tallystick.model;
     exports org.tallystick.proof;
     exports org.tallystick.schema;
+    exports org.tallystick.schema.decoder;
     exports org.tallystick.spi.consensus;
     exports org.tallystick.spi.runtime;
     exports org.tallystick.spi.storage;
@@ -102,6 +104,9 @@ module org.tallystick.core {
     exports org.tallystick.internal.lifecycle to
             org.tallystick.cli;
     exports org.tallystick.internal.mempool to
+            org.tallystick.testkit;
+    exports org.tallystick.internal.merkle to
+            org.tallystick.anchor,
             org.tallystick.testkit;
     exports org.tallystick.internal.node to
             org.tallystick.testkit;

@@ -155,7 +155,7 @@ public sealed interface Health {
     }
 
     /**
-     * A final block that this validator could not reproduce, and {@linkplain LedgerBuilder#autoRejoin skipped by snapshot sync}.
+     * A final block that this validator could not reproduce, and {@linkplain org.tallystick.api.bootstrap.LedgerBuilder#autoRejoin skipped by snapshot sync}.
      * The first and the latest three are reported until the ledger is closed.
      *
      * @param height the block height
@@ -414,7 +414,7 @@ public sealed interface Health {
          * This validator is not voting, because it might contradict a signature that its store does not have.
          *
          * @param reason the cause, and when voting resumes
-         * @param lossCode for {@link LedgerBuilder#declareLoss}; present if the store is behind the signing watermark
+         * @param lossCode for {@link org.tallystick.api.bootstrap.LedgerBuilder#declareLoss}; present if the store is behind the signing watermark
          */
         record VotingSuspended(String reason, Optional<String> lossCode) implements StallReport {
             @Override

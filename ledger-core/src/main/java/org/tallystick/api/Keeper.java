@@ -12,7 +12,7 @@ import org.tallystick.contract.Query;
  * takes effect once, however many nodes run a keeper. A call that stays due is retried with exponential backoff of up to one
  * hour.
  *
- * <p>{@link LedgerBuilder#keeper} serves every contract with a {@code Due(Instant now)} query, without exposing its account's
+ * <p>{@link org.tallystick.api.bootstrap.LedgerBuilder#keeper} serves every contract with a {@code Due(Instant now)} query, without exposing its account's
  * permissions. {@link Ledger#keeper} serves one query of any signature, and its account is the sender of every call that the
  * query returns.
  */

@@ -20,18 +20,14 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
 
 /**
- * A blockchain node embedded in this application. Thread-safe. Methods do not block unless documented otherwise;
+ * A blockchain node embedded in this application, opened by a {@link org.tallystick.api.bootstrap.LedgerBuilder}.
+ * Thread-safe. Methods do not block unless documented otherwise;
  * {@link #close()} does, and futures then fail with {@link LedgerClosedException}.
  *
  * <p>Up to 1,000 callbacks and listeners may block concurrently without delaying others. A warning identifies any that has not
  * returned after five seconds. Inside a callback, compose futures or wait with a timeout.
  */
 public interface Ledger extends AutoCloseable {
-    /** Returns a builder for a node. */
-    static LedgerBuilder builder() {
-        return new LedgerBuilder();
-    }
-
     /** The genesis. */
     Genesis genesis();
 
@@ -89,7 +85,7 @@ public interface Ledger extends AutoCloseable {
     /**
      * Returns the API for off-chain personal data.
      *
-     * @throws LedgerException when the node was opened without {@link LedgerBuilder#attachments}, or is closed
+     * @throws LedgerException when the node was opened without {@link org.tallystick.api.bootstrap.LedgerBuilder#attachments}, or is closed
      */
     default LedgerAttachments attachments() {
         return service(LedgerAttachments.class)

@@ -191,7 +191,7 @@ public interface LedgerAttachments extends LedgerService {
 
     /**
      * Reads an attachment from each current custodian, and returns those that failed to deliver it. This node must be a
-     * custodian. The node also {@linkplain LedgerBuilder#auditEvery audits on a schedule}.
+     * custodian. The node also {@linkplain org.tallystick.api.bootstrap.LedgerBuilder#auditEvery audits on a schedule}.
      */
     List<Custodian> audit(Hash commitment);
 

@@ -61,7 +61,7 @@ public interface LedgerGovernance {
      * @throws IllegalArgumentException if the contract is built in or fails the code check; lists each problem with its line
      */
     static ContractCode codeOf(Contract<?> contract) {
-        return contract.ref()
+        return ContractRefs.of(contract)
                 .code()
                 .orElseThrow(() -> new IllegalArgumentException(
                         contract.id() + " is built in and has no code; propose Release.builtIn"));
@@ -151,7 +151,7 @@ public interface LedgerGovernance {
 
     /**
      * Returns the governor whose approval of a release counts as this operator's consent, if any; see
-     * {@link LedgerBuilder#governor}. The account may no longer be a governor.
+     * {@link org.tallystick.api.bootstrap.LedgerBuilder#governor}. The account may no longer be a governor.
      */
     Optional<AccountId> ownGovernor();
 

@@ -9,11 +9,11 @@ import org.tallystick.proof.ForkEvidence;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.PeerInfo;
 
-/** Metrics, peers, backup and repair for a running node. For offline stores, see {@link LedgerStores}. */
+/** Metrics, peers, backup and repair for a running node. For offline stores, see {@link org.tallystick.api.bootstrap.LedgerStores}. */
 public interface LedgerOperations {
     /**
      * Writes a backup as of the latest final block to a new file, and completes with that block once the file is on disk. One
-     * backup runs at a time. Votes are not included: see {@link LedgerStores#restore}. Fails if the file exists or cannot be
+     * backup runs at a time. Votes are not included: see {@link org.tallystick.api.bootstrap.LedgerStores#restore}. Fails if the file exists or cannot be
      * written, or if corrupt data is found, which starts a {@link #repair}.
      */
     CompletableFuture<BlockRef> backup(Path file);
@@ -37,7 +37,7 @@ public interface LedgerOperations {
 
     /**
      * Creates a runtime with threads and timers for a {@link LedgerService}, within this ledger's share of its
-     * {@link LedgerHost}. Idle executors use no threads. The runtime uses the system clock, and logs exceptions from tasks. The
+     * {@link org.tallystick.api.bootstrap.LedgerHost}. Idle executors use no threads. The runtime uses the system clock, and logs exceptions from tasks. The
      * service must close it.
      *
      * @param name the thread name prefix

@@ -5,12 +5,12 @@ import java.util.List;
 /**
  * A component that shares a node's lifecycle, such as the HTTP gateway. An instance serves one node, and cannot be restarted.
  *
- * @see LedgerBuilder#service
+ * @see org.tallystick.api.bootstrap.LedgerBuilder#service
  */
 public interface LedgerService extends AutoCloseable {
     /**
      * Starts the service on the thread that opens the node, which may have no peers yet. May block briefly. An exception closes
-     * the node and the services that have started, and reaches the caller of {@link LedgerBuilder#open()}.
+     * the node and the services that have started, and reaches the caller of {@link org.tallystick.api.bootstrap.LedgerBuilder#open()}.
      *
      * <p>{@link Ledger#attachments()} is available only once all services have started. Until then a node with attachments is not
      * {@link Health.Running}, so do not wait for that here.

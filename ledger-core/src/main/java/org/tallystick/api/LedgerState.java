@@ -18,7 +18,7 @@ import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
 import org.tallystick.schema.ContractSchema;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.support.Experimental;
 
 /**

@@ -12,7 +12,7 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.SafeText;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** A contract reverted or failed; the call had no effect. */
 public final class RevertedException extends LedgerException {
@@ -80,7 +80,7 @@ public final class RevertedException extends LedgerException {
             return plain + "contract " + reverted.contract() + ", which was queried";
         }
         try {
-            return decoder.schema().describe(decoder.reason(reverted), language) + remedy(reverted, language);
+            return decoder.describe(reverted, language) + remedy(reverted, language);
         } catch (MalformedException e) {
             return plain + "values " + reverted.values().toHex();
         }

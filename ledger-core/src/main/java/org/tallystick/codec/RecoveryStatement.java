@@ -3,7 +3,6 @@ package org.tallystick.codec;
 import java.util.Objects;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SigningDomain;
-import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Hash;

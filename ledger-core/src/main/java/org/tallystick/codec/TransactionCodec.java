@@ -5,8 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import org.tallystick.crypto.Signer;
 import org.tallystick.crypto.SigningDomain;
-import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.codec.TransactionEncoder;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
@@ -39,12 +37,17 @@ public final class TransactionCodec {
      * @throws IllegalArgumentException when the encoding would exceed {@link #MAX_BYTES}
      */
     public static Bytes encode(SignedTransaction transaction) {
-        return EncodedTransaction.of(transaction).bytes();
+        return TransactionEncoder.encode(transaction);
     }
 
     /** Decodes a transaction, rejecting trailing bytes. Does not verify the signatures. */
     public static SignedTransaction decode(Bytes encoded) throws MalformedException {
-        return EncodedTransaction.decode(encoded).transaction();
+        return new TransactionReader().read(encoded);
+    }
+
+    /** Returns whether an encoded transaction claims to offer a fee. Reads only its first byte. */
+    public static boolean offersFee(byte[] encoded) {
+        return encoded.length > 0 && encoded[0] == TransactionEncoder.WITH_FEE;
     }
 
     /** Returns the message to sign with each of the sender's keys. */

@@ -1,10 +1,8 @@
 package org.tallystick.contract;
 
 import java.util.Optional;
-import org.tallystick.internal.code.CodePackager;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
-import org.tallystick.model.ContractRef;
 
 /**
  * A smart contract: deterministic Java code that every node executes for the same calls in the same order. It may use only its
@@ -33,17 +31,6 @@ public interface Contract<C> {
      */
     default Optional<Record> settings() {
         return Optional.empty();
-    }
-
-    /**
-     * Returns the contract's genesis entry, with its code unless it is built in. Blocks while it reads and checks the class
-     * files. A different compiler, or an edit that moves a line, changes the code and thus the chain id, so save the genesis to
-     * a file.
-     *
-     * @throws IllegalArgumentException if the classes fail the code check; lists each problem with its line
-     */
-    default ContractRef ref() {
-        return ContractRef.of(CodePackager.of(this));
     }
 
     /** Returns this contract, or the one that it wraps, if it is a record contract. */

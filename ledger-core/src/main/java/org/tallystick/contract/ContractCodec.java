@@ -250,7 +250,8 @@ public final class ContractCodec {
         return id;
     }
 
-    ContractRef ref() {
+    /** Returns the contract's id, version and schema, without code: the genesis entry of a built-in contract. */
+    public ContractRef ref() {
         return ref;
     }
 

@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.internal.schema.Binding;
-import org.tallystick.internal.schema.IndexedField;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
+import org.tallystick.schema.IndexedField;
 
 /**
  * Secondary index over selected fields of a table. A {@link KeyIndex} stores a <em>position</em> for each entry: the encoded

@@ -31,7 +31,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.tallystick.internal.schema.Binding;
-import org.tallystick.internal.schema.SchemaUnion;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -42,6 +41,7 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
+import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.ContractSchema.PersonalRecord;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.FieldType.Basic;
@@ -96,7 +96,7 @@ final class RecordClasses implements Binding {
     private int parts;
 
     RecordClasses() {
-        this(SchemaUnion.MAX_PARTS);
+        this(ContractSchema.MAX_PARTS);
     }
 
     /** Bounds the expansion: nested records can grow exponentially, and the execution limiter does not meter this work. */

@@ -6,16 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.contract.ReleaseRules;
-import org.tallystick.internal.schema.IndexedField;
 import org.tallystick.internal.schema.LabelLines;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
-import org.tallystick.model.ContractRef;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
+import org.tallystick.schema.IndexedField;
 import org.tallystick.schema.RecordType;
 
 /**
@@ -249,14 +247,6 @@ public abstract class RecordContract implements Contract<Call<?>> {
     @Override
     public final int version() {
         return version;
-    }
-
-    @Override
-    public final ContractRef ref() {
-        boolean isBuiltIn = ReleaseRules.isBuiltIn(id.name())
-                && (getClass().getPackageName().startsWith(RecordContract.class.getPackageName())
-                        || getClass().getPackageName().equals("org.tallystick.bridge"));
-        return isBuiltIn ? codec().ref() : Contract.super.ref();
     }
 
     @Override

@@ -33,7 +33,7 @@ final class NativeSigner implements Signer {
 
     private NativeSigner(PrivateKey key, Provider provider) {
         this.key = key;
-        java.security.PrivateKey secret = SelfSignedCertificate.toJca(key);
+        java.security.PrivateKey secret = SelfSignedCertificate.toJca(key.seed(SecretAccess.granted()));
         this.idle = new Pool<>(MAX_IDLE_ENGINES, () -> initialized(provider, secret));
     }
 

@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.internal.crypto.Ed25519Rules;
-import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;

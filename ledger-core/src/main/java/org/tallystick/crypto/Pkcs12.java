@@ -76,7 +76,8 @@ final class Pkcs12 {
                 builder.addData(bag(PKCSObjectIdentifiers.pkcs8ShroudedKeyBag, shrouded, attributes));
                 CertBag certificate = new CertBag(
                         PKCSObjectIdentifiers.x509Certificate,
-                        new DEROctetString(SelfSignedCertificate.of(key).getEncoded()));
+                        new DEROctetString(SelfSignedCertificate.of(key.publicKey(), key::sign)
+                                .getEncoded()));
                 builder.addData(bag(PKCSObjectIdentifiers.certBag, certificate, attributes));
             }
             BcPKCS12MacCalculatorBuilder mac = new BcPKCS12MacCalculatorBuilder(new JdkSha256Digest(), SHA256);

@@ -2,7 +2,6 @@ package org.tallystick.crypto;
 
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -10,7 +9,7 @@ import org.tallystick.model.Hash;
 /** SHA-256 (FIPS 180-4) using the JDK's hardware-accelerated provider. */
 public final class Sha256 {
     /** Prototype that is only cloned, which is much cheaper than a provider lookup. */
-    private static final MessageDigest PROTOTYPE = lookUp();
+    private static final MessageDigest PROTOTYPE = JdkProvider.sha256();
 
     private Sha256() {}
 
@@ -29,14 +28,6 @@ public final class Sha256 {
             digest.digest(target, offset, Hash.SIZE);
         } catch (DigestException e) {
             throw new IllegalStateException("the target has no space for 32 bytes", e);
-        }
-    }
-
-    private static MessageDigest lookUp() {
-        try {
-            return MessageDigest.getInstance("SHA-256", JdkProvider.SUN.get());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

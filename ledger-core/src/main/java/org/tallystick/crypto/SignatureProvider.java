@@ -1,6 +1,5 @@
 package org.tallystick.crypto;
 
-import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.model.LedgerException;
 
 /** Selects the implementation for signing and verification. Results are identical; only the speed differs. */

@@ -346,7 +346,7 @@ public record Genesis(
             return contract(new ContractRef(id, version));
         }
 
-        /** Adds a contract and its code: {@code contract(new Guestbook().ref())}. */
+        /** Adds a contract and its code: {@code contract(ContractRefs.of(new Guestbook()))}. */
         public Builder contract(ContractRef value) {
             contracts.add(value);
             return this;

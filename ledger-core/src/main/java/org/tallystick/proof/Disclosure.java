@@ -4,8 +4,8 @@ import java.util.List;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.Deposit;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.crypto.MerkleProofs;
-import org.tallystick.internal.crypto.MerkleTree;
+import org.tallystick.internal.merkle.MerkleProofs;
+import org.tallystick.internal.merkle.MerkleTree;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

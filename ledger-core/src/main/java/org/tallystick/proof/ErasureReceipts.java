@@ -8,7 +8,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.ErasureReceipt;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.LedgerException;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** Reads erasure receipts: the proof files produced by {@code ledger.prove(new ReceiptOf(order))}. */
 public final class ErasureReceipts {

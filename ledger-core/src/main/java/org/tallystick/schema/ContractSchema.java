@@ -9,11 +9,7 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.schema.IndexedField;
-import org.tallystick.internal.schema.LabelRenderer;
-import org.tallystick.internal.schema.SchemaUnion;
 import org.tallystick.model.ContractId;
-import org.tallystick.model.Outcome;
 
 /**
  * A smart contract's interface (ABI) and state layout. It is stored on-chain, so clients can encode calls and decode results
@@ -39,6 +35,9 @@ public record ContractSchema(
         List<Table> tables,
         List<PersonalRecord> personal,
         SortedMap<String, SortedMap<String, String>> labels) {
+    /** The maximum number of records, types and enum values in a fully expanded schema. */
+    public static final int MAX_PARTS = 100_000;
+
     /** A call or query and its result type. */
     public record Operation(RecordType type, FieldType answer) {}
 
@@ -157,17 +156,6 @@ public record ContractSchema(
                 contract, version, calls, queries, events, reasons, tables, personal, new TreeMap<>());
     }
 
-    /**
-     * Returns a copy that includes the definitions dropped since earlier versions. Names never change meaning, so the result
-     * decodes data written by any of them. The latest labels take precedence.
-     *
-     * @param earlier the contract's previously active schemas, oldest first
-     * @throws IllegalArgumentException if the result is too large, which cannot happen for versions from a ledger
-     */
-    public ContractSchema withHistory(List<ContractSchema> earlier) {
-        return earlier.isEmpty() ? this : SchemaUnion.of(earlier, this);
-    }
-
     /** Looks up a personal record by its name, or by a type name such as {@code Attachment<Name>}. */
     public Optional<PersonalRecord> personalRecord(String name) {
         return personal.stream()
@@ -203,18 +191,5 @@ public record ContractSchema(
 
     private Optional<String> labelIn(String language, String path) {
         return Optional.ofNullable(labels.get(language)).map(texts -> texts.get(path));
-    }
-
-    /** Returns the display text of this contract's revert reason. */
-    public String describe(Outcome.Reverted reverted, String language) throws MalformedException {
-        return describe(new SchemaDecoder(this).reason(reverted), language);
-    }
-
-    /**
-     * Formats a record by filling in its label's placeholders, or as its name and values if it has no label. The result is a
-     * single line that is safe to print, with texts as in {@link RecordValue#show} and numbers in their units.
-     */
-    public String describe(RecordValue value, String language) {
-        return new LabelRenderer(this, language).of(value);
     }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.tallystick.internal.schema.TimeFields;
+import org.tallystick.internal.codec.TimeFields;
 import org.tallystick.model.Amount;
 import org.tallystick.model.SafeText;
 

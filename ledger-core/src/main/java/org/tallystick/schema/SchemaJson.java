@@ -14,7 +14,6 @@ import java.util.function.IntConsumer;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
-import org.tallystick.internal.schema.SchemaUnion;
 import org.tallystick.model.ContractId;
 import org.tallystick.schema.ContractSchema.Operation;
 import org.tallystick.schema.ContractSchema.PersonalRecord;
@@ -270,8 +269,8 @@ final class SchemaJson {
         private void count(JsonNode at, int more) throws MalformedException {
             work.accept(more);
             parts += more;
-            if (parts > SchemaUnion.MAX_PARTS) {
-                throw at.error("when expanded, the types have more than " + SchemaUnion.MAX_PARTS + " parts");
+            if (parts > ContractSchema.MAX_PARTS) {
+                throw at.error("when expanded, the types have more than " + ContractSchema.MAX_PARTS + " parts");
             }
         }
 

@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.model.Bytes;
 
 class PrivateKeyTest {

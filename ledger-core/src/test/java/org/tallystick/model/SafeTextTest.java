@@ -22,7 +22,7 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 class SafeTextTest {
     private static final int[] HOSTILE = {
@@ -92,7 +92,7 @@ class SafeTextTest {
         RecordValue value = new SchemaDecoder(schema).call(access.codec().encode(call));
 
         assertThat(value.toString()).contains("role=\"x, scope=y\\u000a\", account=");
-        assertThat(schema.describe(value, "en"))
+        assertThat(new SchemaDecoder(schema).describe(value, "en"))
                 .startsWith("Revoke the role \"x, scope=y\\u000a\" in \"a\\\". Done\" of ");
     }
 

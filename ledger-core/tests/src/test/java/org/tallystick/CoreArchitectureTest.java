@@ -35,16 +35,17 @@ class CoreArchitectureTest extends ArchitectureContract {
         "org.tallystick.internal.codec..",
         "org.tallystick.internal.schema..",
         "org.tallystick.internal.contract..",
+        "org.tallystick.internal.governance..",
         "org.tallystick.internal.runtime.."
     };
 
     /** The internal packages that belong to the layer of a public package, and obey its rules. */
     private static final Map<String, String> HELPERS = Map.of(
             "model", "internal.text",
-            "crypto", "internal.crypto",
+            "crypto", "internal.crypto internal.merkle",
             "codec", "internal.codec",
             "schema", "internal.schema",
-            "contract", "internal.contract",
+            "contract", "internal.contract internal.governance",
             "spi", "internal.runtime");
 
     @ParameterizedTest
@@ -56,7 +57,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "internal.limiter, model",
         "codec,    model crypto internal.limiter",
         "schema,   model codec internal.limiter",
-        "contract, model codec crypto schema internal.code", // a contract packages its own classes for a genesis
+        "contract, model codec crypto schema",
         "spi,      model codec crypto spi",
         "proof,    model codec crypto schema contract spi.consensus internal.runtime",
         "bridge,   model codec crypto schema contract proof spi api", // its contract needs proofs, its relay a node
@@ -76,7 +77,7 @@ class CoreArchitectureTest extends ArchitectureContract {
     /** The patterns of layers, named with spaces between them, and of their helpers. */
     private static String[] packagesOf(String layers) {
         return Arrays.stream(layers.trim().split(" "))
-                .flatMap(layer -> Stream.of(layer, HELPERS.getOrDefault(layer, layer)))
+                .flatMap(layer -> Stream.of((layer + " " + HELPERS.getOrDefault(layer, "")).split(" ")))
                 .map(name -> "org.tallystick." + name + "..")
                 .distinct()
                 .toArray(String[]::new);
@@ -169,18 +170,18 @@ class CoreArchitectureTest extends ArchitectureContract {
     }
 
     @Test
-    void onlyBuilderAndStoresReachIntoTheNode() {
+    void onlyBootstrapAndPackagingUseInternals() {
         check(
                 noClasses()
                         .that()
-                        .resideInAPackage("org.tallystick.api..")
+                        .resideInAPackage("org.tallystick.api")
                         .and()
-                        .haveNameNotMatching("org\\.tallystick\\.api\\.Ledger(Builder|Governance|Host|Stores)(\\$.*)?")
+                        .haveNameNotMatching("org\\.tallystick\\.api\\.(ContractRefs|LedgerGovernance)(\\$.*)?")
                         .should()
                         .dependOnClassesThat(resideInAPackage("org.tallystick.internal..")
                                 .and(not(resideInAnyPackage(packagesOf("codec internal.files")))))
                         .because(
-                                "the API is interfaces and values; only LedgerBuilder, LedgerHost, LedgerStores and the packaging in LedgerGovernance use what is behind them"));
+                                "the API is interfaces and values; only api.bootstrap and the packaging of contracts use what is behind them"));
     }
 
     @Test

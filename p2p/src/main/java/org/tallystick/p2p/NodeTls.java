@@ -19,6 +19,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.SecretAccess;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.model.PublicKey;
@@ -116,8 +117,8 @@ final class NodeTls {
         private final X509Certificate certificate;
 
         SingleKeyManager(PrivateKey portKey) {
-            this.key = SelfSignedCertificate.toJca(portKey);
-            this.certificate = SelfSignedCertificate.of(portKey);
+            this.key = SelfSignedCertificate.toJca(portKey.seed(SecretAccess.granted()));
+            this.certificate = SelfSignedCertificate.of(portKey.publicKey(), portKey::sign);
         }
 
         @Override

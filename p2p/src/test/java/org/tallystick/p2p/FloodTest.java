@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.crypto.SecretAccess;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.testkit.net.TestNode;
 
@@ -54,7 +55,9 @@ class FloodTest extends TransportTestBase {
     }
 
     private static ByteBuffer clientHello() throws Exception {
-        SSLEngine engine = RawPeer.contextOf(SelfSignedCertificate.toJca(key(3)), SelfSignedCertificate.of(key(3)))
+        SSLEngine engine = RawPeer.contextOf(
+                        SelfSignedCertificate.toJca(key(3).seed(SecretAccess.granted())),
+                        SelfSignedCertificate.of(key(3).publicKey(), key(3)::sign))
                 .createSSLEngine();
         engine.setUseClientMode(true);
         ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.crypto.SecretAccess;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -186,10 +187,11 @@ class LedgerPrivacyTest extends SharedPortTestBase {
     }
 
     private SSLServerSocket spysServer() throws Exception {
-        return closing((SSLServerSocket)
-                RawPeer.contextOf(SelfSignedCertificate.toJca(key(SPY)), SelfSignedCertificate.of(key(SPY)))
-                        .getServerSocketFactory()
-                        .createServerSocket(0, 8, InetAddress.getLoopbackAddress()));
+        return closing((SSLServerSocket) RawPeer.contextOf(
+                        SelfSignedCertificate.toJca(key(SPY).seed(SecretAccess.granted())),
+                        SelfSignedCertificate.of(key(SPY).publicKey(), key(SPY)::sign))
+                .getServerSocketFactory()
+                .createServerSocket(0, 8, InetAddress.getLoopbackAddress()));
     }
 
     private static InetSocketAddress addressOf(ServerSocket server) {

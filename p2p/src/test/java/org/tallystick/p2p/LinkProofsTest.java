@@ -7,8 +7,8 @@ import static org.tallystick.p2p.TransportTestBase.item;
 import static org.tallystick.p2p.TransportTestBase.key;
 
 import org.junit.jupiter.api.Test;
+import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.crypto.SignatureVerifier;
-import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.model.Bytes;
 
 class LinkProofsTest {

@@ -22,6 +22,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.SecretAccess;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -64,7 +65,9 @@ final class RawPeer implements AutoCloseable {
 
     /** Connects and proves a port key. */
     static RawPeer connect(InetSocketAddress address, PrivateKey portKey) throws Exception {
-        SSLContext context = contextOf(SelfSignedCertificate.toJca(portKey), SelfSignedCertificate.of(portKey));
+        SSLContext context = contextOf(
+                SelfSignedCertificate.toJca(portKey.seed(SecretAccess.granted())),
+                SelfSignedCertificate.of(portKey.publicKey(), portKey::sign));
         RawPeer peer = connect(address, context, socket -> {});
         peer.ownPort = portKey.publicKey();
         return peer;

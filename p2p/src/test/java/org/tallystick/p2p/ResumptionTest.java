@@ -14,6 +14,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.crypto.SecretAccess;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.testkit.net.TestNode;
 
@@ -21,8 +22,9 @@ import org.tallystick.testkit.net.TestNode;
 @Timeout(60)
 @Tag("slow")
 class ResumptionTest extends TransportTestBase {
-    private final SSLContext other =
-            RawPeer.contextOf(SelfSignedCertificate.toJca(key(2)), SelfSignedCertificate.of(key(2)));
+    private final SSLContext other = RawPeer.contextOf(
+            SelfSignedCertificate.toJca(key(2).seed(SecretAccess.granted())),
+            SelfSignedCertificate.of(key(2).publicKey(), key(2)::sign));
 
     ResumptionTest() throws Exception {}
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.tallystick.crypto.SecretAccess;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.testkit.net.TestNode;
 
@@ -98,7 +99,9 @@ class UnknownPeersTest extends TransportTestBase {
 
     @Test
     void anOlderTlsIsRejected() throws Exception {
-        SSLContext context = RawPeer.contextOf(SelfSignedCertificate.toJca(key(2)), SelfSignedCertificate.of(key(2)));
+        SSLContext context = RawPeer.contextOf(
+                SelfSignedCertificate.toJca(key(2).seed(SecretAccess.granted())),
+                SelfSignedCertificate.of(key(2).publicKey(), key(2)::sign));
         assertThatThrownBy(() -> RawPeer.connect(
                         addressOf(node), context, socket -> socket.setEnabledProtocols(new String[] {"TLSv1.2"})))
                 .isInstanceOf(IOException.class);
@@ -120,7 +123,8 @@ class UnknownPeersTest extends TransportTestBase {
         KeyPair pair = KeyPairGenerator.getInstance("EC").generateKeyPair();
         X509Certificate issuer = ForeignCertificate.of(pair);
         X509Certificate leaf = ForeignCertificate.ofNodeKey(key(2), pair);
-        assertRejected(RawPeer.contextOf(SelfSignedCertificate.toJca(key(2)), leaf, issuer));
+        assertRejected(
+                RawPeer.contextOf(SelfSignedCertificate.toJca(key(2).seed(SecretAccess.granted())), leaf, issuer));
     }
 
     @Test

@@ -16,10 +16,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.tallystick.benchmarks.fixture.Corretto;
+import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
-import org.tallystick.internal.crypto.Ed25519Verifier;
 
 /** Measures single-threaded, unbatched signature verification throughput. */
 @State(Scope.Thread)

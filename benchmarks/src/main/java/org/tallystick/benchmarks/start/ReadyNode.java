@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
@@ -35,7 +36,7 @@ final class ReadyNode {
         if (!Files.exists(genesis)) {
             GenesisFile.save(genesis, genesis(identity));
         }
-        try (Ledger ledger = Ledger.builder()
+        try (Ledger ledger = new LedgerBuilder()
                 .genesis(GenesisFile.load(genesis))
                 .identity(identity)
                 .storage(RocksDbStorage.at(directory.resolve("store")))

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.PrivateKey;
@@ -68,7 +69,7 @@ class FeePageIT extends InBrowser {
                 .governance(new Governance(
                         List.of(new Governor("Assen", PAYER, Town.key(12).publicKey())), 1, 1))
                 .economy(Economy.of("TLY", Map.of(PAYER, Amount.of(1_000_000))))
-                .contract(new Grants().ref())
+                .contract(ContractRefs.of(new Grants()))
                 .build();
     }
 

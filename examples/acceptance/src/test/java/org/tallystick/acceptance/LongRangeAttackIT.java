@@ -16,7 +16,7 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.staking.StakingRecords.Claim;
@@ -72,7 +72,7 @@ class LongRangeAttackIT {
     private Path directory;
 
     private LedgerBuilder node(String store, Identity identity, NettyTransport transport) {
-        return Ledger.builder()
+        return new LedgerBuilder()
                 .genesis(genesis)
                 .identity(identity)
                 .storage(RocksDbStorage.at(directory.resolve(store)))

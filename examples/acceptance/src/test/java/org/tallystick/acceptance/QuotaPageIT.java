@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -75,7 +76,7 @@ class QuotaPageIT extends InBrowser {
                 .governance(new Governance(List.of(governor), 1, 1))
                 .closedNetwork()
                 .contract(TokenContract.ID, TokenContract.VERSION)
-                .contract(new Grants().ref())
+                .contract(ContractRefs.of(new Grants()))
                 .build();
     }
 

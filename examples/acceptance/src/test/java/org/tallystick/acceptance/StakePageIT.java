@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.SecretAccess;
@@ -55,7 +56,7 @@ class StakePageIT extends InBrowser {
                 .governance(new Governance(
                         List.of(new Governor("Assen", FOUNDER, Town.key(12).publicKey())), 1, 1))
                 .economy(economy)
-                .contract(new Grants().ref())
+                .contract(ContractRefs.of(new Grants()))
                 .build();
     }
 

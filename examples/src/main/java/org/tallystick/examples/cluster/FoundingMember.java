@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.Identity;
 import org.tallystick.model.Genesis;
@@ -45,7 +46,7 @@ public final class FoundingMember {
      */
     public Ledger open(InetSocketAddress address, List<InetSocketAddress> others) {
         Genesis genesis = GenesisFile.load(genesisFile());
-        return Ledger.builder()
+        return new LedgerBuilder()
                 .genesis(genesis)
                 .identity(identity)
                 .storage(RocksDbStorage.at(directory.resolve("store")))

@@ -5,6 +5,7 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
@@ -23,7 +24,7 @@ public class Quickstart {
                 .validator(identity.validator("first"))
                 .contract(TokenContract.ID, TokenContract.VERSION)
                 .build();
-        try (Ledger ledger = Ledger.builder()
+        try (Ledger ledger = new LedgerBuilder()
                 .genesis(genesis)
                 .identity(identity)
                 .storage(RocksDbStorage.at(Path.of("quickstart.store")))

@@ -31,7 +31,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.claims.SchoolCosts.Bill;
 import org.tallystick.examples.claims.SchoolCosts.Claim;
 import org.tallystick.internal.crypto.AesGcm;
-import org.tallystick.internal.crypto.MerkleTree;
+import org.tallystick.internal.merkle.MerkleTree;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;

@@ -1,6 +1,6 @@
 package org.tallystick.examples.documents;
 
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.bridge.relay.EventRelay;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.towns.Settlement;

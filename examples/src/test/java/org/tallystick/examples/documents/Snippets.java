@@ -15,10 +15,10 @@ import org.tallystick.api.FinalEvent;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
-import org.tallystick.api.LedgerStores;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.Subscription;
+import org.tallystick.api.bootstrap.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
@@ -149,7 +149,7 @@ abstract class Snippets {
             char[] passphrase,
             Path directory,
             List<InetSocketAddress> addressesOfOthers) {
-        Ledger ledger = Ledger.builder()
+        Ledger ledger = new LedgerBuilder()
                 .genesis(GenesisFile.load(genesisFile))
                 .identity(Identity.openOrCreate(keyFile, passphrase))
                 .storage(RocksDbStorage.at(directory))

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
@@ -32,7 +32,7 @@ class WindowGuideTest {
         Identity identity = Identity.of(
                 PrivateKey.generate(new SecureRandom()), Optional.of(PrivateKey.generate(new SecureRandom())));
         int port = 0;
-        try (Ledger ledger = Ledger.builder()
+        try (Ledger ledger = new LedgerBuilder()
                         .genesis(Genesis.builder("guide", BftEngine.NAME, Instant.EPOCH)
                                 .validator(identity.validator("first"))
                                 .build())
@@ -54,17 +54,17 @@ class WindowGuideTest {
     }
 
     static LedgerBuilder erasingLetters(DataSource dataSource) {
-        return Ledger.builder().service(SqlProjection.into(dataSource).erasing("letters", "bill"));
+        return new LedgerBuilder().service(SqlProjection.into(dataSource).erasing("letters", "bill"));
     }
 
     static LedgerBuilder asTenant(DataSource database) {
         SqlProjection all = SqlProjection.into(database);
         SqlProjection ofDenHaag = all.tenant("den-haag");
-        return Ledger.builder().service(ofDenHaag);
+        return new LedgerBuilder().service(ofDenHaag);
     }
 
     static LedgerBuilder inEarnest(DataSource dataSource, char[] password) {
-        return Ledger.builder()
+        return new LedgerBuilder()
                 .service(SqlProjection.into(dataSource))
                 .service(HttpGateway.listen("0.0.0.0", 8443)
                         .tls(Path.of("gateway.p12"), password)

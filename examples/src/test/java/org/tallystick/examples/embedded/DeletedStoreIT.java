@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
-import org.tallystick.api.LedgerStores;
+import org.tallystick.api.bootstrap.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.consensus.poa.PoaEngine;
 import org.tallystick.contract.token.TokenContract;
@@ -40,7 +40,7 @@ class DeletedStoreIT {
     private ConsensusEngine engine = new BftEngine();
 
     private LedgerBuilder node() {
-        return Ledger.builder()
+        return new LedgerBuilder()
                 .genesis(genesis())
                 .identity(identity)
                 .storage(RocksDbStorage.at(directory.resolve("store")))

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
-import org.tallystick.api.LedgerStores;
+import org.tallystick.api.bootstrap.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
@@ -105,7 +105,7 @@ public final class Deployment implements Consumer<Path> {
     }
 
     private static LedgerBuilder node(Genesis genesis, Identity identity, RocksDbStorage storage) {
-        return Ledger.builder()
+        return new LedgerBuilder()
                 .genesis(genesis)
                 .identity(identity)
                 .storage(storage)

@@ -33,18 +33,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Health;
 import org.tallystick.api.Keeper;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
 import org.tallystick.api.LedgerGovernance;
-import org.tallystick.api.LedgerStores;
 import org.tallystick.api.Preview;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.RevertedException;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.TransactionStatus;
+import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.consensus.bft.BftEngine;
@@ -209,7 +210,7 @@ class GovernedLedgerIT {
                 .observers(1)
                 .separateOperators()
                 .timeout(TIMEOUT)
-                .genesis(genesis -> genesis.contract(new Visits().ref()))
+                .genesis(genesis -> genesis.contract(ContractRefs.of(new Visits())))
                 .found();
         IntStream.range(0, 3)
                 .forEach(node -> cluster.start(
@@ -279,7 +280,7 @@ class GovernedLedgerIT {
                 .validators(4)
                 .separateOperators()
                 .timeout(TIMEOUT)
-                .genesis(genesis -> genesis.contract(new Visits().ref()))
+                .genesis(genesis -> genesis.contract(ContractRefs.of(new Visits())))
                 .found();
         IntStream.range(0, 4).forEach(node -> cluster.start(node, builder -> builder.contract(new Visits())));
         Ledger ledger = cluster.node(0);
@@ -452,7 +453,7 @@ class GovernedLedgerIT {
 
     @Test
     void twoOrganisationsStopAContractAndRefundsContinue() throws Exception {
-        createNetwork(1, 1, genesis -> genesis.contract(new Entitlement().ref()));
+        createNetwork(1, 1, genesis -> genesis.contract(ContractRefs.of(new Entitlement())));
         Ledger ledger = daysLater(0);
         AccountClient shop = newAccount(1);
         AccountClient ofDelft = newAccount(0);
@@ -489,7 +490,7 @@ class GovernedLedgerIT {
 
     @Test
     void theKeepersOfTwoNodesConfirmAReservationOnce() throws Exception {
-        createNetwork(1, 1, genesis -> genesis.contract(new Entitlement().ref()));
+        createNetwork(1, 1, genesis -> genesis.contract(ContractRefs.of(new Entitlement())));
         daysLater(0);
         AccountClient shop = newAccount(1);
         PaymentId payment = new Reservations(cluster, SCHEME).reserve(shop);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerHost;
+import org.tallystick.api.bootstrap.LedgerHost;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.spi.runtime.NodeRuntime;
 

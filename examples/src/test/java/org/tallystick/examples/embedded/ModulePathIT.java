@@ -82,10 +82,10 @@ class ModulePathIT {
                     Identity identity = Identity.openOrCreate(Path.of("keys"), "a passphrase".toCharArray());
                     Genesis genesis = Genesis.builder("modular", BftEngine.NAME, Instant.parse("2026-01-01T00:00:00Z"))
                             .validator(identity.validator("first"))
-                            .contract(new Guestbook().ref())
+                            .contract(ContractRefs.of(new Guestbook()))
                             .build();
                     HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0);
-                    try (Ledger ledger = Ledger.builder()
+                    try (Ledger ledger = new LedgerBuilder()
                             .genesis(genesis)
                             .identity(identity)
                             .storage(RocksDbStorage.at(Path.of("store")))

@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
@@ -47,7 +48,7 @@ class OtherSettingsIT {
     void allRunTheSettingOfTheLedgerAndAnotherIsNoConsent(@TempDir Path directory) throws Exception {
         try (LocalCluster cluster = LocalCluster.in(directory)
                 .separateOperators()
-                .genesis(genesis -> genesis.contract(fee(1, 1).ref()))
+                .genesis(genesis -> genesis.contract(ContractRefs.of(fee(1, 1))))
                 .found()) {
             AccountId nobody = new AccountId(Hash.ZERO); // so that only the copies are consent
             for (int node = 0; node < 4; node++) {

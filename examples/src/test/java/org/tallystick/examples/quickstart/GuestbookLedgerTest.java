@@ -14,9 +14,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.RevertedException;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
@@ -41,9 +43,9 @@ class GuestbookLedgerTest {
         Identity identity = Identity.openOrCreate(directory.resolve("keys"), "a passphrase".toCharArray());
         Genesis genesis = Genesis.builder("guests", BftEngine.NAME, Instant.parse("2026-01-01T00:00:00Z"))
                 .validator(identity.validator("first"))
-                .contract(new Guestbook().ref())
+                .contract(ContractRefs.of(new Guestbook()))
                 .build();
-        try (Ledger ledger = Ledger.builder()
+        try (Ledger ledger = new LedgerBuilder()
                 .genesis(genesis)
                 .identity(identity)
                 .storage(RocksDbStorage.at(directory.resolve("store")))

@@ -14,8 +14,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.bridge.relay.EventRelay;
 import org.tallystick.codec.AccountCodec;
@@ -113,7 +115,7 @@ class StakedSourceIT {
                 .governance(new Governance(List.of(chair), 1, 1))
                 .contract(AccessContract.ID, 1)
                 .contract(BridgeContract.ID, BridgeContract.VERSION)
-                .contract(contract.ref());
+                .contract(ContractRefs.of(contract));
     }
 
     /** One of two validators has a quorum of the power, and the other soon leaves. */
@@ -129,7 +131,7 @@ class StakedSourceIT {
 
     private Ledger open(Genesis genesis, Identity node, NettyTransport transport) {
         String store = genesis.network() + (node.equals(absent) ? "-absent" : "");
-        return Ledger.builder()
+        return new LedgerBuilder()
                 .genesis(genesis)
                 .identity(node)
                 .contract(genesis.economy().orElseThrow().staking().isPresent() ? new CityPass() : new Settlement())

@@ -7,7 +7,7 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Outcome;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**
  * The outcome of an attempt to deliver an event.
@@ -69,8 +69,7 @@ record DeliveryOutcome(Kind kind, String problem) {
         Kind kind = COMMON_REVERTS.contains(code) && !reverted.equals(OTHER_CLAIM) ? Kind.BLOCKED : Kind.REJECTED;
         SchemaDecoder decoder = schemas.get(reverted.contract().name());
         try {
-            return new DeliveryOutcome(
-                    kind, decoder == null ? code : decoder.schema().describe(reverted, "en"));
+            return new DeliveryOutcome(kind, decoder == null ? code : decoder.describe(reverted, "en"));
         } catch (MalformedException noRecord) {
             return new DeliveryOutcome(kind, code);
         }

@@ -14,7 +14,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordType;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**
  * Maps events of the source to a call on the target. Derived from the target's schema, without contract classes.

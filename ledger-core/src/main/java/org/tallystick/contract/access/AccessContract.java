@@ -47,7 +47,7 @@ public final class AccessContract extends RecordContract {
     public static final Duration MAX_STOP = Duration.ofDays(30);
 
     /** The global scope, which covers all others. */
-    public static final String EVERYWHERE = "";
+    public static final String EVERYWHERE = SystemContext.GLOBAL_SCOPE;
 
     /** Maximum number of grantees per query result. */
     public static final int MAX_HOLDERS = 100;

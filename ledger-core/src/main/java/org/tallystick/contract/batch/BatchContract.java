@@ -16,6 +16,7 @@ import org.tallystick.contract.Label;
 import org.tallystick.contract.Membership;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.internal.contract.DueQuery;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -47,7 +48,7 @@ public final class BatchContract extends RecordContract {
     public static final int MAX_CALL_BYTES = 65_535;
 
     /** Maximum size of a scheduled call, in bytes. Bounded because the contract chooses the call and the keeper pays for it. */
-    public static final int MAX_DUE_BYTES = 1_024;
+    public static final int MAX_DUE_BYTES = DueQuery.MAX_CALL_BYTES;
 
     private static final int LENGTH_BYTES = 2; // prefix of the result list, and of each result
     private static final ContractCodec CODEC = new BatchContract().codec();

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.tallystick.codec.AccountCodec;
+import org.tallystick.codec.ConfigCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
@@ -20,9 +20,8 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
-import org.tallystick.internal.codec.ConfigCodec;
-import org.tallystick.internal.contract.ConfigChanges;
 import org.tallystick.internal.contract.Decision;
+import org.tallystick.internal.contract.SystemAccounts;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
@@ -51,7 +50,7 @@ public final class GovernanceContract extends RecordContract {
     public static final ContractId ID = Genesis.GOVERNANCE_CONTRACT;
 
     /** The sender of the calls in approved proposals. This account never has keys. */
-    public static final AccountId ACCOUNT = AccountCodec.idOf(ID);
+    public static final AccountId ACCOUNT = SystemAccounts.GOVERNANCE;
 
     /** The contract version. */
     public static final int VERSION = 1;
@@ -298,7 +297,7 @@ public final class GovernanceContract extends RecordContract {
         if (proposal.validUntil().isAfter(context.timestamp().plus(MAX_OPEN))) {
             throw new ContractRevert(new ProposalVoid(proposal.epoch(), proposal.validUntil()));
         }
-        GatekeeperRevocations.requireAlone(proposal.calls());
+        ((SystemContext) context).checkProposedCalls(proposal.calls());
         applyOrRevert(
                 GovernanceState.storedActiveConfig(context, context.height()),
                 proposal::changes,
@@ -411,7 +410,7 @@ public final class GovernanceContract extends RecordContract {
         try {
             LedgerConfig next = ConfigChanges.apply(from, changes.get());
             engineCheck.accept(next);
-            ConfigChanges.requireFitsStake(from, next, (SystemContext) context);
+            ((SystemContext) context).checkConfigChange(from, next);
             return next;
         } catch (IllegalArgumentException e) {
             throw new ContractRevert(new ImpossibleChange());
@@ -461,7 +460,10 @@ public final class GovernanceContract extends RecordContract {
 
     private void execute(OpenProposal open, CallContext context) throws ContractRevert {
         LedgerConfig active = GovernanceState.storedActiveConfig(context, context.height());
-        ((SystemContext) context).callAll(open.proposal().calls(), Decision.on(open, open.approvals(), context));
+        ((SystemContext) context)
+                .callAll(
+                        open.proposal().calls(),
+                        Decision.onProposal(open.id(), open.proposer(), open.approvals(), context));
         drop(context, open.proposer());
         context.emit(new Executed(open.id()));
         LedgerConfig next = decidedWithPowers(context);

@@ -2,7 +2,6 @@ package org.tallystick.contract.governance;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.internal.contract.ConfigChanges;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;

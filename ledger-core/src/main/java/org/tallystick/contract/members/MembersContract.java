@@ -19,7 +19,6 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.Statement;
-import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.Directory.Organisation;
@@ -258,7 +257,7 @@ public final class MembersContract extends QuotaRecords {
     }
 
     private void admitOrganisation(AdmitOrganisation call, CallContext context) throws ContractRevert {
-        requireGatekeeper(context, AccessContract.EVERYWHERE);
+        requireGatekeeper(context, SystemContext.GLOBAL_SCOPE);
         Directory all = MembersState.directory(context);
         if (all.find(call.name()).isEmpty()) {
             requireUnreservedName((SystemContext) context, call.name());
@@ -287,7 +286,7 @@ public final class MembersContract extends QuotaRecords {
     }
 
     private void removeOrganisation(RemoveOrganisation call, CallContext context) throws ContractRevert {
-        requireGatekeeper(context, AccessContract.EVERYWHERE);
+        requireGatekeeper(context, SystemContext.GLOBAL_SCOPE);
         Directory all = MembersState.directory(context);
         Organisation leaving = find(all, call.name());
         requireNoSeat((SystemContext) context, leaving);
@@ -332,7 +331,7 @@ public final class MembersContract extends QuotaRecords {
         ValidatorSet validators = ((SystemContext) context).decidedConfig().validators();
         if (owner.isEmpty() && validators.indexOf(node).isPresent()) {
             // An organisation with a seat cannot be removed, so members must not be able to claim one unilaterally.
-            requireGatekeeper(context, AccessContract.EVERYWHERE);
+            requireGatekeeper(context, SystemContext.GLOBAL_SCOPE);
         }
         Directory next = all.withNode(name, node);
         boolean fits = find(next, name).nodes().size() <= MAX_NODES_PER_ORGANISATION
@@ -370,7 +369,7 @@ public final class MembersContract extends QuotaRecords {
             requireNoOtherOwner(choices.get(context, account).flatMap(number -> names.get(context, number)), name);
         }
         if (findGovernor(account, context).isPresent() && before.organisation().isEmpty()) {
-            requireGatekeeper(context, AccessContract.EVERYWHERE); // same rule as for a validator's node
+            requireGatekeeper(context, SystemContext.GLOBAL_SCOPE); // same rule as for a validator's node
         }
         if (before.removals() > 0) {
             // Removal via the organisation is only implied by the entry about to be overwritten, so persist it now.

@@ -34,7 +34,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.internal.attachment.AccessLogIndex.LogPosition;
 import org.tallystick.internal.attachment.AccessLogIndex.StoredLine;
-import org.tallystick.internal.crypto.MerkleTree;
+import org.tallystick.internal.merkle.MerkleTree;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

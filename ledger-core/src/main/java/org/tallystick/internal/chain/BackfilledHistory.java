@@ -1,9 +1,9 @@
 package org.tallystick.internal.chain;
 
 import java.util.Optional;
-import org.tallystick.internal.crypto.MerkleProofs;
-import org.tallystick.internal.crypto.MerkleTree;
 import org.tallystick.internal.execution.BlockState;
+import org.tallystick.internal.merkle.MerkleProofs;
+import org.tallystick.internal.merkle.MerkleTree;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.Claim;

@@ -2,8 +2,8 @@ package org.tallystick.internal.chain;
 
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

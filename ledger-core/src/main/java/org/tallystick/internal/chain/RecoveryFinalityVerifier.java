@@ -2,10 +2,10 @@ package org.tallystick.internal.chain;
 
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.crypto.SignatureVerifier;
-import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Governance;

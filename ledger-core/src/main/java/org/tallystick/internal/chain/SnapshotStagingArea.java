@@ -9,7 +9,7 @@ import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.crypto.MerkleTree;
+import org.tallystick.internal.merkle.MerkleTree;
 import org.tallystick.internal.trie.StateChunk;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.Hash;

@@ -3,7 +3,7 @@ package org.tallystick.internal.codec;
 import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.internal.crypto.MerkleTree;
+import org.tallystick.internal.merkle.MerkleTree;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;

@@ -3,6 +3,7 @@ package org.tallystick.internal.codec;
 import java.util.Objects;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.TransactionCodec;
+import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
@@ -26,7 +27,9 @@ public record EncodedTransaction(SignedTransaction transaction, Hash id, Hash le
 
     /** Encodes a transaction, as {@link TransactionCodec#encode} does. */
     public static EncodedTransaction of(SignedTransaction transaction) {
-        return TransactionEncoder.encode(transaction);
+        Bytes bytes = TransactionCodec.encode(transaction);
+        Hash leaf = TransactionDecoder.leafOf(bytes, Sha256.digest(), new byte[Hash.SIZE]);
+        return new EncodedTransaction(transaction, TransactionCodec.id(transaction.body()), leaf, bytes);
     }
 
     /** Decodes a transaction, as {@link TransactionCodec#decode} does. */

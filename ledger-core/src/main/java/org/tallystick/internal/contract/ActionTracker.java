@@ -10,7 +10,6 @@ import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.Statement;
-import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -118,7 +117,7 @@ public final class ActionTracker {
     /** Records an action for {@link #requireNotOverruled}. */
     public static void recordWithRank(CallContext context, String kind, Bytes subject) {
         context.noteAct(kind, subject);
-        if (context.sender().equals(GovernanceContract.ACCOUNT)) {
+        if (context.sender().equals(SystemAccounts.GOVERNANCE)) {
             context.noteAct(kind + BY_GOVERNORS, subject);
         }
     }
@@ -140,7 +139,7 @@ public final class ActionTracker {
     }
 
     private static String overruling(CallContext context, String kind) {
-        return context.sender().equals(GovernanceContract.ACCOUNT) ? kind + BY_GOVERNORS : kind;
+        return context.sender().equals(SystemAccounts.GOVERNANCE) ? kind + BY_GOVERNORS : kind;
     }
 
     /** For a call that replaces a value: {@link #requireNotOverruled}, and then {@link #recordWithRank}. */

@@ -4,9 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import org.tallystick.contract.CallContext;
 import org.tallystick.contract.StateReader;
-import org.tallystick.contract.governance.GovernanceState;
-import org.tallystick.contract.governance.OpenProposal;
-import org.tallystick.contract.governance.Proposal;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -26,20 +23,9 @@ public record Decision(Hash id, Instant preparedAt, List<AccountId> approvers) {
     }
 
     /** The decision on an open proposal. */
-    public static Decision on(OpenProposal open, List<AccountId> approvers, StateReader governance) {
-        Instant proposedAt = ActionTracker.lastTime(
-                governance, PROPOSAL, open.proposer().hash().toBytes());
-        return new Decision(open.id(), proposedAt, approvers);
-    }
-
-    /** Returns the decision for a preview: that of an identical open proposal, or else one that no action has superseded. */
-    public static Decision inPreview(Proposal proposal, Instant now, StateReader governance) {
-        List<OpenProposal> all =
-                GovernanceState.decided(governance).isPresent() ? GovernanceState.proposals(governance) : List.of();
-        return all.stream()
-                .filter(open -> open.proposal().equals(proposal))
-                .findFirst()
-                .map(open -> on(open, List.of(), governance))
-                .orElse(new Decision(Hash.ZERO, now, List.of()));
+    public static Decision onProposal(Hash id, AccountId proposer, List<AccountId> approvers, StateReader governance) {
+        Instant proposedAt =
+                ActionTracker.lastTime(governance, PROPOSAL, proposer.hash().toBytes());
+        return new Decision(id, proposedAt, approvers);
     }
 }

@@ -5,13 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**
  * The query that lists a contract's due calls. Requires only the schema. Thread-safe.
@@ -22,6 +21,9 @@ import org.tallystick.schema.SchemaDecoder;
 public record DueQuery(SchemaDecoder decoder, RecordType type) {
     /** An example declaration, for error messages. */
     public static final String EXAMPLE = "record Due(Instant now) implements Query<List<SomeCall>>";
+
+    /** Maximum size of a due call, in bytes. */
+    public static final int MAX_CALL_BYTES = 1_024;
 
     /** Only this many calls at the start of the result count as due. */
     private static final int MAX_CALLS = 256;
@@ -68,9 +70,9 @@ public record DueQuery(SchemaDecoder decoder, RecordType type) {
         List<Bytes> calls = new ArrayList<>();
         for (Object call : listed.subList(0, Math.min(listed.size(), MAX_CALLS))) {
             Bytes encoded = decoder.encode((RecordValue) call);
-            if (encoded.size() > BatchContract.MAX_DUE_BYTES) {
+            if (encoded.size() > MAX_CALL_BYTES) {
                 throw new MalformedException(
-                        "a call that is due has " + encoded.size() + " bytes, at most " + BatchContract.MAX_DUE_BYTES);
+                        "a call that is due has " + encoded.size() + " bytes, at most " + MAX_CALL_BYTES);
             }
             calls.add(encoded);
         }

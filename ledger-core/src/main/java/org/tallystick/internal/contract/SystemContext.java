@@ -20,6 +20,9 @@ import org.tallystick.model.LedgerConfig;
  * fails.
  */
 public interface SystemContext extends CallContext {
+    /** The scope of a role that covers all other scopes. */
+    String GLOBAL_SCOPE = "";
+
     /** The validators and parameters of this block. */
     LedgerConfig config();
 
@@ -41,6 +44,12 @@ public interface SystemContext extends CallContext {
      * @throws ContractRevert if any call reverts, in which case all are rolled back
      */
     void callAll(List<EncodedCall> calls, Decision decision) throws ContractRevert;
+
+    /** Reverts if another built-in contract forbids these calls in one proposal; for the {@code governance} contract. */
+    void checkProposedCalls(List<EncodedCall> calls) throws ContractRevert;
+
+    /** Reverts if another built-in contract forbids this change of configuration; for the {@code governance} contract. */
+    void checkConfigChange(LedgerConfig before, LedgerConfig after) throws ContractRevert;
 
     /**
      * Records the sender's consent to the code of an executed proposal; for the {@code governance} contract.

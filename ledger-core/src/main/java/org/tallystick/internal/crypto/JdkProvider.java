@@ -1,5 +1,6 @@
 package org.tallystick.internal.crypto;
 
+import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
 import java.security.SecureRandom;
@@ -72,6 +73,15 @@ public enum JdkProvider {
             return SecureRandom.getInstance(direct ? "NativePRNG" : "DRBG", SUN.get());
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("DRBG is not available", e);
+        }
+    }
+
+    /** Looks up a new SHA-256 digest. */
+    public static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256", SUN.get());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -1,15 +1,24 @@
 package org.tallystick.internal.crypto;
 
+import java.security.DigestException;
 import java.security.MessageDigest;
 import org.bouncycastle.crypto.ExtendedDigest;
 import org.bouncycastle.util.Memoable;
-import org.tallystick.crypto.Sha256;
 
 /** Adapts the JDK's SHA-256 to BouncyCastle, whose own implementation is several times slower. Not thread-safe. */
 public final class JdkSha256Digest implements ExtendedDigest, Memoable {
     private static final int BLOCK_BYTES = 64;
 
-    private MessageDigest digest = Sha256.digest();
+    private MessageDigest digest;
+
+    /** Creates an empty digest. */
+    public JdkSha256Digest() {
+        digest = JdkProvider.sha256();
+    }
+
+    private JdkSha256Digest(JdkSha256Digest original) {
+        reset(original);
+    }
 
     @Override
     public String getAlgorithmName() {
@@ -38,16 +47,17 @@ public final class JdkSha256Digest implements ExtendedDigest, Memoable {
 
     @Override
     public int doFinal(byte[] out, int offset) {
-        Sha256.finish(digest, out, offset);
-        return getDigestSize();
+        try {
+            return digest.digest(out, offset, getDigestSize());
+        } catch (DigestException e) {
+            throw new IllegalStateException("the target has no space for 32 bytes", e);
+        }
     }
 
     /** Copying lets HMAC hash its padded key only once, which halves the cost of PBKDF2. */
     @Override
     public Memoable copy() {
-        JdkSha256Digest copy = new JdkSha256Digest();
-        copy.reset(this);
-        return copy;
+        return new JdkSha256Digest(this);
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Date;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.function.Function;
 import org.bouncycastle.asn1.edec.EdECObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
@@ -23,8 +24,6 @@ import org.bouncycastle.asn1.x509.Time;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.jce.provider.X509CertificateObject;
 import org.bouncycastle.operator.ContentSigner;
-import org.tallystick.crypto.PrivateKey;
-import org.tallystick.crypto.SecretAccess;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
@@ -46,11 +45,11 @@ public final class SelfSignedCertificate {
 
     private SelfSignedCertificate() {}
 
-    /** Creates a self-signed certificate for a key. */
+    /** Creates a certificate for a key, signed by the given function of its private key. */
     // the class is retained for compatibility and saves twenty methods here
     @SuppressWarnings({"deprecation", "unchecked"})
-    public static X509Certificate of(PrivateKey key) {
-        byte[] encoded = key.publicKey().encoded().toArray();
+    public static X509Certificate of(PublicKey key, Function<byte[], Bytes> signer) {
+        byte[] encoded = key.encoded().toArray();
         X500Name name = new X500Name("CN=" + HexFormat.of().formatHex(encoded));
         // RFC 5280 requires a positive serial number of at most 20 bytes.
         BigInteger serial = new BigInteger(1, Arrays.copyOf(encoded, 19)).setBit(152);
@@ -64,7 +63,8 @@ public final class SelfSignedCertificate {
         try {
             java.security.PublicKey jdkKey =
                     KeyFactory.getInstance("Ed25519", JdkProvider.EC.get()).generatePublic(keySpec(encoded));
-            return new X509CertificateObject(builder.build(new KeySigner(key)).toASN1Structure()) {
+            return new X509CertificateObject(
+                    builder.build(new KeySigner(signer)).toASN1Structure()) {
                 @Override
                 public java.security.PublicKey getPublicKey() {
                     // TLS presents only this key; a JDK certificate would use whichever provider is first
@@ -83,9 +83,8 @@ public final class SelfSignedCertificate {
         return new X509EncodedKeySpec(info);
     }
 
-    /** Converts the key for the JDK's TLS and providers. It contains the secret seed: pass it to nothing else. */
-    public static java.security.PrivateKey toJca(PrivateKey key) {
-        byte[] seed = key.seed(SecretAccess.granted());
+    /** Converts a secret seed, which it then overwrites, to a key for the JDK's TLS and providers. Pass it to nothing else. */
+    public static java.security.PrivateKey toJca(byte[] seed) {
         try {
             return KeyFactory.getInstance("Ed25519", JdkProvider.EC.get())
                     .generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, seed));
@@ -119,11 +118,11 @@ public final class SelfSignedCertificate {
 
     /** Lets the certificate builder sign without seeing the key. */
     private static final class KeySigner implements ContentSigner {
-        private final PrivateKey key;
+        private final Function<byte[], Bytes> signer;
         private final ByteArrayOutputStream content = new ByteArrayOutputStream(512);
 
-        KeySigner(PrivateKey key) {
-            this.key = key;
+        KeySigner(Function<byte[], Bytes> signer) {
+            this.signer = signer;
         }
 
         @Override
@@ -138,7 +137,7 @@ public final class SelfSignedCertificate {
 
         @Override
         public byte[] getSignature() {
-            return key.sign(content.toByteArray()).toArray();
+            return signer.apply(content.toByteArray()).toArray();
         }
     }
 }

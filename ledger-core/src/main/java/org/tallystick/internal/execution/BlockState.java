@@ -9,12 +9,12 @@ import java.util.function.LongFunction;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.LedgerState.BlockChanges;
 import org.tallystick.api.LedgerState.StateEntry;
+import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.registry.Versions;
-import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.crypto.MerkleFrontier;
+import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.internal.trie.StateTree;
@@ -99,7 +99,7 @@ public final class BlockState implements StateReads {
 
     /** Returns a block's leaf hash in the history tree (RFC 6962). */
     public static Hash historyLeaf(Hash blockHash) {
-        return org.tallystick.internal.crypto.MerkleTree.leafHash(blockHash.toBytes());
+        return org.tallystick.internal.merkle.MerkleTree.leafHash(blockHash.toBytes());
     }
 
     @Override

@@ -37,6 +37,8 @@ import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.internal.contract.Decision;
 import org.tallystick.internal.contract.ReleaseRules;
 import org.tallystick.internal.contract.SystemContext;
+import org.tallystick.internal.governance.GatekeeperRevocations;
+import org.tallystick.internal.governance.StakingConstraints;
 import org.tallystick.internal.limiter.CallTimer;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
@@ -137,6 +139,16 @@ final class ContractCallContext implements SystemContext {
                     return value;
                 },
                 of);
+    }
+
+    @Override
+    public void checkProposedCalls(List<EncodedCall> calls) throws ContractRevert {
+        GatekeeperRevocations.requireAlone(calls);
+    }
+
+    @Override
+    public void checkConfigChange(LedgerConfig before, LedgerConfig after) throws ContractRevert {
+        StakingConstraints.check(before, after, this);
     }
 
     @Override

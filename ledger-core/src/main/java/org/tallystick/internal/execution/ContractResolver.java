@@ -59,7 +59,7 @@ public final class ContractResolver implements AutoCloseable {
                 if (find(natives, name, listed.version()).isEmpty()) {
                     throw new IllegalArgumentException(
                             lists + ", which is not built in, without its code; build the genesis with"
-                                    + " Genesis.Builder.contract(contract.ref()), or omit the contract and release it later");
+                                    + " Genesis.Builder.contract(ContractRefs.of(contract)), or omit the contract and release it later");
                 }
             } else if (ReleaseRules.isBuiltIn(name)) {
                 throw new IllegalArgumentException(

@@ -26,6 +26,7 @@ import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.contract.Decision;
 import org.tallystick.internal.execution.FeeRules.Charge;
+import org.tallystick.internal.governance.PreviewDecisions;
 import org.tallystick.internal.limiter.ExecutionLimitError;
 import org.tallystick.internal.limiter.ExecutionLimits;
 import org.tallystick.internal.state.HashedKey;
@@ -278,8 +279,8 @@ public final class Execution {
                 new ResourceMeter(block.epochInfo().config().parameters().maxResourceLimit());
         ContractCallContext context = new ContractCallContext(
                 contracts, Hash.ZERO, body, block, time.toEpochMilli(), own, meter, new StateKeys.Hasher());
-        Decision decision =
-                Decision.inPreview(proposal, time, new ContractStateReader(contracts, GovernanceContract.ID, own::get));
+        Decision decision = PreviewDecisions.of(
+                proposal, time, new ContractStateReader(contracts, GovernanceContract.ID, own::get));
         return meter.run(() -> {
             context.callAll(proposal.calls(), decision);
             return own.changes();

@@ -1,8 +1,8 @@
 package org.tallystick.internal.mempool;
 
 import java.util.Optional;
+import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.members.Payer;
-import org.tallystick.internal.codec.TransactionEncoder;
 
 /**
  * Bulkheads for transactions awaiting signature verification. About twenty sources together can fill a
@@ -58,7 +58,7 @@ final class VerificationBacklogs {
     /** Reserves a slot for a peer's encoded transaction; empty if none is free. */
     Optional<Slot> forPeer(Object source, byte[] payload) {
         int size = payload.length;
-        boolean isFree = hasFees && size <= MAX_FREE_BYTES && !TransactionEncoder.offersFee(payload);
+        boolean isFree = hasFees && size <= MAX_FREE_BYTES && !TransactionCodec.offersFee(payload);
         Optional<Slot> place = isFree ? take(freeOfPeers, new FreeCalls(source), size) : Optional.empty();
         return place.isPresent() ? place : take(ofPeers, source, size);
     }

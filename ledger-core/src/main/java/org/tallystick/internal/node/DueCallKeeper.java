@@ -33,7 +33,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**
  * The node's built-in keeper: submits the due calls of all active contracts, and executes delayed proposals. Thread-safe.

@@ -18,6 +18,7 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.schema.SchemaEvolution;
+import org.tallystick.internal.schema.SchemaUnion;
 import org.tallystick.internal.state.SchemaHistory;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -25,7 +26,7 @@ import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
 import org.tallystick.schema.ContractSchema;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**
  * Cache of the schemas with which a node decodes its ledger. They come from the state, so they are identical on all nodes
@@ -136,7 +137,7 @@ final class LedgerSchemas {
             List<ContractSchema> earlier = all.stream()
                     .filter(schema -> schema.version() < version.version())
                     .toList();
-            return all.stream().skip(earlier.size()).findFirst().map(schema -> schema.withHistory(earlier));
+            return all.stream().skip(earlier.size()).findFirst().map(schema -> SchemaUnion.of(earlier, schema));
         }
     }
 }

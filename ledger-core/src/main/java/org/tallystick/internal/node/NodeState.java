@@ -30,7 +30,7 @@ import org.tallystick.model.Fee;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Transaction;
 import org.tallystick.schema.ContractSchema;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StorageException;
 

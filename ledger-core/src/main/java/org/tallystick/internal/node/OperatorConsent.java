@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.Contract;
@@ -129,7 +130,7 @@ final class OperatorConsent {
 
     private static Optional<Hash> hashOf(Contract<?> copy) {
         try {
-            return copy.ref().codeHash();
+            return ContractRefs.of(copy).codeHash();
         } catch (RuntimeException e) {
             LOG.warn(
                     "the application's copy of {} does not count as consent to any code: {}",

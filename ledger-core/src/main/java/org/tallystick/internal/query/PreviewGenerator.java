@@ -35,7 +35,7 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.Outcome;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.spi.storage.StorageException;
 
 /** Dry-runs the calls of a proposal, and describes them using their contracts' schemas. May block. Not thread-safe. */
@@ -143,9 +143,9 @@ final class PreviewGenerator {
     /** Labels omit values such as keys. A reverting proposal shows no state changes either, yet may execute later. */
     private String describe(EncodedCall call, boolean withValues) {
         try {
-            ContractSchema schema = requireSchema(call.contract());
-            RecordValue values = new SchemaDecoder(schema).call(call.call());
-            String sentence = schema.describe(values, reader.getLanguage());
+            SchemaDecoder decoder = new SchemaDecoder(requireSchema(call.contract()));
+            RecordValue values = decoder.call(call.call());
+            String sentence = decoder.describe(values, reader.getLanguage());
             String all = show(call.contract() + ".", values);
             return withValues && !sentence.equals(all) ? sentence + " " + all : sentence;
         } catch (MalformedException e) {
@@ -156,7 +156,7 @@ final class PreviewGenerator {
     private String describe(ContractRevert revert) {
         ContractId by = revert.contract().orElseThrow();
         try {
-            return requireSchema(by.name())
+            return new SchemaDecoder(requireSchema(by.name()))
                     .describe(new Outcome.Reverted(by, revert.code(), revert.values()), reader.getLanguage());
         } catch (MalformedException e) {
             return by + ": " + revert.getMessage();

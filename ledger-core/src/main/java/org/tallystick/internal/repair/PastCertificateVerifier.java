@@ -2,11 +2,11 @@ package org.tallystick.internal.repair;
 
 import java.util.Optional;
 import java.util.function.Function;
+import org.tallystick.codec.ConfigCodec;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.chain.BlockRecordChecker;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryFinalityVerifier;
-import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;

@@ -13,6 +13,7 @@ import java.util.function.BiConsumer;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
+import org.tallystick.internal.codec.TimeFields;
 import org.tallystick.internal.limiter.ExecutionLimiter;
 import org.tallystick.internal.limiter.Sizes;
 import org.tallystick.model.AccountId;

@@ -12,7 +12,7 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordValue;
 
 /**
- * Renders the label templates of records; see {@link ContractSchema#describe(RecordValue, String)}.
+ * Renders the label templates of records: fills in their placeholders, or shows name and values if there is no label.
  *
  * @param schema has the labels
  * @param language of the reader

@@ -20,9 +20,6 @@ import org.tallystick.schema.RecordType;
  * {@link SchemaEvolution} rule that the latest type with a name can read all values of its predecessors.
  */
 public final class SchemaUnion {
-    /** The maximum number of records, types and enum values in a fully expanded schema. */
-    public static final int MAX_PARTS = 100_000;
-
     private final List<ContractSchema> versions;
     private final Map<String, FieldType> latest = new HashMap<>();
     private final Map<String, RecordType> renewed = new HashMap<>();
@@ -36,8 +33,11 @@ public final class SchemaUnion {
         versions.forEach(version -> latest.putAll(new NamedTypes(version).byName()));
     }
 
-    /** See {@link ContractSchema#withHistory}. */
+    /** Returns the last schema with the definitions dropped since the earlier ones, which are given oldest first. */
     public static ContractSchema of(List<ContractSchema> earlier, ContractSchema last) {
+        if (earlier.isEmpty()) {
+            return last;
+        }
         List<ContractSchema> versions = new ArrayList<>(earlier);
         versions.add(last);
         SchemaUnion union = new SchemaUnion(versions);
@@ -140,8 +140,9 @@ public final class SchemaUnion {
 
     private void count(int more) {
         parts += more;
-        if (parts > MAX_PARTS) {
-            throw new IllegalArgumentException("written out in full, the types have more than " + MAX_PARTS + " parts");
+        if (parts > ContractSchema.MAX_PARTS) {
+            throw new IllegalArgumentException(
+                    "written out in full, the types have more than " + ContractSchema.MAX_PARTS + " parts");
         }
     }
 }

@@ -48,7 +48,7 @@ final class SchemaValidator {
     /** Clients merge a contract's history into one schema, which must also respect the schema size limits. */
     static List<String> problemsOfSize(List<ContractSchema> earlier, ContractSchema next) {
         try {
-            ContractSchema.parse(next.withHistory(earlier).toJson());
+            ContractSchema.parse(SchemaUnion.of(earlier, next).toJson());
             return List.of();
         } catch (MalformedException | IllegalArgumentException e) {
             return List.of("the schema is too large, with all that earlier versions had: "

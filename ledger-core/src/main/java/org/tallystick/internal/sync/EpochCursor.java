@@ -11,7 +11,7 @@ import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.internal.chain.AncestryVerifier;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.chain.SnapshotStagingArea;
-import org.tallystick.internal.crypto.MerkleFrontier;
+import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.sync.SyncCodec.OfferMessage;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;

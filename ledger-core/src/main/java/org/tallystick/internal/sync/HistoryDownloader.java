@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.internal.chain.HistoryPage;
 import org.tallystick.internal.chain.Snapshot;
-import org.tallystick.internal.crypto.MerkleFrontier;
+import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.storage.LedgerStore;
 

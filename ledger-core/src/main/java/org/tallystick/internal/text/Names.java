@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.tallystick.model.SafeText;
 
 /**
  * Validates the names of organisations, validators and governors, and detects confusable names.
@@ -47,7 +46,7 @@ public final class Names {
         }
         if (!wellFormed || afterMark) {
             throw new IllegalArgumentException(what + " has Latin letters and digits, with single spaces or . _ - '"
-                    + " between them, not " + SafeText.quote(name));
+                    + " between them, not " + TextEscaper.quote(name));
         }
     }
 
@@ -67,8 +66,8 @@ public final class Names {
         for (String name : names) {
             String other = seen.put(skeleton(name), name);
             if (other != null) {
-                throw new IllegalArgumentException("the " + what + " " + SafeText.quote(other) + " and "
-                        + SafeText.quote(name) + " need names that cannot be confused");
+                throw new IllegalArgumentException("the " + what + " " + TextEscaper.quote(other) + " and "
+                        + TextEscaper.quote(name) + " need names that cannot be confused");
             }
         }
     }

@@ -3,7 +3,6 @@ package org.tallystick.internal.text;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import org.tallystick.model.SafeText;
 
 /** Validates text fields of records, so that each text has exactly one encoding. */
 public final class TextBounds {
@@ -41,6 +40,6 @@ public final class TextBounds {
     /** Returns the start of a rejected text for an error message, quoted so that it cannot spoof program output. */
     public static String quoted(String text, int max) {
         boolean isCut = text.codePointCount(0, text.length()) > max;
-        return SafeText.quote(isCut ? text.substring(0, text.offsetByCodePoints(0, max)) + "…" : text);
+        return TextEscaper.quote(isCut ? text.substring(0, text.offsetByCodePoints(0, max)) + "…" : text);
     }
 }

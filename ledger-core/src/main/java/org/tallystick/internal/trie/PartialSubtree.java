@@ -3,7 +3,7 @@ package org.tallystick.internal.trie;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.crypto.KeyProofs;
+import org.tallystick.internal.merkle.KeyProofs;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

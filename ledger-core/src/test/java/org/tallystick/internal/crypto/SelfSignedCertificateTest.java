@@ -9,6 +9,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.PrivateKey;
+import org.tallystick.crypto.SecretAccess;
 import org.tallystick.model.Bytes;
 
 class SelfSignedCertificateTest {
@@ -16,10 +17,10 @@ class SelfSignedCertificateTest {
 
     @Test
     void carriesTheKeyAndNothingThatVaries() throws Exception {
-        X509Certificate certificate = SelfSignedCertificate.of(key);
+        X509Certificate certificate = SelfSignedCertificate.of(key.publicKey(), key::sign);
         assertThat(SelfSignedCertificate.publicKeyOf(certificate)).isEqualTo(key.publicKey());
         assertThat(certificate.getEncoded())
-                .isEqualTo(SelfSignedCertificate.of(key).getEncoded());
+                .isEqualTo(SelfSignedCertificate.of(key.publicKey(), key::sign).getEncoded());
         assertThatNoException().isThrownBy(certificate::checkValidity);
         assertThatNoException().isThrownBy(() -> certificate.verify(certificate.getPublicKey()));
         assertThat(certificate.getSerialNumber()).isPositive();
@@ -28,7 +29,7 @@ class SelfSignedCertificateTest {
     @Test
     void theJdkSignsWithTheSameKey() throws Exception {
         Signature signature = Signature.getInstance("Ed25519");
-        signature.initSign(SelfSignedCertificate.toJca(key));
+        signature.initSign(SelfSignedCertificate.toJca(key.seed(SecretAccess.granted())));
         signature.update(new byte[] {1, 2, 3});
         assertThat(Bytes.wrap(signature.sign())).isEqualTo(key.sign(new byte[] {1, 2, 3}));
     }

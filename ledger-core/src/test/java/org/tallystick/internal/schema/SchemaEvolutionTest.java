@@ -31,7 +31,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 class SchemaEvolutionTest {
     private static final RecordType PAID = record("Paid", field("cents", LONG), field("fee", LONG));
@@ -175,12 +175,15 @@ class SchemaEvolutionTest {
                 .personal(record("File"), "benefits")
                 .label("en", "Paid", "Paid {cents}")
                 .version(1);
-        ContractSchema all =
-                schema().call(holding(THREE_SIZES), NOTHING).version(2).withHistory(List.of(first));
+        ContractSchema all = new SchemaDecoder(
+                        schema().call(holding(THREE_SIZES), NOTHING).version(2))
+                .withHistory(List.of(first))
+                .schema();
         ContractEvent paid = new ContractEvent(
                 TILL, "Paid", new CanonicalWriter(16).i64(30_000).i64(5).toBytes());
 
-        assertThat(all.describe(new SchemaDecoder(all).event(paid), "en")).isEqualTo("Paid 30000");
+        assertThat(new SchemaDecoder(all).describe(new SchemaDecoder(all).event(paid), "en"))
+                .isEqualTo("Paid 30000");
         assertThat(all.personalRecord("Attachment<File>")).isPresent();
         assertThat(all.version()).isEqualTo(2);
         assertThat(ContractSchema.parse(all.toJson()))

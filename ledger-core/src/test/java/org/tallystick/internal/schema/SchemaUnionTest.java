@@ -65,6 +65,6 @@ class SchemaUnionTest {
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> SchemaUnion.of(versions.subList(0, 9), versions.get(9)))
-                .withMessageContaining("more than " + SchemaUnion.MAX_PARTS + " parts");
+                .withMessageContaining("more than " + ContractSchema.MAX_PARTS + " parts");
     }
 }

@@ -11,7 +11,7 @@ import org.tallystick.contract.batch.BatchContract.RunDue;
 import org.tallystick.internal.contract.DueQuery;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.model.Bytes;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** Finds the calls that a node's keeper would send to the contracts of a {@link ContractTestHarness}. */
 final class DueCalls {

@@ -13,7 +13,7 @@ import org.tallystick.contract.Proven;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.ReceiptCodec;
-import org.tallystick.internal.crypto.KeyProofs;
+import org.tallystick.internal.merkle.KeyProofs;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;

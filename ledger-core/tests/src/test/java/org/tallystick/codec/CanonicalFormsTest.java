@@ -9,7 +9,6 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.codec.BlockCodec;
-import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.ReceiptCodec;

@@ -22,7 +22,6 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SigningDomain;
 import org.tallystick.internal.codec.BlockCodec;
-import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.ReceiptCodec;

@@ -214,16 +214,18 @@ class KeyFileTest {
         }
         EdECPrivateKey read = (EdECPrivateKey) store.getKey("alice", PASSPHRASE);
         assertThat(read.getBytes()).contains(key.seed(SecretAccess.granted()));
-        assertThat(store.getCertificate("alice")).isEqualTo(SelfSignedCertificate.of(key));
+        assertThat(store.getCertificate("alice")).isEqualTo(SelfSignedCertificate.of(key.publicKey(), key::sign));
     }
 
     @Test
     void weReadTheJdksFiles() throws Exception {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
-        store.setKeyEntry("alice", SelfSignedCertificate.toJca(key), PASSPHRASE, new java.security.cert.Certificate[] {
-            SelfSignedCertificate.of(key)
-        });
+        store.setKeyEntry(
+                "alice",
+                SelfSignedCertificate.toJca(key.seed(SecretAccess.granted())),
+                PASSPHRASE,
+                new java.security.cert.Certificate[] {SelfSignedCertificate.of(key.publicKey(), key::sign)});
         java.io.ByteArrayOutputStream out = new java.io.ByteArrayOutputStream();
         store.store(out, PASSPHRASE);
         Path file = directory.resolve("account.p12");

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.tallystick.internal.crypto.Ed25519Rules;
-import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.PublicKey;

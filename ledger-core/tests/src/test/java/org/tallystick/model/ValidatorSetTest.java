@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
+import org.tallystick.codec.ConfigCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.testkit.MockSigner;
 

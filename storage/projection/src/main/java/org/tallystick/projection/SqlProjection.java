@@ -21,11 +21,11 @@ import javax.sql.DataSource;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.Projection;
 import org.tallystick.api.Projection.RowPage;
 import org.tallystick.api.Projection.Selection;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.RecordContract;
@@ -42,7 +42,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.projection.ProjectionTracker.Status;
 import org.tallystick.projection.SqlPosition.Mark;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**
  * Projects all contract tables and events into PostgreSQL or H2. Register it with {@link LedgerBuilder#service}.

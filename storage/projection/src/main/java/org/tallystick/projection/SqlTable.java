@@ -11,7 +11,7 @@ import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**
  * A table or event log in the database. Beside its columns it has {@code row_key} and {@code row_value}, as the ledger has them.

@@ -35,7 +35,7 @@ import org.tallystick.model.Receipt;
 import org.tallystick.projection.SqlPosition.Gap;
 import org.tallystick.projection.SqlPosition.Mark;
 import org.tallystick.schema.ContractSchema;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**
  * Advances the database towards the node's head, one transaction at a time. Each transaction locks the position stored in the

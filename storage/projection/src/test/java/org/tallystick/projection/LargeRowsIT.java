@@ -16,7 +16,7 @@ import org.tallystick.api.Projection.RowPage;
 import org.tallystick.api.Projection.Selection;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** The embedded database shares the heap of its node, and a member's quota allows more rows than that holds. */
 class LargeRowsIT {

@@ -29,7 +29,7 @@ import org.tallystick.fixtures.Pets;
 import org.tallystick.fixtures.Postgres;
 import org.tallystick.fixtures.Town;
 import org.tallystick.model.Hash;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
 /**

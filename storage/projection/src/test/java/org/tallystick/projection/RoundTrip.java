@@ -37,8 +37,8 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.schema.ValueJson;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** Writes random rows of a table, then compares what filters and orders give with a model in memory. */
 final class RoundTrip {

@@ -11,7 +11,7 @@ import org.tallystick.api.Projection.Row;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 import org.tallystick.projection.SqlTable.Source;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** The base of tests that need the tables of {@link Shelter} in a new database, and no node. */
 abstract class ShelterTables {

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.tallystick.api.LedgerStores;
+import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Output;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;

@@ -1,7 +1,8 @@
 package org.tallystick.benchmarks.soak;
 
 import java.nio.file.Path;
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.ContractRefs;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.node.cluster.ChildJvm;
@@ -24,7 +25,7 @@ final class SoakLedger {
                 .observers(observers)
                 .governors()
                 .builtInContracts(TokenContract.ID)
-                .genesis(genesis -> genesis.contract(new FillContract().ref()))
+                .genesis(genesis -> genesis.contract(ContractRefs.of(new FillContract())))
                 .found();
     }
 

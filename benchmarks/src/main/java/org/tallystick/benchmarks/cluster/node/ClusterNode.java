@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.benchmarks.cluster.control.ControlHandler;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.SignatureProvider;

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.api.Projection.Row;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**
  * In-memory projection tables, populated by a test instead of a node. Defined in this package so that it uses the projection's

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.api.ContractRefs;
 
 @Tag("architecture")
 class TownArchitectureTest {
@@ -78,7 +79,8 @@ class TownArchitectureTest {
     void theContractsCanBePackaged() {
         new TownApplication()
                 .contracts()
-                .forEach(contract -> assertThat(contract.ref().code()).isPresent());
+                .forEach(
+                        contract -> assertThat(ContractRefs.of(contract).code()).isPresent());
     }
 
     /** The libraries have a rule for this. These modules run in a host's class loader too, which that timer's thread would keep. */

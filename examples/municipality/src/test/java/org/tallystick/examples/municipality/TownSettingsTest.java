@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tallystick.api.Ledger;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.node.NodeApplication.Setup;
 import org.tallystick.node.NodeApplication.Values;
 import org.tallystick.node.NodeSettings;
@@ -34,7 +34,7 @@ class TownSettingsTest {
     private <T> T withSetup(Function<Setup, T> reader) {
         try (NodeSettings settings = new NodeSettings("", node, town)) {
             Values values = settings.applicationValues().orElseThrow();
-            return reader.apply(new Setup(settings, values, Ledger.builder(), Optional.empty(), Optional.empty()));
+            return reader.apply(new Setup(settings, values, new LedgerBuilder(), Optional.empty(), Optional.empty()));
         }
     }
 

@@ -230,7 +230,7 @@ public final class AnchorService implements LedgerService {
             return this;
         }
 
-        /** Builds the service for {@link org.tallystick.api.LedgerBuilder#service}. Performs no I/O. */
+        /** Builds the service for {@link org.tallystick.api.bootstrap.LedgerBuilder#service}. Performs no I/O. */
         public AnchorService build() {
             require(!witnesses.isEmpty(), "an anchor service needs a witness");
             return new AnchorService(this);

@@ -12,8 +12,8 @@ import org.tallystick.anchor.WitnessTrust.Finding;
 import org.tallystick.anchor.WitnessTrust.Unchecked;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.crypto.MerkleProofs;
-import org.tallystick.internal.crypto.MerkleTree;
+import org.tallystick.internal.merkle.MerkleProofs;
+import org.tallystick.internal.merkle.MerkleTree;
 import org.tallystick.model.Hash;
 
 /**

@@ -13,6 +13,7 @@ import org.tallystick.anchor.AnchorEvidence.Renewal;
 import org.tallystick.anchor.AnchorEvidence.WitnessReceipt;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.consensus.bft.BftEngine;
@@ -20,8 +21,8 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.crypto.MerkleProofs;
-import org.tallystick.internal.crypto.MerkleTree;
+import org.tallystick.internal.merkle.MerkleProofs;
+import org.tallystick.internal.merkle.MerkleTree;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -62,7 +63,7 @@ final class AnchorCases {
                 .validator(identity.validator("Assen"))
                 .contract(TokenContract.ID, 1)
                 .build();
-        try (Ledger ledger = Ledger.builder()
+        try (Ledger ledger = new LedgerBuilder()
                 .genesis(genesis)
                 .identity(identity)
                 .storage(new InMemoryStorage())

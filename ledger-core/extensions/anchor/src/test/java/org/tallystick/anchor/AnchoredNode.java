@@ -4,7 +4,9 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
@@ -35,12 +37,12 @@ final class AnchoredNode {
         Identity identity = Identity.of(key(2), Optional.of(key(3)));
         Governor governor = new Governor("Delft", AccountCodec.idOf(GOVERNOR.publicKey()), key(4).publicKey());
         Anchors anchors = new Anchors();
-        Ledger ledger = Ledger.builder()
+        Ledger ledger = new LedgerBuilder()
                 .genesis(Genesis.builder("anchored", BftEngine.NAME, Instant.EPOCH)
                         .validator(identity.validator("Delft"))
                         .governance(new Governance(List.of(governor), 1, 1))
                         .contract(AccessContract.ID, 1)
-                        .contract(anchors.ref())
+                        .contract(ContractRefs.of(anchors))
                         .build())
                 .contract(anchors)
                 .identity(identity)

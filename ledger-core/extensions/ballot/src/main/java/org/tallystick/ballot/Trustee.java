@@ -46,7 +46,7 @@ public final class Trustee implements LedgerService {
     }
 
     /**
-     * Creates a trustee for {@link org.tallystick.api.LedgerBuilder#service}. Does no I/O.
+     * Creates a trustee for {@link org.tallystick.api.bootstrap.LedgerBuilder#service}. Does no I/O.
      *
      * @param account signs its calls; the governor's account, or one admitted to the organisation
      * @param seeds a directory exclusive to this service, created on demand. Exclude it from all backups

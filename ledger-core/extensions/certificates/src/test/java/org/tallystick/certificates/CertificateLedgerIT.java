@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
@@ -59,7 +61,7 @@ class CertificateLedgerIT {
                     1,
                     0))
             .contract(AccessContract.ID, AccessContract.VERSION)
-            .contract(new Certificates().ref())
+            .contract(ContractRefs.of(new Certificates()))
             .build();
 
     @Test
@@ -147,7 +149,7 @@ class CertificateLedgerIT {
     }
 
     private Bytes decideAndProve(InMemoryStorage blocks, Instant now, Call<?>... calls) {
-        try (Ledger ledger = Ledger.builder()
+        try (Ledger ledger = new LedgerBuilder()
                 .genesis(genesis)
                 .identity(identity)
                 .storage(blocks)

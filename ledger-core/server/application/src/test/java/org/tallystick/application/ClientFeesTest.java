@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.ContractCodec;
@@ -40,7 +41,7 @@ class ClientFeesTest {
                 PrivateKey.generate(new SecureRandom()), Optional.of(PrivateKey.generate(new SecureRandom())));
         Economy economy = Economy.of("TLY", Map.of(account, FIRST_BALANCE));
         HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).reader(account);
-        try (Ledger ledger = Ledger.builder()
+        try (Ledger ledger = new LedgerBuilder()
                 .genesis(Genesis.builder("open", BftEngine.NAME, Instant.EPOCH)
                         .validator(identity.validator("assen"))
                         .economy(economy)

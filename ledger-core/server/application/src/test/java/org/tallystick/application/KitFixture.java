@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerStores;
+import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.application.DossierContract.Shelf;
 import org.tallystick.application.internal.OperationSender;
 import org.tallystick.codec.AccountCodec;

@@ -31,7 +31,7 @@ import org.tallystick.proof.Proof;
 import org.tallystick.proof.RecoveryNotice;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** Human-readable report of a valid proof. The caller escapes each line before printing it. */
 final class ProofReport {

@@ -21,7 +21,7 @@ import org.tallystick.model.Transaction;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
 import org.tallystick.schema.ContractSchema;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**
  * The schemas used to decode a proof for display: built-in schemas, those in the genesis, and later versions from a second

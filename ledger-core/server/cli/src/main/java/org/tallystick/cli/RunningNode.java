@@ -27,7 +27,7 @@ import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.schema.ContractSchema;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 import picocli.CommandLine.Option;
 
 /** The running node, as seen by commands executed in its process. A failed lookup by name lists the valid names. */
@@ -183,7 +183,7 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarge
         // without a label, the text starts with the code
         String name = schema.label(why.code(), "en").isPresent() ? why.code() + ": " : "";
         try {
-            return Optional.of(name + schema.describe(why, "en"));
+            return Optional.of(name + new SchemaDecoder(schema).describe(why, "en"));
         } catch (MalformedException e) {
             return Optional.empty();
         }

@@ -33,7 +33,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**
  * The life of the guides' contract on four programs, none of which is ever restarted. Three of the four governors decide.

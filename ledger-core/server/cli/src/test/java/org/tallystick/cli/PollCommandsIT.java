@@ -24,7 +24,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.BlockRef;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.ballot.PollVerifier;
 import org.tallystick.ballot.Trustee;
 import org.tallystick.codec.AccountCodec;

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contracts.poll.PollRecords.HeadOf;
 import org.tallystick.contracts.poll.TrusteeRecords.Consent;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
@@ -36,7 +37,7 @@ class RollingUpgradeIT extends Terminal {
             List<InetSocketAddress> all = Stream.of(words[2].split(","))
                     .map(port -> new InetSocketAddress("127.0.0.1", Integer.parseInt(port.split(":")[1])))
                     .toList();
-            try (Ledger ledger = Ledger.builder()
+            try (Ledger ledger = new LedgerBuilder()
                     .genesis(GenesisFile.load(home.resolve("genesis.json")))
                     .identity(Identity.openOrCreate(home.resolve("node.p12"), passphrase))
                     .storage(RocksDbStorage.at(home.resolve("store")))

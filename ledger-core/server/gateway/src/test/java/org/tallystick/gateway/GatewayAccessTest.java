@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
@@ -161,7 +162,7 @@ class GatewayAccessTest extends GatewayFixture {
                 .governance(
                         new Governance(List.of(new Governor("Town hall", Town.id(Town.MUNICIPALITY), governor)), 1, 1))
                 .closedNetwork()
-                .contract(new Grants().ref())
+                .contract(ContractRefs.of(new Grants()))
                 .build();
         open(Town.node(directory).genesis(closed));
         Proposal admission = ledger.governance()

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.fixtures.Grants;
@@ -63,7 +64,7 @@ class GatewayFeesTest extends GatewayFixture {
                         .governance(new Governance(
                                 List.of(new Governor("Assen", RICH, Town.key(12).publicKey())), 1, 1))
                         .economy(Economy.of("TLY", Map.of(RICH, Amount.of(1_000_000))))
-                        .contract(new Grants().ref())
+                        .contract(ContractRefs.of(new Grants()))
                         .build()));
 
         JsonNode own = json(prepare(MUNICIPALITY, Map.of()));

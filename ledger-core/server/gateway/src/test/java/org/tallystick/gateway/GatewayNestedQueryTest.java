@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
@@ -93,8 +94,8 @@ class GatewayNestedQueryTest extends GatewayFixture {
                                 1,
                                 1))
                         .economy(Economy.of("TLY", Map.of(OWNER, Amount.of(1_000_000))))
-                        .contract(new Payroll().ref())
-                        .contract(new Report().ref())
+                        .contract(ContractRefs.of(new Payroll()))
+                        .contract(ContractRefs.of(new Report()))
                         .build()));
         assertThat(statusOf("report", "Show")).isEqualTo(200);
         long ofSuccess = quotedLimit();

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.ballot.Registrar;
 import org.tallystick.ballot.Relay;
 import org.tallystick.ballot.Trustee;

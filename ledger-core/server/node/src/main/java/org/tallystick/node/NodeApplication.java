@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.Signer;

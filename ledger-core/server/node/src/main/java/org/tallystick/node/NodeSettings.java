@@ -13,11 +13,12 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
-import org.tallystick.api.LedgerStores;
 import org.tallystick.api.Retention;
+import org.tallystick.api.bootstrap.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
@@ -353,7 +354,7 @@ public final class NodeSettings implements AutoCloseable {
                 AttachmentsContract.ID)) {
             genesis.contract(builtIn, 1);
         }
-        contracts.forEach(contract -> genesis.contract(contract.ref()));
+        contracts.forEach(contract -> genesis.contract(ContractRefs.of(contract)));
         return genesis;
     }
 
@@ -420,7 +421,7 @@ public final class NodeSettings implements AutoCloseable {
             List<Contract<?>> contracts, Transport transport, NodeDisk disk, Function<Path, KeyVault> vaults) {
         Genesis genesis = genesis();
         installMovedWatermark(genesis);
-        LedgerBuilder node = Ledger.builder()
+        LedgerBuilder node = new LedgerBuilder()
                 .transport(transport)
                 .storage(disk.storage())
                 .watermarks(path(Setting.WATERMARKS))

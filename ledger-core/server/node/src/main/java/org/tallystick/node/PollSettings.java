@@ -2,7 +2,7 @@ package org.tallystick.node;
 
 import java.net.URI;
 import java.util.List;
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.ballot.Relay;
 import org.tallystick.ballot.Trustee;
 import org.tallystick.contract.Contract;

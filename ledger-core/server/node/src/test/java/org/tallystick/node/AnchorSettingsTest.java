@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.anchor.FakeTimeStampAuthority;
-import org.tallystick.api.Ledger;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Contract;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
@@ -65,7 +65,7 @@ class AnchorSettingsTest {
 
     @Test
     void missingKeysAreMade() {
-        settings(Map.of(Setting.ANCHOR_ML_DSA_KEY, "ml-dsa.p12")).addServiceTo(Ledger.builder());
+        settings(Map.of(Setting.ANCHOR_ML_DSA_KEY, "ml-dsa.p12")).addServiceTo(new LedgerBuilder());
 
         assertThat(directory.resolve("anchor.p12")).exists();
         assertThat(directory.resolve("ml-dsa.p12")).exists();
@@ -76,7 +76,7 @@ class AnchorSettingsTest {
         Files.createDirectory(home.resolve("anchors"));
 
         assertThatThrownBy(() ->
-                        settings(Map.of(Setting.DIRECTORY, home.toString())).addServiceTo(Ledger.builder()))
+                        settings(Map.of(Setting.DIRECTORY, home.toString())).addServiceTo(new LedgerBuilder()))
                 .hasMessageContainingAll("change anchor.key:", "restore it");
         assertThat(home.resolve("anchor.p12")).doesNotExist();
     }
@@ -99,7 +99,7 @@ class AnchorSettingsTest {
                 "ANCHOR_RENEW_DAYS | soon | not a number"
             })
     void aWrongValueIsNamedWithoutItsSecrets(Setting setting, String value, String reason) {
-        assertThatThrownBy(() -> settings(Map.of(setting, value)).addServiceTo(Ledger.builder()))
+        assertThatThrownBy(() -> settings(Map.of(setting, value)).addServiceTo(new LedgerBuilder()))
                 .isInstanceOf(SettingException.class)
                 .hasMessageContainingAll("change " + setting.key() + ":", reason)
                 .hasMessageNotContaining("secret");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
@@ -55,7 +55,7 @@ class DeletedStoreTest {
     }
 
     private LedgerBuilder node(Identity identity) {
-        return Ledger.builder()
+        return new LedgerBuilder()
                 .genesis(Genesis.builder("quickstart", BftEngine.NAME, Instant.parse("2026-01-01T00:00:00Z"))
                         .validator(identity.validator("first"))
                         .contract(TokenContract.ID, TokenContract.VERSION)

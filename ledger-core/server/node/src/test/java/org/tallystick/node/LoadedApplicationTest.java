@@ -12,8 +12,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.gateway.HttpGateway;
 
 class LoadedApplicationTest {
@@ -43,7 +44,8 @@ class LoadedApplicationTest {
             LedgerBuilder builder = settings.addServices(settings.builder(List.of()), Optional.empty());
             Stationer stationer = (Stationer) settings.application().orElseThrow();
             try (Ledger ledger = builder.open()) {
-                assertThat(ledger.genesis().lists(new Timer().ref().id())).isTrue();
+                assertThat(ledger.genesis().lists(ContractRefs.of(new Timer()).id()))
+                        .isTrue();
                 assertThat(ledger.service(HttpGateway.class)).isPresent().isEqualTo(stationer.setup.gateway());
             }
             assertThat(stationer.pages).isEqualTo(12);
@@ -80,7 +82,7 @@ class LoadedApplicationTest {
         Map<Setting, String> given = Map.of(Setting.DIRECTORY, directory.toString(), Setting.APPLICATION, "stationer");
 
         try (NodeSettings settings = new NodeSettings("", given)) {
-            assertThatThrownBy(() -> settings.addServices(Ledger.builder(), Optional.empty()))
+            assertThatThrownBy(() -> settings.addServices(new LedgerBuilder(), Optional.empty()))
                     .isInstanceOf(SettingException.class)
                     .hasMessageContainingAll("application.service-key", "service.p12", "restore it", "keys --new");
         }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tallystick.api.Ledger;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Contract;
 import org.tallystick.contracts.poll.Poll;
 
@@ -51,14 +51,14 @@ class PollSettingsTest {
                         "127.0.0.1:0",
                         Setting.OTHER_RELAYS,
                         "https://a.example/b"))
-                .addServicesTo(Ledger.builder());
+                .addServicesTo(new LedgerBuilder());
 
         assertThat(directory).isEmptyDirectory();
     }
 
     @Test
     void aRelayWithoutAGatewayDoesNotStart() {
-        assertThatThrownBy(() -> settings(Map.of(Setting.RELAY, "true")).addServicesTo(Ledger.builder()))
+        assertThatThrownBy(() -> settings(Map.of(Setting.RELAY, "true")).addServicesTo(new LedgerBuilder()))
                 .isInstanceOf(SettingException.class)
                 .hasMessageContaining(Setting.GATEWAY_LISTEN.key());
     }
@@ -67,7 +67,7 @@ class PollSettingsTest {
     @ValueSource(strings = {"ftp://a.example", "https://user:secret@a.example", "https://user:secret@a example"})
     void aWrongRelayIsNamedWithoutItsSecrets(String address) {
         assertThatThrownBy(() -> settings(Map.of(Setting.RELAY, "true", Setting.OTHER_RELAYS, address))
-                        .addServicesTo(Ledger.builder()))
+                        .addServicesTo(new LedgerBuilder()))
                 .isInstanceOf(SettingException.class)
                 .hasMessageContainingAll(Setting.OTHER_RELAYS.key(), "https://HOST")
                 .hasMessageNotContaining("secret");

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
-import org.tallystick.api.LedgerStores;
+import org.tallystick.api.bootstrap.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
@@ -62,7 +62,7 @@ class RecordedLedgersTest {
     }
 
     private static LedgerBuilder node(Genesis genesis, Path store) {
-        return Ledger.builder()
+        return new LedgerBuilder()
                 .genesis(genesis)
                 .identity(IDENTITY)
                 .storage(RocksDbStorage.at(store))
@@ -124,7 +124,7 @@ class RecordedLedgersTest {
                     .isEmpty();
         }
         try (Ledger ledger = node(genesis, directory.resolve("store")).open();
-                Ledger fresh = Ledger.builder()
+                Ledger fresh = new LedgerBuilder()
                         .genesis(genesis)
                         .identity(Identity.of(key(5), Optional.empty()))
                         .storage(new InMemoryStorage())

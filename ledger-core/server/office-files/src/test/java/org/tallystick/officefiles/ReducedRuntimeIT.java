@@ -15,6 +15,7 @@ import org.tallystick.contract.Unit;
 import org.tallystick.officefiles.lists.ListSheet;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** A runtime without the JDK's locales and further charsets, as the image has, gives the same texts. */
 @Timeout(120)
@@ -31,7 +32,8 @@ class ReducedRuntimeIT {
     /** Prints a Dutch sentence, and a name from Excel's "CSV (Macintosh)". */
     public static void main(String[] arguments) throws Exception {
         ContractSchema schema = new Meter().codec().schema();
-        System.out.println(schema.describe(new RecordValue(schema.events().get(0), List.of(1_250L)), "nl"));
+        System.out.println(new SchemaDecoder(schema)
+                .describe(new RecordValue(schema.events().get(0), List.of(1_250L)), "nl"));
         byte[] csv = HexFormat.of().parseHex("613b620d" + "52656e8e653b310d");
         System.out.println(ListSheet.read(csv).get(0).lines().get(1).cell(0));
     }

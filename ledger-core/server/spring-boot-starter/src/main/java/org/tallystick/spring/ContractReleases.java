@@ -14,6 +14,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
 import org.tallystick.api.AccountClient;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.registry.RegistryContract;
@@ -99,7 +100,7 @@ final class ContractReleases implements SmartLifecycle {
 
     private List<ContractCode> codes() {
         return ContractBeans.unwrap(beans).stream()
-                .flatMap(contract -> contract.ref().code().stream())
+                .flatMap(contract -> ContractRefs.of(contract).code().stream())
                 .toList();
     }
 

@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.context.annotation.Bean;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Contract;
 import org.tallystick.crypto.Identity;
@@ -33,7 +33,7 @@ public final class InMemoryLedger {
         List<Contract<?>> contracts = ContractBeans.unwrap(beans);
         Identity identity = Identity.of(key(), Optional.of(key()));
         InMemoryAttachments attachments = new InMemoryAttachments();
-        LedgerBuilder node = Ledger.builder()
+        LedgerBuilder node = new LedgerBuilder()
                 .genesis(NodeSettings.singleNodeGenesis(identity, governor.publicKey(), contracts))
                 .identity(identity)
                 .storage(new InMemoryStorage())

@@ -29,7 +29,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Contract;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.node.NodeSettings;

@@ -1,6 +1,6 @@
 package org.tallystick.spring;
 
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 
 /** Callback bean that customises the ledger builder before the node opens, for options that have no property. */
 @FunctionalInterface

@@ -26,6 +26,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerGovernance;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.Call;
@@ -130,7 +131,7 @@ class ContractReleasesTest {
                         governors.get(i).publicKey()))
                 .sorted(Comparator.comparing(Governor::account))
                 .toList();
-        Ledger ledger = Ledger.builder()
+        Ledger ledger = new LedgerBuilder()
                 .genesis(NodeSettings.genesisBuilder("towns", List.of())
                         .validator(identity.validator("node"))
                         .governance(new Governance(seats, 3, 3))

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerStores;
+import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;

@@ -15,6 +15,7 @@ public abstract class PluginArchitectureContract extends ArchitectureContract {
         "org.tallystick.internal.contract",
         "org.tallystick.internal.crypto",
         "org.tallystick.internal.files",
+        "org.tallystick.internal.merkle",
         "org.tallystick.internal.runtime",
         "org.tallystick.internal.schema"
     };

@@ -3,10 +3,10 @@ package org.tallystick.testkit.sim;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
+import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.crypto.MerkleTree;
+import org.tallystick.internal.merkle.MerkleTree;
 import org.tallystick.model.Bytes;
 import org.tallystick.testkit.Allocation;
 import org.tallystick.testkit.Generators;

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tallystick.internal.merkle.MerkleProofs;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.PublishedVectors;
 import tools.jackson.databind.JsonNode;

@@ -10,7 +10,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.crypto.MerkleFrontier;
+import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.internal.trie.BucketTrie;
 import org.tallystick.model.BlockHeader;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.codec.EncodedReceipts;
-import org.tallystick.internal.crypto.MerkleFrontier;
+import org.tallystick.internal.merkle.MerkleFrontier;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.trie.BucketTrie;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.crypto.KeyProofs;
+import org.tallystick.internal.merkle.KeyProofs;
 import org.tallystick.internal.state.StateKey;
 import org.tallystick.internal.state.StateRecords;
 import org.tallystick.model.Bytes;

@@ -7,7 +7,7 @@ import org.tallystick.anchor.HistoryHead;
 import org.tallystick.anchor.SignedNote.VerifierKey;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.crypto.Ed25519Verifier;
+import org.tallystick.crypto.Ed25519Verifier;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;

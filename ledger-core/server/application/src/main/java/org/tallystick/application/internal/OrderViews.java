@@ -33,8 +33,8 @@ import org.tallystick.contract.approvals.ApprovalsContract.StepFailure;
 import org.tallystick.contract.batch.BatchContract.Part;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.schema.ValueJson;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**
  * Builds the views of an order for one reader. Everything is derived from calls that were verified against the order's hash.
@@ -164,7 +164,7 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
         decoderOf(failure.contract()).ifPresent(decoder -> {
             try {
                 for (String language : HandlerExceptionMapper.LANGUAGES) {
-                    text.put(language, decoder.schema().describe(decoder.reason(failure.reverted()), language));
+                    text.put(language, decoder.describe(failure.reverted(), language));
                 }
             } catch (MalformedException e) {
                 text.clear(); // a built-in ledger reason has only a code

@@ -14,10 +14,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
 import org.tallystick.api.LedgerGovernance;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.attachments.AttachmentsContract;
@@ -278,7 +279,7 @@ public final class LocalCluster implements AutoCloseable {
                 .filter(peer -> peer != index)
                 .mapToObj(this::address)
                 .toList();
-        LedgerBuilder builder = Ledger.builder()
+        LedgerBuilder builder = new LedgerBuilder()
                 .genesis(genesis)
                 .identity(identity(index))
                 .storage(storage(index))
@@ -316,7 +317,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Returns a node's store, in the {@code store} subdirectory, for use with {@link org.tallystick.api.LedgerStores} while the
+     * Returns a node's store, in the {@code store} subdirectory, for use with {@link org.tallystick.api.bootstrap.LedgerStores} while the
      * node is stopped.
      */
     public RocksDbStorage storage(int index) {
@@ -453,7 +454,7 @@ public final class LocalCluster implements AutoCloseable {
         /** Adds a contract's code to a new cluster's genesis and registers its typed client on all nodes. */
         public Builder contract(Contract<?> contract) {
             contracts.add(contract);
-            return genesis(genesis -> genesis.contract(contract.ref()));
+            return genesis(genesis -> genesis.contract(ContractRefs.of(contract)));
         }
 
         /** Adds version 1 of the given built-in contracts, such as {@code TokenContract.ID}, to the genesis. */

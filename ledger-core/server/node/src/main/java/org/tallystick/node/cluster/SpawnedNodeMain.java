@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 
 /** The main class for {@link LocalCluster#spawn(int)}: runs one node and prints its progress until EOF on standard input. */
 final class SpawnedNodeMain {

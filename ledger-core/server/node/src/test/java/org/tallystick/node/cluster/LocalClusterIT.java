@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerStores;
+import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.node.Notebook;
 
 @Timeout(600)

@@ -17,7 +17,7 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerBuilder;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Contract;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;

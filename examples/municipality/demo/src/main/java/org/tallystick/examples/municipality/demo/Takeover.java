@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
-import org.tallystick.api.LedgerStores;
+import org.tallystick.api.bootstrap.LedgerStores;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.attachments.AttachmentRecords;

@@ -38,7 +38,7 @@ import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Receipt;
 import org.tallystick.projection.HarnessTables;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.PlainHarness;
 

@@ -3,7 +3,7 @@ package org.tallystick.gateway.internal.openapi;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.tallystick.internal.schema.TimeFields;
+import org.tallystick.internal.codec.TimeFields;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.ValueJson;
 

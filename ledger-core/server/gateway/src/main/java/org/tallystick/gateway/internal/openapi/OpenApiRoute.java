@@ -12,7 +12,7 @@ import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteAccess;
 import org.tallystick.gateway.internal.routes.RouteWorker;
 import org.tallystick.schema.ContractSchema;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** Serves the OpenAPI document. It is generated per request, since the active contracts can change with any block. */
 public final class OpenApiRoute {

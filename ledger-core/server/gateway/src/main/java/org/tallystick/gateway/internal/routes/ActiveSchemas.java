@@ -6,7 +6,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.schema.ContractSchema;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** Looks up the schemas of the active contracts, and decodes bytes with them. Thread-safe. */
 final class ActiveSchemas {

@@ -30,8 +30,8 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.schema.ValueJson;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** The schemas of the contracts, their queries, and previews of proposals. */
 public final class ContractRoutes {

@@ -10,7 +10,6 @@ import org.tallystick.api.LedgerState;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.batch.BatchContract;
-import org.tallystick.gateway.internal.response.Documents;
 import org.tallystick.gateway.internal.response.Documents.BlockLine;
 import org.tallystick.gateway.internal.response.Documents.FeeDocument;
 import org.tallystick.gateway.internal.response.Documents.NamedRecord;
@@ -33,10 +32,10 @@ import org.tallystick.model.Validator;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.schema.ValueJson;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
-/** Maps ledger data to {@link Documents}, using the active schemas. Thread-safe. */
+/** Maps ledger data to {@link org.tallystick.gateway.internal.response.Documents}, using the active schemas. Thread-safe. */
 final class DocumentMapper {
     private static final String LANGUAGE_OF_DETAILS = "en";
 
@@ -177,8 +176,7 @@ final class DocumentMapper {
     /** The reason of a revert as a sentence, or its code if no schema describes it. */
     String describe(Outcome.Reverted reverted) {
         Optional<String> sentence = schemas.tryToRead(
-                reverted.contract().name(),
-                decoder -> decoder.schema().describe(decoder.reason(reverted), LANGUAGE_OF_DETAILS));
+                reverted.contract().name(), decoder -> decoder.describe(reverted, LANGUAGE_OF_DETAILS));
         return sentence.orElse(reverted.code());
     }
 

@@ -34,7 +34,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.Transaction;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /** Routes that help a client build a transaction. The gateway has no keys and never signs. */
 public final class DraftRoutes {

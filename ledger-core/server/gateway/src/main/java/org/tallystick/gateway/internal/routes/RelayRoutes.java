@@ -32,7 +32,7 @@ import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
-import org.tallystick.schema.SchemaDecoder;
+import org.tallystick.schema.decoder.SchemaDecoder;
 
 /**
  * The public routes of a {@link Relay}, for voters and auditors: poll proofs, ballot submission and the election record.

@@ -86,8 +86,8 @@ public final class HostTls {
         private final X509Certificate certificate;
 
         HostKeyManager(PrivateKey own) {
-            key = SelfSignedCertificate.toJca(own);
-            certificate = SelfSignedCertificate.of(own);
+            key = SelfSignedCertificate.toJca(own.seed(SecretAccess.granted()));
+            certificate = SelfSignedCertificate.of(own.publicKey(), own::sign);
         }
 
         @Override

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
+import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.contract.access.AccessContract;
@@ -70,7 +71,7 @@ class InitialRolesServiceTest {
                 .validator(identity.validator("one"))
                 .governance(new Governance(governors, 2, 2))
                 .build();
-        ledger = Ledger.builder()
+        ledger = new LedgerBuilder()
                 .genesis(genesis)
                 .identity(identity)
                 .storage(new InMemoryStorage())

@@ -1,4 +1,4 @@
-package org.tallystick.api;
+package org.tallystick.api.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
@@ -33,7 +36,7 @@ class LedgerBuilderTest {
                 .validator(new Validator("alone", validatorKey.publicKey(), new NodeId(nodeKey.publicKey())))
                 .contract(TokenContract.ID, TokenContract.VERSION)
                 .build();
-        return Ledger.builder()
+        return new LedgerBuilder()
                 .genesis(genesis)
                 .identity(Identity.of(nodeKey, Optional.of(keyOfIdentity)))
                 .storage(new InMemoryStorage())

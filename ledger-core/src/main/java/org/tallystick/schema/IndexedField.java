@@ -1,12 +1,8 @@
-package org.tallystick.internal.schema;
+package org.tallystick.schema;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.tallystick.schema.ContractSchema;
-import org.tallystick.schema.FieldType;
-import org.tallystick.schema.RecordType;
-import org.tallystick.schema.RecordValue;
 
 /**
  * A field by which an index sorts a table's entries.
@@ -75,7 +71,7 @@ public record IndexedField(boolean isOfKey, List<String> names, FieldType type) 
     /**
      * Returns the field's value, or empty if it is an absent {@code Optional} or the record lacks the field.
      *
-     * @param keyOrValue the key or value as decoded by {@link Binding#GENERIC}
+     * @param keyOrValue the key or value with records as {@link RecordValue}
      */
     public Optional<Object> valueIn(Object keyOrValue) {
         Optional<Object> found = present(keyOrValue);

@@ -1,16 +1,18 @@
-package org.tallystick.internal.codec;
+package org.tallystick.codec;
 
+import java.security.MessageDigest;
 import java.util.List;
-import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.codec.TransactionCodec;
+import org.tallystick.crypto.Sha256;
+import org.tallystick.model.Bytes;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 
-/** Writes what {@link TransactionDecoder} reads. Stateless and thread-safe. */
-public final class TransactionEncoder {
+/** Writes what {@link TransactionReader} reads. Stateless and thread-safe. */
+final class TransactionEncoder {
+    static final Bytes ID_TAG = Bytes.utf8("tallystick/txid ");
     static final int VERSION = 1;
 
     /** The format version with a fee at the end of the body. */
@@ -21,18 +23,15 @@ public final class TransactionEncoder {
 
     private TransactionEncoder() {}
 
-    /** Whether the encoding starts with the tag of a fee-paying transaction. */
-    public static boolean offersFee(byte[] encoded) {
-        return encoded.length > 0 && encoded[0] == WITH_FEE;
-    }
-
     /** The id of a transaction; see {@link TransactionCodec#id}. */
-    public static Hash id(Transaction body) {
-        return TransactionDecoder.id(body(body));
+    static Hash id(Transaction body) {
+        MessageDigest digest = Sha256.digest();
+        ID_TAG.updateDigest(digest);
+        return Hash.of(digest.digest(body(body).toArray()));
     }
 
     /** Returns a writer with the encoded body, and spare capacity for the signature. */
-    public static CanonicalWriter body(Transaction body) {
+    static CanonicalWriter body(Transaction body) {
         int expectedBytes = USUAL_OVERHEAD_BYTES
                 + body.call().size()
                 + Hash.SIZE * body.attachments().size();
@@ -56,9 +55,8 @@ public final class TransactionEncoder {
         return out;
     }
 
-    static EncodedTransaction encode(SignedTransaction transaction) {
+    static Bytes encode(SignedTransaction transaction) {
         CanonicalWriter out = body(transaction.body());
-        int bodySize = out.size();
         write(transaction.signatures(), out);
         if (transaction.body().sponsor().isPresent()) {
             write(transaction.sponsorSignatures(), out);
@@ -67,7 +65,7 @@ public final class TransactionEncoder {
             throw new IllegalArgumentException(
                     "a transaction has at most " + TransactionCodec.MAX_BYTES + " encoded bytes, not " + out.size());
         }
-        return new TransactionDecoder().withHashes(transaction, out.toBytes(), bodySize, null);
+        return out.toBytes();
     }
 
     private static void write(List<TransactionSignature> signatures, CanonicalWriter out) {

@@ -1,4 +1,4 @@
-package org.tallystick.contract.governance;
+package org.tallystick.internal.governance;
 
 import java.util.List;
 import java.util.Optional;
@@ -14,13 +14,13 @@ import org.tallystick.contract.members.MembersContract;
  * Prevents a global gatekeeper from blocking its own revocation. A proposal is atomic, and such a gatekeeper can make most
  * calls revert, by removing the organisation or account that they refer to, or by admitting a confusable name.
  */
-final class GatekeeperRevocations {
+public final class GatekeeperRevocations {
     private static final ContractCodec ACCESS = new AccessContract().codec();
 
     private GatekeeperRevocations() {}
 
     /** Reverts if the calls combine such a revocation with anything but other revocations. */
-    static void requireAlone(List<EncodedCall> calls) throws ContractRevert {
+    public static void requireAlone(List<EncodedCall> calls) throws ContractRevert {
         List<Holder> revoked =
                 calls.stream().flatMap(call -> revokedBy(call).stream()).toList();
         if (revoked.size() < calls.size() && revoked.stream().anyMatch(GatekeeperRevocations::isGlobalGatekeeper)) {

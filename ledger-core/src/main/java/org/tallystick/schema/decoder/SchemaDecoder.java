@@ -1,4 +1,4 @@
-package org.tallystick.schema;
+package org.tallystick.schema.decoder;
 
 import java.util.List;
 import java.util.Map;
@@ -8,12 +8,18 @@ import java.util.stream.Stream;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.schema.Binding;
+import org.tallystick.internal.schema.LabelRenderer;
+import org.tallystick.internal.schema.SchemaUnion;
 import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Outcome;
+import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.ContractSchema.Operation;
 import org.tallystick.schema.ContractSchema.Table;
+import org.tallystick.schema.FieldType;
+import org.tallystick.schema.RecordType;
+import org.tallystick.schema.RecordValue;
 
 /** Decodes a contract's calls, results, events and state using only its schema. Thread-safe. */
 public final class SchemaDecoder {
@@ -28,6 +34,17 @@ public final class SchemaDecoder {
     /** The schema. */
     public ContractSchema schema() {
         return schema;
+    }
+
+    /**
+     * Returns a decoder whose schema also has the definitions dropped since earlier versions. Names never change meaning, so
+     * it decodes data written by any of them. The latest labels take precedence.
+     *
+     * @param earlier the contract's previously active schemas, oldest first
+     * @throws IllegalArgumentException if the result is too large, which cannot happen for versions from a ledger
+     */
+    public SchemaDecoder withHistory(List<ContractSchema> earlier) {
+        return new SchemaDecoder(SchemaUnion.of(earlier, schema));
     }
 
     /**
@@ -76,6 +93,19 @@ public final class SchemaDecoder {
     /** Decodes a revert reason. */
     public RecordValue reason(Outcome.Reverted reverted) throws MalformedException {
         return (RecordValue) decode(find(schema.reasons(), reverted.code()), reverted.code(), reverted.values());
+    }
+
+    /** Returns the display text of a revert reason. */
+    public String describe(Outcome.Reverted reverted, String language) throws MalformedException {
+        return describe(reason(reverted), language);
+    }
+
+    /**
+     * Formats a record by filling in its label's placeholders, or as its name and values if it has no label. The result is a
+     * single line that is safe to print, with texts as in {@link RecordValue#show} and numbers in their units.
+     */
+    public String describe(RecordValue value, String language) {
+        return new LabelRenderer(schema, language).of(value);
     }
 
     /** Decodes a state entry. Returns empty for internal keys, such as index entries. */

@@ -1,4 +1,4 @@
-package org.tallystick.contract.governance;
+package org.tallystick.internal.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.contract.access.AccessContract.EVERYWHERE;

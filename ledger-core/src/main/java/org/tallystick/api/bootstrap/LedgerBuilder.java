@@ -1,4 +1,4 @@
-package org.tallystick.api;
+package org.tallystick.api.bootstrap;
 
 import java.nio.file.Path;
 import java.time.Clock;
@@ -13,6 +13,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerService;
+import org.tallystick.api.Projection;
+import org.tallystick.api.Retention;
+import org.tallystick.api.StoreCorruption;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.crypto.Identity;
@@ -82,7 +89,8 @@ public final class LedgerBuilder {
     private final List<Consumer<StoreCorruption>> onStoreCorruption = new ArrayList<>();
     private final List<Consumer<Health>> onHealthChange = new ArrayList<>();
 
-    LedgerBuilder() {}
+    /** Creates a builder with no components set. */
+    public LedgerBuilder() {}
 
     /** Sets the genesis, which must be identical on all nodes. */
     public LedgerBuilder genesis(Genesis value) {
@@ -169,7 +177,7 @@ public final class LedgerBuilder {
         return this;
     }
 
-    /** Consents to run this code once it is released, as {@link LedgerGovernance#acceptCode} does on a running node. */
+    /** Consents to run this code once it is released, as {@link org.tallystick.api.LedgerGovernance#acceptCode} does on a running node. */
     public LedgerBuilder acceptCode(Hash hash) {
         acceptedCode.add(Objects.requireNonNull(hash, "hash"));
         return this;
@@ -283,7 +291,7 @@ public final class LedgerBuilder {
     }
 
     /**
-     * Enables the {@link Keeper}, which submits the due calls of all active contracts and executes timelocked proposals. It
+     * Enables the {@link org.tallystick.api.Keeper}, which submits the due calls of all active contracts and executes timelocked proposals. It
      * needs no contract classes. The account pays for the calls, but is not their sender.
      *
      * @param account supplies the signing account, as in {@code ledger -> ledger.account(key)}; invoked when the first call is
@@ -359,7 +367,7 @@ public final class LedgerBuilder {
     }
 
     /**
-     * Sets a trusted checkpoint, from {@link LedgerGovernance#checkpoint} of a node that you trust. A node behind it syncs from
+     * Sets a trusted checkpoint, from {@link org.tallystick.api.LedgerGovernance#checkpoint} of a node that you trust. A node behind it syncs from
      * a snapshot verified against the checkpoint, regardless of {@link #snapshotSyncAbove}, so former validators and governors
      * cannot lead it onto a fork. Until then it does not participate in consensus. A store that conflicts with the checkpoint
      * fails to open. By default, a new node trusts the genesis.
@@ -381,7 +389,7 @@ public final class LedgerBuilder {
         return this;
     }
 
-    /** Allows this node to follow a recovery, as {@link LedgerGovernance#acceptRecovery} does on a running node. */
+    /** Allows this node to follow a recovery, as {@link org.tallystick.api.LedgerGovernance#acceptRecovery} does on a running node. */
     public LedgerBuilder acceptRecovery(Hash id) {
         recoveries.add(Objects.requireNonNull(id, "id"));
         return this;

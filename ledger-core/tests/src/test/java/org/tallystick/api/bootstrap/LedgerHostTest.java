@@ -1,4 +1,4 @@
-package org.tallystick.api;
+package org.tallystick.api.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.api.AccountClient;
+import org.tallystick.api.CallResult;
+import org.tallystick.api.Health;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerService;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.PrivateKey;
@@ -46,7 +51,7 @@ class LedgerHostTest {
                 .validator(IDENTITY.validator("alone"))
                 .contract(TokenContract.ID, TokenContract.VERSION)
                 .build();
-        return Ledger.builder()
+        return new LedgerBuilder()
                 .host(host)
                 .genesis(genesis)
                 .identity(IDENTITY)

@@ -1,21 +1,18 @@
-package org.tallystick.internal.codec;
+package org.tallystick.codec;
 
 import java.util.List;
-import org.tallystick.codec.CanonicalReader;
-import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.codec.MalformedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 
 /** The canonical encoding of a ledger's governors, in the genesis and in a configuration. */
-public final class GovernanceCodec {
+final class GovernanceCodec {
     private static final int VERSION = 1;
     private static final int MAX_NAME = 64;
 
     private GovernanceCodec() {}
 
-    public static void write(Governance governance, CanonicalWriter out) {
+    static void write(Governance governance, CanonicalWriter out) {
         out.u8(VERSION).u8(governance.governors().size());
         for (Governor governor : governance.governors()) {
             out.text(governor.name()).hash(governor.account().hash()).publicKey(governor.recoveryKey());
@@ -23,7 +20,7 @@ public final class GovernanceCodec {
         out.u8(governance.threshold()).u8(governance.recoveryThreshold()).u64(governance.delayMs());
     }
 
-    public static Governance read(CanonicalReader in) throws MalformedException {
+    static Governance read(CanonicalReader in) throws MalformedException {
         in.version("governors", VERSION);
         int count = in.u8("number of governors");
         return in.part("governors", all -> {

@@ -1,11 +1,8 @@
-package org.tallystick.internal.codec;
+package org.tallystick.codec;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.codec.CanonicalReader;
-import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.codec.MalformedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
@@ -15,13 +12,13 @@ import org.tallystick.model.Economy.FirstBalance;
 import org.tallystick.model.StakingTerms;
 
 /** Canonical encoding of the economy, the optional last section of a genesis. */
-public final class EconomyCodec {
+final class EconomyCodec {
     private static final int MAX_SYMBOL = 32;
     private static final int MAX_STAKING_BYTES = 8 << 10;
 
     private EconomyCodec() {}
 
-    public static void write(Economy economy, CanonicalWriter out) {
+    static void write(Economy economy, CanonicalWriter out) {
         out.text(economy.symbol()).u32(economy.balances().size());
         economy.balances()
                 .forEach(balance ->
@@ -72,7 +69,7 @@ public final class EconomyCodec {
         return new Economy.Staking(terms, founders);
     }
 
-    public static Economy read(CanonicalReader in) throws MalformedException {
+    static Economy read(CanonicalReader in) throws MalformedException {
         String symbol = in.text("symbol", MAX_SYMBOL);
         List<FirstBalance> balances = in.list(
                 in.u32("number of first balances", Economy.MAX_BALANCES),

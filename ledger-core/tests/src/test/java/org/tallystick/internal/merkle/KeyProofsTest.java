@@ -1,4 +1,4 @@
-package org.tallystick.internal.crypto;
+package org.tallystick.internal.merkle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

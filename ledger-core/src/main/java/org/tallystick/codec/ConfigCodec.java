@@ -1,10 +1,7 @@
-package org.tallystick.internal.codec;
+package org.tallystick.codec;
 
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.codec.CanonicalReader;
-import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.codec.MalformedException;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.text.PosixTimeZone;
 import org.tallystick.model.Bytes;

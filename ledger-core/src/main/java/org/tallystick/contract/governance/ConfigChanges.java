@@ -1,21 +1,14 @@
-package org.tallystick.internal.contract;
+package org.tallystick.contract.governance;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.governance.Change;
 import org.tallystick.contract.governance.Change.AddValidator;
 import org.tallystick.contract.governance.Change.RemoveValidator;
 import org.tallystick.contract.governance.Change.ReplaceValidator;
 import org.tallystick.contract.governance.Change.SetParameters;
-import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.contract.staking.StakingContract;
-import org.tallystick.contract.staking.StakingRecords.CurrentTerms;
-import org.tallystick.contract.staking.StakingRecords.StakeElects;
-import org.tallystick.contract.staking.StakingRecords.UnfitParameters;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
@@ -25,7 +18,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 
-/** Applies changes to a configuration. */
+/** Computes the configuration that results from the changes of a proposal. Stateless and thread-safe. */
 public final class ConfigChanges {
 
     private ConfigChanges() {}
@@ -82,20 +75,6 @@ public final class ConfigChanges {
         Governance.requireProposalCapacity(config.parameters());
         if (governance(config).find(GovernanceContract.ACCOUNT).isPresent()) {
             throw new IllegalArgumentException("the account of the governors together cannot be a governor");
-        }
-    }
-
-    /** On a ledger with staking, reverts on validator changes and on parameters that are incompatible with the staking terms. */
-    public static void requireFitsStake(LedgerConfig before, LedgerConfig after, SystemContext context)
-            throws ContractRevert {
-        if (!context.hasCall(StakingContract.ID.name(), "")) {
-            return;
-        }
-        if (!before.validators().validators().equals(after.validators().validators())) {
-            throw new ContractRevert(new StakeElects()).from(StakingContract.ID);
-        }
-        if (!context.query(new CurrentTerms()).allows(after.parameters())) {
-            throw new ContractRevert(new UnfitParameters()).from(StakingContract.ID);
         }
     }
 

@@ -1,10 +1,10 @@
-package org.tallystick.internal.crypto;
+package org.tallystick.crypto;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import org.tallystick.crypto.SignatureCheck;
-import org.tallystick.crypto.SignatureVerifier;
+import org.tallystick.internal.crypto.Ed25519Rules;
+import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.ed25519.Ed25519Equation;
 import org.tallystick.internal.crypto.ed25519.SignatureEquation;
 import org.tallystick.model.Bytes;

@@ -1,7 +1,8 @@
-package org.tallystick.api;
+package org.tallystick.api.bootstrap;
 
 import java.nio.file.Path;
 import java.util.Set;
+import org.tallystick.api.StoreReport;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.node.NodeFactory;
 import org.tallystick.internal.repair.BackupService;

@@ -1,4 +1,4 @@
-package org.tallystick.internal.crypto;
+package org.tallystick.internal.merkle;
 
 import java.util.ArrayList;
 import java.util.Collections;

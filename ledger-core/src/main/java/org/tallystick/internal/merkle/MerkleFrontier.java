@@ -1,4 +1,4 @@
-package org.tallystick.internal.crypto;
+package org.tallystick.internal.merkle;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package org.tallystick.api;
+package org.tallystick.api.bootstrap;
 
 import java.util.Objects;
 import org.tallystick.internal.lifecycle.HostEnvironment;

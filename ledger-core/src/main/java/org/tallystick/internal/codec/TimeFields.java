@@ -1,4 +1,4 @@
-package org.tallystick.internal.schema;
+package org.tallystick.internal.codec;
 
 import java.time.Duration;
 import java.time.LocalDate;
@@ -29,19 +29,19 @@ public final class TimeFields {
     private TimeFields() {}
 
     /** Days since 1970-01-01. */
-    static int days(LocalDate date, String what) {
+    public static int days(LocalDate date, String what) {
         requireYear(date.getYear(), what);
         return (int) date.toEpochDay();
     }
 
     /** Months since 1970-01. */
-    static int months(YearMonth month, String what) {
+    public static int months(YearMonth month, String what) {
         requireYear(month.getYear(), what);
         return (int) EPOCH_MONTH.until(month, ChronoUnit.MONTHS);
     }
 
     /** Converts a duration to milliseconds, rejecting fractions. */
-    static long millis(Duration duration, String what) {
+    public static long millis(Duration duration, String what) {
         if (duration.toNanosPart() % NANOS_PER_MILLI != 0) {
             throw new IllegalArgumentException(
                     what + " has a part of a millisecond: " + duration + "; use truncatedTo(ChronoUnit.MILLIS)");
@@ -53,7 +53,7 @@ public final class TimeFields {
         }
     }
 
-    static LocalDate readDate(CanonicalReader in, String what) throws MalformedException {
+    public static LocalDate readDate(CanonicalReader in, String what) throws MalformedException {
         LocalDate date = LocalDate.ofEpochDay(in.i32(what));
         if (!isInRange(date.getYear())) {
             throw new MalformedException(outOfRange(date.getYear(), what));
@@ -61,7 +61,7 @@ public final class TimeFields {
         return date;
     }
 
-    static YearMonth readMonth(CanonicalReader in, String what) throws MalformedException {
+    public static YearMonth readMonth(CanonicalReader in, String what) throws MalformedException {
         YearMonth month = EPOCH_MONTH.plusMonths(in.i32(what));
         if (!isInRange(month.getYear())) {
             throw new MalformedException(outOfRange(month.getYear(), what));
