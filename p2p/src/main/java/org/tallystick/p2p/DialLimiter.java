@@ -3,6 +3,7 @@ package org.tallystick.p2p;
 import java.util.HashMap;
 import java.util.Map;
 import org.tallystick.model.NodeId;
+import org.tallystick.support.CapacityPool;
 
 /**
  * Limits a port's sockets to discovered addresses that carry no channel yet. Each is charged to the node that is at the address
@@ -12,17 +13,16 @@ final class DialLimiter {
     private static final int MAX_SLOTS = 512;
 
     private final Map<DialTarget, NodeId> owners = new HashMap<>();
-    private final Map<NodeId, Integer> held = new HashMap<>();
+    private final CapacityPool<NodeId> slots = CapacityPool.shared(MAX_SLOTS);
 
     /** Acquires a slot for an attempt, unless the node has reached its fair share. */
     boolean tryAcquire(DialTarget target, NodeId owner) {
         release(target);
-        int own = held.getOrDefault(owner, 0);
-        if (own > 0 && own >= MAX_SLOTS - owners.size()) {
+        if (slots.heldBy(owner) > 0 && !slots.hasCapacityFor(owner)) {
             return false;
         }
         owners.put(target, owner);
-        held.put(owner, own + 1);
+        slots.acquire(owner, 1);
         return true;
     }
 
@@ -30,7 +30,7 @@ final class DialLimiter {
     void release(DialTarget target) {
         NodeId owner = owners.remove(target);
         if (owner != null) {
-            held.compute(owner, (unused, count) -> count == 1 ? null : count - 1);
+            slots.release(owner, 1);
         }
     }
 }

@@ -60,7 +60,7 @@ final class PeerChannel implements FrameAssembler.Sink {
         this.addressee = offeredBy;
         this.stage = offeredBy == null ? Stage.OFFERED : Stage.ACCEPTED;
         this.outbox = new SendQueue(number, ledger.limits(), ledger.memory().queues(), ledger.io()::now);
-        this.window = new ReceiveWindow(ledger.limits(), ledger.io().now());
+        this.window = new ReceiveWindow(ledger.limits());
     }
 
     // --- accessors ---

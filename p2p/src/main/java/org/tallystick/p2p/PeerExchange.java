@@ -3,12 +3,13 @@ package org.tallystick.p2p;
 import io.netty.buffer.ByteBuf;
 import java.net.InetAddress;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.p2p.wire.Wire;
+import org.tallystick.support.KeyedRateLimiter;
+import org.tallystick.support.RateLimit;
 
 /**
  * Peer discovery for one ledger: a new peer receives the addresses of connected peers, and they receive its address. Acceptable
@@ -16,13 +17,13 @@ import org.tallystick.p2p.wire.Wire;
  */
 final class PeerExchange {
     private static final int MAX_ADDRESSES = 32;
-    private static final int ADDRESSES_PER_SECOND = 1;
+    private static final RateLimit ADDRESS_LIMIT = RateLimit.perSecond(1).withBurst(4L * MAX_ADDRESSES);
 
     private final IoThread io;
     private final PeerTable peers;
     private final AddressBook book;
     private final PeerSearch search;
-    private final Map<PeerChannel, TokenBucket> rates = new HashMap<>();
+    private final KeyedRateLimiter<PeerChannel> rateLimiter = new KeyedRateLimiter<>(ADDRESS_LIMIT);
 
     PeerExchange(IoThread io, PeerTable peers, AddressBook book, PeerSearch search) {
         this.io = io;
@@ -59,7 +60,7 @@ final class PeerExchange {
     }
 
     void onDown(PeerChannel peer) {
-        rates.remove(peer);
+        rateLimiter.remove(peer);
     }
 
     void onPeers(PeerChannel from, ByteBuf body) throws ProtocolViolation {
@@ -68,10 +69,8 @@ final class PeerExchange {
             throw new ProtocolViolation(
                     message.getAddressesCount() + " addresses in one message, above " + MAX_ADDRESSES);
         }
-        TokenBucket rate = rates.computeIfAbsent(
-                from, peer -> new TokenBucket(ADDRESSES_PER_SECOND, 4L * MAX_ADDRESSES, io.now()));
         for (Wire.Address address : message.getAddressesList()) {
-            if (rate.tryTake(1, io.now())) {
+            if (rateLimiter.tryAcquire(from, 1, io.now())) {
                 learn(address.getHost(), address.getPort(), from);
             }
         }

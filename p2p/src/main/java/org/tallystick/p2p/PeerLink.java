@@ -18,6 +18,8 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SafeText;
 import org.tallystick.p2p.wire.Wire;
+import org.tallystick.support.RateLimit;
+import org.tallystick.support.RateLimiter;
 
 /**
  * One TLS connection between two ports. It multiplexes a {@link PeerChannel} for each ledger that both host.
@@ -56,7 +58,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     private final RawMeter meter = new RawMeter(this);
     private final LinkChannels channels;
     private final Introductions introductions = new Introductions();
-    private final TokenBucket frameRate;
+    private final RateLimiter frameRate = new RateLimiter(RateLimit.perSecond(FRAMES_PER_SECOND).withBurst(FRAME_BURST));
 
     private Channel socket;
     private LinkWriter writer;
@@ -85,7 +87,6 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         long now = clock.getAsLong();
         this.lastReceived = now;
         this.nextPing = now;
-        this.frameRate = new TokenBucket(FRAMES_PER_SECOND, FRAME_BURST, now);
     }
 
     /** Installs this handler on a new socket. An inbound link starts TLS when the peer does, or when it is scheduled. */
@@ -292,7 +293,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         if (type == FrameType.CREDIT && takeCredit(Frames.read(Wire.Credit.parser(), body))) {
             return; // their number is bounded by what this side has sent
         }
-        pauseFor(frameRate.take(channelsUp > 0 ? 1 : UNAUTHENTICATED_FRAME_WEIGHT, lastReceived));
+        pauseFor(frameRate.acquire(channelsUp > 0 ? 1 : UNAUTHENTICATED_FRAME_WEIGHT, lastReceived));
         switch (type) {
             case GOODBYE -> {
                 Wire.Goodbye goodbye = Frames.read(Wire.Goodbye.parser(), body);
@@ -349,7 +350,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     }
 
     private void resume() {
-        long debt = frameRate.take(0, clock.getAsLong()); // may have grown since the pause began
+        long debt = frameRate.delayNanos( clock.getAsLong()); // may have grown since the pause began
         if (debt > 0) {
             socket.eventLoop().schedule(this::resume, debt, TimeUnit.NANOSECONDS);
         } else {

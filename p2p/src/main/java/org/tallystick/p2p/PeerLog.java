@@ -1,7 +1,10 @@
 package org.tallystick.p2p;
 
+import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
+import org.tallystick.support.RateLimit;
+import org.tallystick.support.RateLimiter;
 
 /**
  * Rate-limits log messages caused by peers, since any peer can connect a hundred times per second. Messages over the limit are
@@ -13,17 +16,18 @@ final class PeerLog {
 
     static final int SECONDS_PER_MESSAGE = 10;
 
+    private static final RateLimit MESSAGE_LIMIT = RateLimit.of(1, Duration.ofSeconds(SECONDS_PER_MESSAGE)).withBurst(BURST);
+
     private final Logger log;
     private final LongSupplier nanoTime;
-    private final TokenBucket knownPeerLimit;
-    private final TokenBucket unknownPeerLimit;
+    private final RateLimiter knownPeerLimit = new RateLimiter(MESSAGE_LIMIT);
+    private final RateLimiter unknownPeerLimit = new RateLimiter(MESSAGE_LIMIT);
     private long suppressed;
 
     PeerLog(Logger log, LongSupplier nanoTime) {
         this.log = log;
         this.nanoTime = nanoTime;
-        this.knownPeerLimit = new TokenBucket(1, (long) BURST * SECONDS_PER_MESSAGE, nanoTime.getAsLong());
-        this.unknownPeerLimit = new TokenBucket(1, (long) BURST * SECONDS_PER_MESSAGE, nanoTime.getAsLong());
+        
     }
 
     void info(boolean isKnown, String format, Object... arguments) {
@@ -39,7 +43,7 @@ final class PeerLog {
     }
 
     private boolean isWithinLimit(boolean isKnown, String format, Object... arguments) {
-        if ((isKnown ? knownPeerLimit : unknownPeerLimit).tryTake(SECONDS_PER_MESSAGE, nanoTime.getAsLong())) {
+        if ((isKnown ? knownPeerLimit : unknownPeerLimit).tryAcquire(1, nanoTime.getAsLong())) {
             return true;
         }
         suppressed++;

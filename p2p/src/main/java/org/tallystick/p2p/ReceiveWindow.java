@@ -1,5 +1,8 @@
 package org.tallystick.p2p;
 
+import org.tallystick.support.RateLimit;
+import org.tallystick.support.RateLimiter;
+
 /**
  * The receiving side of a channel's credit-based flow control. A peer may have {@link #SIZE} units outstanding. Backpressure
  * delays a channel's credit, so the link can still be read for other channels. I/O thread only.
@@ -14,8 +17,8 @@ final class ReceiveWindow {
     /** The per-segment overhead: handling a segment takes about as long as reading this many bytes. */
     private static final int SEGMENT_COST = 512;
 
-    private final TokenBucket byteRate;
-    private final TokenBucket segmentRate;
+    private final RateLimiter byteRate;
+    private final RateLimiter segmentRate;
     private int left = SIZE;
     private int bytes; // since the last grant, like the segment count
     private int segments;
@@ -28,9 +31,9 @@ final class ReceiveWindow {
      */
     record Grant(int units, long waitNanos) {}
 
-    ReceiveWindow(TransportLimits limits, long now) {
-        byteRate = new TokenBucket(limits.inboundBytesPerSecond(), limits.inboundBytesPerSecond(), now);
-        segmentRate = new TokenBucket(limits.inboundFramesPerSecond(), limits.inboundFramesPerSecond(), now);
+    ReceiveWindow(TransportLimits limits) {
+        byteRate = new RateLimiter(RateLimit.perSecond(limits.inboundBytesPerSecond()));
+        segmentRate = new RateLimiter(RateLimit.perSecond(limits.inboundFramesPerSecond()));
     }
 
     /** The cost of a segment in credit units. */
@@ -54,7 +57,7 @@ final class ReceiveWindow {
 
     /** Grants credit for all units received since the last grant. */
     Grant grant(long now) {
-        Grant grant = new Grant(ungranted(), Math.max(byteRate.take(bytes, now), segmentRate.take(segments, now)));
+        Grant grant = new Grant(ungranted(), Math.max(byteRate.acquire(bytes, now), segmentRate.acquire(segments, now)));
         bytes = 0;
         segments = 0;
         return grant;

@@ -10,6 +10,8 @@ import org.tallystick.model.NodeId;
 import org.tallystick.p2p.wire.Wire;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.MessageKind;
+import org.tallystick.support.RateLimit;
+import org.tallystick.support.RateLimiter;
 
 /**
  * Relays consensus messages to unconnected nodes through one intermediate peer, and acts as a relay for others. Messages above
@@ -19,15 +21,15 @@ final class Relays {
     private static final int MAX_UNREACHABLE_PER_PEER = 128;
     private static final long UNREACHABLE_TTL_NANOS = 2_000_000_000L;
     private static final int MAX_BYTES = MessageKind.CONSENSUS.maxBytes();
-    private static final int MESSAGES_PER_SECOND = 200;
-    private static final int BYTES_PER_SECOND = 8 << 20;
+    private static final RateLimit MESSAGE_LIMIT = RateLimit.perSecond(200).withBurst(400);
+    private static final RateLimit BYTE_LIMIT = RateLimit.perSecond(8 << 20).withBurst(2L * MAX_BYTES);
 
     private final IoThread io;
     private final NodeRuntime runtime;
     private final PeerTable peers;
     private final SafeListener listener;
-    private final Map<PeerChannel, Rate> requested = new HashMap<>();
-    private final Map<PeerChannel, Rate> received = new HashMap<>();
+    private final Map<PeerChannel, RelayRate> requested = new HashMap<>();
+    private final Map<PeerChannel, RelayRate> received = new HashMap<>();
 
     /** The nodes that each peer has reported as unreachable, with timestamps, oldest first. */
     private final Map<PeerChannel, Map<NodeId, Long>> deadEnds = new HashMap<>();
@@ -107,22 +109,17 @@ final class Relays {
         deadEnds.remove(peer);
     }
 
-    private Rate rateOf(Map<PeerChannel, Rate> rates, PeerChannel peer) {
-        return rates.computeIfAbsent(peer, p -> new Rate(io.now()));
+    private RelayRate rateOf(Map<PeerChannel, RelayRate> rates, PeerChannel peer) {
+        return rates.computeIfAbsent(peer, p -> new RelayRate());
     }
 
     /** One peer's rate limits; the burst allows two maximum-size messages. */
-    private static final class Rate {
-        private final TokenBucket messages;
-        private final TokenBucket bytes;
-
-        Rate(long now) {
-            messages = new TokenBucket(MESSAGES_PER_SECOND, 2L * MESSAGES_PER_SECOND, now);
-            bytes = new TokenBucket(BYTES_PER_SECOND, 2L * MAX_BYTES, now);
-        }
+    private static final class RelayRate {
+        private final RateLimiter messages = new RateLimiter(MESSAGE_LIMIT);
+        private final RateLimiter bytes = new RateLimiter(BYTE_LIMIT);
 
         boolean allows(int size, long now) {
-            return bytes.tryTake(size, now) && messages.tryTake(1, now);
+            return bytes.tryAcquire(size, now) && messages.tryAcquire(1, now);
         }
     }
 }

@@ -15,7 +15,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 /** When a channel gets credit. */
 @Timeout(60)
 class FlowControlTest {
-    private final ReceiveWindow window = new ReceiveWindow(TransportLimits.DEFAULT.withInboundRates(1 << 30, 1_024), 0);
+    private final ReceiveWindow window = new ReceiveWindow(TransportLimits.DEFAULT.withInboundRates(1 << 30, 1_024));
 
     @Test
     void aPeerMaySendItsCreditAndNoMoreUntilItIsGivenBack() throws Exception {

@@ -54,17 +54,6 @@ class PeerReputationTest {
         assertThat(penalties.bannedFor(NODE, 0)).isZero();
     }
 
-    @Test
-    void aBucketLetsABurstThroughAndThenTheRate() {
-        TokenBucket bucket = new TokenBucket(10, 20, 0);
-        assertThat(bucket.tryTake(20, 0)).isTrue();
-        assertThat(bucket.tryTake(1, 0)).isFalse();
-        assertThat(bucket.tryTake(5, SECOND / 2)).isTrue();
-        assertThat(bucket.take(10, SECOND / 2)).isBetween(SECOND - 10, SECOND + 10);
-        assertThat(bucket.tryTake(1, SECOND)).isFalse();
-        assertThat(bucket.tryTake(20, 100 * SECOND)).isTrue();
-        assertThat(bucket.tryTake(1, 100 * SECOND)).isFalse();
-    }
 
     @Test
     void onlyAddressesThatMakeSenseFromTheirSourceAreAcceptable() throws Exception {
