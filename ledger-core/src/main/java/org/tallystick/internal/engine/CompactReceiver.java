@@ -25,6 +25,8 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.MessageKind;
+import org.tallystick.support.KeyedRateLimiter;
+import org.tallystick.support.RateLimit;
 
 /**
  * Reconstructs compact messages from the mempool, and requests missing transactions from the sender. Thread-safe.
@@ -76,14 +78,14 @@ public final class CompactReceiver {
         }
     }
 
-    /** The number of bytes recently reconstructed for a sender. */
-    private record Spent(double bytes, long atNanos) {}
 
     /** Sustained rate limit on a sender's reconstructed messages, in bytes per second. */
     static final long MAX_BYTES_PER_SECOND = 64L << 20;
 
     /** The burst limit in bytes: twice the maximum message size. */
     static final long MAX_BURST_BYTES = 2L * MessageKind.CONSENSUS.maxBytes();
+
+    private static final RateLimit BYTE_LIMIT = RateLimit.perSecond(MAX_BYTES_PER_SECOND).withBurst(MAX_BURST_BYTES);
 
     /** The approximate heap usage of a decoded reference. */
     private static final int BYTES_PER_PART = 128;
@@ -102,7 +104,7 @@ public final class CompactReceiver {
     private final Consumer<EngineEvent.Received> engine;
     private final BiConsumer<NodeId, EncodedTransaction> admission;
     private final Map<NodeId, Deque<Waiting>> waiting = new HashMap<>(); // guarded by itself; oldest first
-    private final Map<NodeId, Spent> spent = new HashMap<>(); // guarded by waiting
+    private final KeyedRateLimiter<NodeId> rateLimiter = new KeyedRateLimiter<>(BYTE_LIMIT); // guarded by waiting
     private OptionalLong deferringSince = OptionalLong.empty(); // guarded by waiting
     private volatile long largeTransactionAt;
 
@@ -313,19 +315,14 @@ public final class CompactReceiver {
     public void disconnected(NodeId peer) {
         synchronized (waiting) {
             waiting.remove(peer);
-            spent.remove(peer);
+            rateLimiter.remove(peer);
         }
     }
 
     private boolean tryConsume(NodeId from, long size) {
         long now = runtime.nanoTime();
         synchronized (waiting) {
-            Spent before = spent.getOrDefault(from, new Spent(0, now));
-            double paidBack = (now - before.atNanos) * (MAX_BYTES_PER_SECOND / 1e9);
-            double bytes = Math.max(0, before.bytes - paidBack);
-            boolean may = bytes + size <= MAX_BURST_BYTES;
-            spent.put(from, new Spent(may ? bytes + size : bytes, now));
-            return may;
+            return rateLimiter.tryAcquire(from, size, now);
         }
     }
 

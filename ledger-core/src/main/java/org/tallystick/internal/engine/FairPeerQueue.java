@@ -1,16 +1,14 @@
 package org.tallystick.internal.engine;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Comparator;
 import java.util.concurrent.Executor;
 import org.tallystick.model.NodeId;
+import org.tallystick.support.FairQueue;
+import org.tallystick.support.FairQueue.KeyBacklog;
 
 /**
- * Fair queue of peer messages, processed one at a time in round-robin order. On overflow, the newest message of the peer with
- * the largest backlog is dropped, so a peer within its fair share loses none. Thread-safe.
+ * Processes peer messages from a {@link FairQueue}, one at a time. On overflow, the newest message of the peer with the largest
+ * backlog is dropped, so a peer within its fair share loses none. Thread-safe.
  */
 final class FairPeerQueue {
     /** Fixed cost per message in addition to its size, which bounds the number of small messages. */
@@ -18,17 +16,12 @@ final class FairPeerQueue {
 
     private record Message(long cost, Runnable task) {}
 
-    /** One peer's queued messages, oldest first. Never empty. */
-    private static final class PeerQueue {
-        final Deque<Message> messages = new ArrayDeque<>();
-        long cost;
-    }
+    private static final Comparator<KeyBacklog> EVICTION_ORDER = Comparator.comparingLong(KeyBacklog::cost);
 
     private final Executor thread;
     private final long maxBytesPerPeer;
     private final long maxTotalBytes;
-    private final Map<NodeId, PeerQueue> queues = new LinkedHashMap<>(); // guarded by this; in service order
-    private long totalCost; // guarded by this
+    private final FairQueue<NodeId, Message> messages = new FairQueue<>(Message::cost); // guarded by this
     private boolean isProcessing; // guarded by this
 
     /** Creates a queue with limits in bytes. Each task is submitted to the executor only after the previous one has finished. */
@@ -47,47 +40,28 @@ final class FairPeerQueue {
 
     /** Returns whether processing must be started. */
     private synchronized boolean enqueue(NodeId peer, Message message) {
-        PeerQueue known = queues.get(peer);
-        if ((known == null ? 0 : known.cost) + message.cost() > maxBytesPerPeer) {
+        if (messages.cost(peer) + message.cost() > maxBytesPerPeer) {
             return false;
         }
-        PeerQueue queue = queues.computeIfAbsent(peer, none -> new PeerQueue());
-        queue.messages.addLast(message);
-        count(queue, message.cost());
-        while (totalCost > maxTotalBytes) {
-            shortenLongest();
-        }
+        messages.add(peer, message);
+        messages.trim(maxTotalBytes, EVICTION_ORDER);
         boolean wasIdle = !isProcessing;
         isProcessing = true;
         return wasIdle;
     }
 
-    /** On a tie the last queue is trimmed, so a new message cannot displace an equivalent older one. */
-    private void shortenLongest() {
-        Map.Entry<NodeId, PeerQueue> longest = queues.entrySet().stream()
-                .reduce((one, next) -> next.getValue().cost >= one.getValue().cost ? next : one)
-                .orElseThrow();
-        PeerQueue queue = longest.getValue();
-        count(queue, -queue.messages.removeLast().cost());
-        if (queue.messages.isEmpty()) {
-            queues.remove(longest.getKey());
-        }
-    }
-
-    private void count(PeerQueue queue, long change) {
-        queue.cost += change;
-        totalCost += change;
-    }
 
     /** Drops a peer's queued messages. */
     synchronized void removePeer(NodeId peer) {
-        PeerQueue queue = queues.remove(peer);
-        totalCost -= queue == null ? 0 : queue.cost;
+        messages.truncate(peer, 0);
     }
 
     private void processNext() {
         try {
-            takeNext().ifPresent(Runnable::run);
+            Message message = takeNext();
+            if (message != null) {
+                message.task().run();
+            }
         } finally {
             if (shouldContinue()) {
                 thread.execute(this::processNext);
@@ -95,22 +69,12 @@ final class FairPeerQueue {
         }
     }
 
-    private synchronized Optional<Runnable> takeNext() {
-        if (queues.isEmpty()) {
-            return Optional.empty();
-        }
-        NodeId peer = queues.keySet().iterator().next();
-        PeerQueue queue = queues.remove(peer);
-        Message message = queue.messages.removeFirst();
-        count(queue, -message.cost());
-        if (!queue.messages.isEmpty()) {
-            queues.put(peer, queue);
-        }
-        return Optional.of(message.task());
+    private synchronized Message takeNext() {
+        return messages.poll();
     }
 
     private synchronized boolean shouldContinue() {
-        isProcessing = !queues.isEmpty();
+        isProcessing = !messages.isEmpty();
         return isProcessing;
     }
 }

@@ -2,7 +2,10 @@ package org.tallystick.internal.mempool;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.tallystick.model.AccountId;
+import org.tallystick.support.RateLimit;
+import org.tallystick.support.RateLimiter;
 
 /**
  * Limits the unpaid work that funded accounts can cause with transactions that are verified and then expire, are replaced, or
@@ -19,17 +22,14 @@ final class PayerCredit {
     /** A payer below the initial credit regains one per interval, so an outage does not lock it out for long. */
     private static final long MS_PER_CREDIT = 4_000;
 
-    /** The node tolerates one unpaid transaction per interval, with a burst of {@link #BURST_MS}, before it is under pressure. */
-    private static final long MS_PER_UNPAID = 2;
-
-    private static final long BURST_MS = 2_000;
-    private static final long MAX_PRESSURE_MS = 60_000;
+    /** Above this rate of unpaid transactions, the node is under pressure. The maximum debt is repaid within a minute. */
+    private static final RateLimit UNPAID_LIMIT = RateLimit.perSecond(500).withBurst(1_000).withMaxDebt(29_000);
 
     private record Credit(long value, long since) {}
 
     private final Map<AccountId, Credit> credits = new LinkedHashMap<>(); // least recently updated first
+    private final RateLimiter unpaid = new RateLimiter(UNPAID_LIMIT);
     private long now;
-    private long pressureUntil = Long.MIN_VALUE;
 
     void advanceTo(long time) {
         now = time;
@@ -49,12 +49,12 @@ final class PayerCredit {
 
     void recordUnpaid(AccountId payer) {
         set(payer, Math.max(0, of(payer) - 1));
-        pressureUntil = Math.min(now + MAX_PRESSURE_MS, Math.max(now, pressureUntil) + MS_PER_UNPAID);
+        unpaid.acquire(1, TimeUnit.MILLISECONDS.toNanos(now));
     }
 
     /** Returns whether many transactions, across all payers, were recently removed unpaid. */
     boolean isUnderPressure() {
-        return pressureUntil > now + BURST_MS;
+        return unpaid.delayNanos(TimeUnit.MILLISECONDS.toNanos(now)) > 0;
     }
 
     private void set(AccountId payer, long value) {

@@ -2,7 +2,10 @@ package org.tallystick.internal.mempool;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.tallystick.model.NodeId;
+import org.tallystick.support.RateLimit;
+import org.tallystick.support.RateLimiter;
 
 /**
  * Per-peer rate limiter for invalid transactions on a permissionless network: mutes peers that send transactions which no block
@@ -29,14 +32,14 @@ final class PeerSpamLimiter {
      */
     static final int IGNORED_PER_REPORT = 2_048;
 
-    private static final long MS_PER_UNPAID = 20;
+    private static final RateLimit UNPAID_LIMIT = RateLimit.perSecond(50).withBurst(BURST);
     private static final int BYTES_PER_UNPAID = 2_048;
     private static final long MUTED_MS = 1_000;
     private static final long FORGER_MUTED_MS = 60_000;
     private static final int MAX_PEERS = 1_024;
 
     private static final class PeerState {
-        long spentUntil = Long.MIN_VALUE; // when the budget is fully refilled
+        final RateLimiter unpaid = new RateLimiter(UNPAID_LIMIT);
         long mutedUntil = Long.MIN_VALUE;
         int ignored;
     }
@@ -45,8 +48,7 @@ final class PeerSpamLimiter {
 
     synchronized void recordUnpaid(NodeId peer, int size, long now) {
         PeerState state = stateOf(peer);
-        state.spentUntil = Math.max(now, state.spentUntil) + MS_PER_UNPAID * weightOf(size);
-        if (state.spentUntil - now > BURST * MS_PER_UNPAID) {
+        if (state.unpaid.acquire(weightOf(size), TimeUnit.MILLISECONDS.toNanos(now)) > 0) {
             state.mutedUntil = Math.max(state.mutedUntil, now + MUTED_MS);
         }
     }

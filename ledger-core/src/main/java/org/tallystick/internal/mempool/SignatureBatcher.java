@@ -1,18 +1,16 @@
 package org.tallystick.internal.mempool;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.tallystick.api.Rejection;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.TransactionDecoder;
 import org.tallystick.model.Hash;
+import org.tallystick.support.FairQueue;
 
 /**
  * Queues transactions for batch signature verification on worker threads. A free worker takes its share of the queue as one
@@ -29,9 +27,11 @@ final class SignatureBatcher {
     private final Executor workers;
     private final int parallelism;
     private final TransactionValidator validator;
-    private final RoundRobinQueue priorityQueue = new RoundRobinQueue();
-    private final RoundRobinQueue localQueue = new RoundRobinQueue();
-    private final RoundRobinQueue remoteQueue = new RoundRobinQueue();
+    // Each queue is guarded by itself.
+    private final FairQueue<Object, Entry> priorityQueue = new FairQueue<>();
+    private final FairQueue<Object, Entry> localQueue = new FairQueue<>();
+    private final FairQueue<Object, Entry> remoteQueue = new FairQueue<>();
+
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicInteger activeWorkers = new AtomicInteger();
 
@@ -50,36 +50,6 @@ final class SignatureBatcher {
         void close();
     }
 
-    /** One queue per source, served round-robin. */
-    private static final class RoundRobinQueue {
-        private record SourceQueue(Object source, Queue<Entry> entries) {}
-
-        private final Map<Object, SourceQueue> bySource = new HashMap<>();
-        private final Queue<SourceQueue> order = new ArrayDeque<>();
-
-        synchronized void add(Object source, Entry entry) {
-            SourceQueue sourceQueue =
-                    bySource.computeIfAbsent(source, none -> new SourceQueue(source, new ArrayDeque<>()));
-            if (sourceQueue.entries().isEmpty()) {
-                order.add(sourceQueue);
-            }
-            sourceQueue.entries().add(entry);
-        }
-
-        synchronized Entry poll() {
-            SourceQueue sourceQueue = order.poll();
-            if (sourceQueue == null) {
-                return null;
-            }
-            Entry entry = sourceQueue.entries().remove();
-            if (sourceQueue.entries().isEmpty()) {
-                bySource.remove(sourceQueue.source());
-            } else {
-                order.add(sourceQueue);
-            }
-            return entry;
-        }
-    }
 
     SignatureBatcher(Executor workers, int parallelism, TransactionValidator validator) {
         this.workers = workers;
@@ -100,8 +70,10 @@ final class SignatureBatcher {
         add(remoteQueue, source, entry);
     }
 
-    private void add(RoundRobinQueue queue, Object source, Entry entry) {
-        queue.add(source, entry);
+    private void add(FairQueue<Object, Entry> queue, Object source, Entry entry) {
+        synchronized (queue) {
+            queue.add(source, entry);
+        }
         waiting.incrementAndGet();
         startWorkerIfNeeded();
     }
@@ -140,7 +112,7 @@ final class SignatureBatcher {
         List<Entry> batch = new ArrayList<>(maxBatchSize);
         boolean mayBeFirst = true;
         while (batch.size() < maxBatchSize) {
-            Entry entry = mayBeFirst ? priorityQueue.poll() : null;
+            Entry entry = mayBeFirst ? poll(priorityQueue) : null;
             if (entry == null) {
                 mayBeFirst = false;
                 entry = next(batch.size() % 2 == 0);
@@ -155,8 +127,14 @@ final class SignatureBatcher {
     }
 
     private Entry next(boolean localFirst) {
-        Entry entry = (localFirst ? localQueue : remoteQueue).poll();
-        return entry != null ? entry : (localFirst ? remoteQueue : localQueue).poll();
+        Entry entry = poll(localFirst ? localQueue : remoteQueue);
+        return entry != null ? entry : poll(localFirst ? remoteQueue : localQueue);
+    }
+
+    private static Entry poll(FairQueue<Object, Entry> queue) {
+        synchronized (queue) {
+            return queue.poll();
+        }
     }
 
     private void check(List<Entry> batch) {

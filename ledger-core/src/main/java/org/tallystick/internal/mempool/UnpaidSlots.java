@@ -1,9 +1,14 @@
 package org.tallystick.internal.mempool;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.tallystick.contract.members.Payer;
 import org.tallystick.model.AccountId;
+import org.tallystick.support.KeyedRateLimiter;
+import org.tallystick.support.RateLimit;
+import org.tallystick.support.RateLimiter;
 
 /**
  * Leaky bucket for the slots of verified transactions that left the mempool without becoming final. No quota pays for their
@@ -12,39 +17,37 @@ import org.tallystick.model.AccountId;
  * mempool.
  */
 final class UnpaidSlots {
-    private static final long MS_PER_PAYER_SLOT = 10;
+    private static final RateLimit PAYER_RELEASE_RATE = RateLimit.perSecond(100);
 
     /** Slower, so that a few accounts cannot occupy all slots of their organisation. */
-    private static final long MS_PER_SENDER_SLOT = 40;
+    private static final RateLimit SENDER_RELEASE_RATE = RateLimit.perSecond(25);
 
     /** How long a sender is tracked after its last slot is released. */
-    private static final long SENDER_RETENTION_MS = 60_000;
+    private static final long SENDER_RETENTION_NANOS = Duration.ofMinutes(1).toNanos();
 
     /** Above this number of tracked senders, no sender counts as having a clean record. */
     private static final int MAX_SENDERS = 10_000;
 
     private record Sender(Payer payer, AccountId account) {}
 
-    // Both maps hold the time at which the last slot is released.
-    private final Map<Payer, Long> payers = new HashMap<>();
-    private final Map<Sender, Long> senders = new HashMap<>();
-    private long now;
+    // A used token is an occupied slot.
+    private final KeyedRateLimiter<Payer> payers = new KeyedRateLimiter<>(PAYER_RELEASE_RATE);
+    private final Map<Sender, RateLimiter> senders = new HashMap<>();
+    private long nowNanos;
     private long nextSweep = Long.MIN_VALUE;
 
     /** Sets the current time, in monotonic milliseconds. */
     void advanceTo(long time) {
-        now = time;
-        if (time >= nextSweep) {
-            nextSweep = time + SENDER_RETENTION_MS;
-            payers.values().removeIf(freeAt -> freeAt <= time);
-            senders.values().removeIf(freeAt -> freeAt + SENDER_RETENTION_MS <= time);
+        nowNanos = TimeUnit.MILLISECONDS.toNanos(time);
+        if (nowNanos >= nextSweep) {
+            nextSweep = nowNanos + SENDER_RETENTION_NANOS;
+            senders.values().removeIf(slots -> slots.isFull(nowNanos - SENDER_RETENTION_NANOS));
         }
     }
 
     void add(Payer payer, AccountId account) {
-        Sender sender = new Sender(payer, account);
-        payers.put(payer, now + millisLeft(payers.get(payer)) + MS_PER_PAYER_SLOT);
-        senders.put(sender, now + millisLeft(senders.get(sender)) + MS_PER_SENDER_SLOT);
+        payers.acquire(payer, 1, nowNanos);
+        senders.computeIfAbsent(new Sender(payer, account), absent -> new RateLimiter(SENDER_RELEASE_RATE)).acquire(1, nowNanos);
     }
 
     boolean isEmpty() {
@@ -52,11 +55,12 @@ final class UnpaidSlots {
     }
 
     long of(Payer payer) {
-        return millisLeft(payers.get(payer)) / MS_PER_PAYER_SLOT;
+        return payers.used(payer, nowNanos);
     }
 
     long of(Payer payer, AccountId account) {
-        return millisLeft(senders.get(new Sender(payer, account))) / MS_PER_SENDER_SLOT;
+        RateLimiter slots = senders.get(new Sender(payer, account));
+        return slots == null ? 0 : slots.used(nowNanos);
     }
 
     /** Returns whether an account has had no unpaid transactions recently. */
@@ -64,7 +68,4 @@ final class UnpaidSlots {
         return senders.size() < MAX_SENDERS && !senders.containsKey(new Sender(payer, account));
     }
 
-    private long millisLeft(Long freeAtOrNull) {
-        return freeAtOrNull == null ? 0 : Math.max(0, freeAtOrNull - now);
-    }
 }

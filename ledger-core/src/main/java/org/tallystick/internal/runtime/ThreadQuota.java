@@ -6,26 +6,24 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
+import org.tallystick.support.CapacityPool;
 
 /**
  * Bulkhead that divides threads among tenants. A tenant gets another thread only while it holds less than a fraction of the
  * free ones, so tenants whose tasks never return cannot starve the others. Guarded by the lock of the {@link HostThreadPool}.
  */
 final class ThreadQuota {
-    private final int divisor;
+    private final CapacityPool<Allocation> pool;
     private final Queue<Lease> waiting = new ArrayDeque<>();
-    private int free;
     private volatile boolean exhausted;
 
     /** @param divisor a tenant may hold up to the number of free threads divided by this value */
     ThreadQuota(int threads, int divisor) {
-        this.free = threads;
-        this.divisor = divisor;
+        this.pool = CapacityPool.shared(threads, divisor);
     }
 
     /** One tenant's allocation from the quota. */
     final class Allocation {
-        private int held;
         private volatile boolean waits;
         private int waitingLeases;
 
@@ -36,12 +34,7 @@ final class ThreadQuota {
 
         /** Acquires a thread if the tenant is below its limit. */
         boolean tryAcquire() {
-            if ((long) held * divisor >= free) {
-                return false;
-            }
-            held++;
-            free--;
-            return true;
+            return pool.tryAcquire(this);
         }
 
         /** Acquires a thread for a lease, or queues the lease until a later {@link #release} returns it. */
@@ -51,14 +44,13 @@ final class ThreadQuota {
             }
             waiting.add(lease);
             countWaiting(1);
-            exhausted = free == 0;
+            exhausted = pool.free() == 0;
             return false;
         }
 
         /** Releases a thread. Returns the queued leases that have now acquired one, oldest first. */
         List<Lease> release() {
-            held--;
-            free++;
+            pool.release(this, 1);
             return waiting.isEmpty() ? List.of() : admitWaiting();
         }
 
@@ -85,7 +77,7 @@ final class ThreadQuota {
 
     private List<Lease> admitWaiting() {
         List<Lease> admitted = new ArrayList<>();
-        for (Iterator<Lease> leases = waiting.iterator(); free > 0 && leases.hasNext(); ) {
+        for (Iterator<Lease> leases = waiting.iterator(); pool.free() > 0 && leases.hasNext(); ) {
             Lease lease = leases.next();
             if (lease.allocation.tryAcquire()) {
                 leases.remove();
@@ -93,7 +85,7 @@ final class ThreadQuota {
                 admitted.add(lease);
             }
         }
-        exhausted = free == 0 && !waiting.isEmpty();
+        exhausted = pool.free() == 0 && !waiting.isEmpty();
         return admitted;
     }
 }

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.RateLimit;
+import org.tallystick.support.RateLimiter;
 
 /**
  * Rate-limited log for request errors. A client can repeat an error, such as a failing query or an unavailable database, a
@@ -33,15 +35,11 @@ public final class ThrottledErrorLog {
     private final LongSupplier nanoTime;
     private final BiConsumer<String, Throwable> warn;
     private final BiConsumer<String, Throwable> debug;
-    private final Map<String, LastEntry> byKind = new HashMap<>(); // guarded by this
+    private final Map<String, KindState> byKind = new HashMap<>(); // guarded by this
 
-    private static final class LastEntry {
-        final long atNanos;
+    private static final class KindState {
+        final RateLimiter rateLimiter = new RateLimiter(RateLimit.of(1, INTERVAL));
         long suppressedCount;
-
-        LastEntry(long atNanos) {
-            this.atNanos = atNanos;
-        }
     }
 
     ThrottledErrorLog(LongSupplier nanoTime, BiConsumer<String, Throwable> warn, BiConsumer<String, Throwable> debug) {
@@ -88,13 +86,13 @@ public final class ThrottledErrorLog {
     private synchronized Optional<String> lineIfDue(String kind, String event) {
         long now = nanoTime.getAsLong();
         String counted = byKind.size() < MAX_KINDS || byKind.containsKey(kind) ? kind : OTHER_KINDS;
-        LastEntry last = byKind.get(counted);
-        if (last != null && now - last.atNanos < INTERVAL.toNanos()) {
-            last.suppressedCount++;
+        KindState state = byKind.computeIfAbsent(counted, absent -> new KindState());
+        if (!state.rateLimiter.tryAcquire(1, now)) {
+            state.suppressedCount++;
             return Optional.empty();
         }
-        byKind.put(counted, new LastEntry(now));
-        long suppressed = last == null ? 0 : last.suppressedCount;
+        long suppressed = state.suppressedCount;
+        state.suppressedCount = 0;
         return Optional.of(
                 suppressed == 0 ? event : event + " (and " + suppressed + " times since the last such entry)");
     }

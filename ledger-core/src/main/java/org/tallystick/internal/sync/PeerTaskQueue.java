@@ -1,13 +1,11 @@
 package org.tallystick.internal.sync;
 
-import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.Executor;
 import org.tallystick.model.NodeId;
+import org.tallystick.support.CapacityPool;
+import org.tallystick.support.FairQueue;
+import org.tallystick.support.FairQueue.KeyBacklog;
 
 /**
  * Fair queue of peer messages for a single thread. Only a few messages per peer are submitted to that thread at a time, so a
@@ -25,26 +23,21 @@ public final class PeerTaskQueue {
 
     private record Message(long cost, Runnable task) {}
 
-    /** One peer's queued messages, oldest first. */
-    private static final class PeerQueue {
-        final Deque<Message> messages = new ArrayDeque<>();
-        long cost;
-        int submittedTasks; // executor tasks, each of which consumes the oldest message
-    }
 
     /**
      * Small messages fill the capacity cheaply, so a queue with more messages than submitted tasks is trimmed before a large
      * block.
      */
-    private static final Comparator<PeerQueue> EVICTION_ORDER = Comparator.<PeerQueue, Boolean>comparing(
-                    queue -> queue.messages.size() > MAX_TASKS_PER_PEER)
-            .thenComparingLong(queue -> queue.cost);
+    private static final Comparator<KeyBacklog> EVICTION_ORDER = Comparator.<KeyBacklog, Boolean>comparing(backlog -> backlog.size() > MAX_TASKS_PER_PEER).thenComparingLong(KeyBacklog::cost);
 
     private final Executor thread;
     private final long maxBytesPerPeer;
     private final long maxTotalBytes;
-    private final Map<NodeId, PeerQueue> queues = new LinkedHashMap<>(); // peers with a submitted task; guarded by this
-    private long totalCost; // guarded by this
+    private final FairQueue<NodeId, Message> messages = new FairQueue<>(Message::cost); // guarded by this
+
+    /** Executor tasks, each of which consumes its peer's oldest message. Guarded by this. */
+    private final CapacityPool<NodeId> submittedTasks = CapacityPool.perOwner(MAX_TASKS_PER_PEER);
+
     private volatile long limitPerPeer = Long.MAX_VALUE;
 
     /**
@@ -73,57 +66,31 @@ public final class PeerTaskQueue {
 
     /** Drops a disconnected peer's messages that have no submitted task yet, so that it leaves no backlog. */
     public synchronized void disconnected(NodeId peer) {
-        PeerQueue queue = queues.get(peer);
-        while (queue != null && queue.messages.size() > queue.submittedTasks) {
-            dropNewest(queue);
-        }
+        messages.truncate(peer, (int) submittedTasks.heldBy(peer));
     }
 
     /** Returns whether another task must be submitted for the peer. */
     private synchronized boolean enqueue(NodeId peer, Message message) {
-        PeerQueue known = queues.get(peer);
-        if ((known == null ? 0 : known.cost) + message.cost() > Math.min(maxBytesPerPeer, limitPerPeer)) {
+        if (messages.cost(peer) + message.cost() > Math.min(maxBytesPerPeer, limitPerPeer)) {
             return false;
         }
-        PeerQueue queue = queues.computeIfAbsent(peer, none -> new PeerQueue());
-        queue.messages.addLast(message);
-        count(queue, message.cost());
-        while (totalCost > maxTotalBytes) {
-            dropNewest(Collections.max(queues.values(), EVICTION_ORDER));
-        }
-        return reserveTask(peer, queue);
+        messages.add(peer, message);
+        messages.trim(maxTotalBytes, EVICTION_ORDER);
+        return reserveTask(peer);
     }
 
-    /** Counts another task if a message needs one and the limit allows it. Removes a queue without tasks. */
-    private boolean reserveTask(NodeId peer, PeerQueue queue) {
-        if (queue.submittedTasks < Math.min(MAX_TASKS_PER_PEER, queue.messages.size())) {
-            queue.submittedTasks++;
-            return true;
-        }
-        if (queue.submittedTasks == 0) {
-            queues.remove(peer);
-        }
-        return false;
-    }
-
-    private void dropNewest(PeerQueue queue) {
-        count(queue, -queue.messages.removeLast().cost());
-    }
-
-    private void count(PeerQueue queue, long change) {
-        queue.cost += change;
-        totalCost += change;
+    /** Counts another task if a message needs one and the limit allows it. */
+    private boolean reserveTask(NodeId peer) {
+        return submittedTasks.heldBy(peer) < messages.size(peer) && submittedTasks.tryAcquire(peer);
     }
 
     private void readNext(NodeId peer) {
         Message message;
         boolean hasMore;
         synchronized (this) {
-            PeerQueue queue = queues.get(peer);
-            message = queue.messages.pollFirst(); // null if it was dropped
-            count(queue, message == null ? 0 : -message.cost());
-            queue.submittedTasks--;
-            hasMore = reserveTask(peer, queue);
+            message = messages.poll(peer); // null if it was dropped
+            submittedTasks.release(peer, 1);
+            hasMore = reserveTask(peer);
         }
         if (hasMore) {
             thread.execute(() -> readNext(peer));

@@ -10,6 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.CapacityPool;
+import org.tallystick.support.RateLimit;
+import org.tallystick.support.RateLimiter;
 
 /**
  * Fair, rate-limited scheduler for peer requests on one thread. After a five-second burst, it serves for at most a quarter of
@@ -24,6 +27,9 @@ final class SyncRequestScheduler {
     /** A single disk stall must not throttle for so long that all requests time out. */
     private static final long MAX_DEBT_NANOS = Duration.ofMillis(500).toNanos();
 
+    /** A token is a nanosecond of serving. */
+    private static final RateLimit SERVING_LIMIT = RateLimit.of(1, Duration.ofNanos(ELAPSED_PER_SERVED)).withBurst(BURST_NANOS).withMaxDebt(MAX_DEBT_NANOS);
+
     private record Waiting(NodeId peer, long since, Runnable handler) {}
 
     private final NodeRuntime runtime;
@@ -31,27 +37,24 @@ final class SyncRequestScheduler {
 
     // All guarded by this.
     private final List<Waiting> waiting = new ArrayList<>(); // in arrival order
-    private final Map<NodeId, Integer> pendingCounts = new HashMap<>();
+    private final CapacityPool<NodeId> slots = CapacityPool.perOwner(MAX_PER_PEER);
     // removed once it has passed and the peer has no request
     private final Map<NodeId, Long> eligibleAt = new HashMap<>();
-    private long credit = BURST_NANOS;
-    private long creditedAt;
+    private final RateLimiter servingTime = new RateLimiter(SERVING_LIMIT);
     private boolean throttled;
 
     /** @param thread a serial executor */
     SyncRequestScheduler(NodeRuntime runtime, Executor thread) {
         this.runtime = runtime;
         this.thread = thread;
-        this.creditedAt = runtime.nanoTime();
     }
 
     /** Enqueues a request. */
     void add(NodeId peer, Runnable handler) {
         synchronized (this) {
-            if (pendingCounts.getOrDefault(peer, 0) == MAX_PER_PEER) {
+            if (!slots.tryAcquire(peer)) {
                 return;
             }
-            pendingCounts.merge(peer, 1, Integer::sum);
             waiting.add(new Waiting(peer, runtime.nanoTime(), handler));
         }
         thread.execute(this::serveNext);
@@ -61,7 +64,7 @@ final class SyncRequestScheduler {
     synchronized void disconnected(NodeId peer) {
         int before = waiting.size();
         waiting.removeIf(request -> request.peer().equals(peer));
-        release(peer, before - waiting.size());
+        slots.release(peer, before - waiting.size());
     }
 
     private void serveNext() {
@@ -79,11 +82,10 @@ final class SyncRequestScheduler {
         if (throttled || waiting.isEmpty()) {
             return Optional.empty();
         }
-        credit = Math.min(BURST_NANOS, credit + (now - creditedAt) / ELAPSED_PER_SERVED);
-        creditedAt = now;
-        if (credit < 0) {
+        long delayNanos = servingTime.delayNanos(now);
+        if (delayNanos > 0) {
             throttled = true;
-            runtime.schedule(Duration.ofNanos(-credit * ELAPSED_PER_SERVED), this::resume);
+            runtime.schedule(Duration.ofNanos(delayNanos), this::resume);
             return Optional.empty();
         }
         Optional<Waiting> next =
@@ -100,18 +102,15 @@ final class SyncRequestScheduler {
     /** Defers the peer until every waiting peer could have had an equally long response. */
     private synchronized void charge(NodeId peer, long start, long end) {
         long spent = end - start;
-        credit = Math.max(-MAX_DEBT_NANOS, credit - spent);
+        servingTime.acquire(spent, start);
         if (spent > 0) {
-            long turn = end + Math.min(spent, MAX_DEBT_NANOS) * ELAPSED_PER_SERVED * pendingCounts.size();
+            long turn = end + Math.min(spent, MAX_DEBT_NANOS) * ELAPSED_PER_SERVED * slots.owners();
             eligibleAt.merge(peer, turn, (earlier, later) -> later - earlier > 0 ? later : earlier);
         }
-        release(peer, 1);
-        eligibleAt.entrySet().removeIf(turn -> turn.getValue() - end <= 0 && !pendingCounts.containsKey(turn.getKey()));
+        slots.release(peer, 1);
+        eligibleAt.entrySet().removeIf(turn -> turn.getValue() - end <= 0 && slots.heldBy(turn.getKey()) == 0);
     }
 
-    private synchronized void release(NodeId peer, int slots) {
-        pendingCounts.computeIfPresent(peer, (unused, count) -> count > slots ? count - slots : null);
-    }
 
     private void resume() {
         int requests;
