@@ -1,10 +1,9 @@
 package org.tallystick.cli;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.support.CapacityPool;
 
 /**
  * Bulkhead that limits concurrent commands per tenant. A command continues when its caller is killed, so commands for a hung
@@ -13,12 +12,13 @@ import java.util.concurrent.TimeUnit;
 final class TenantCommandBulkhead {
     private final int maxConcurrent;
     private final Duration timeout;
-    private final Map<String, Integer> running = new HashMap<>(); // guarded by this; only tenants with running commands
+    private final CapacityPool<String> running; // guarded by this
 
     /** @param timeout the maximum wait for a permit */
     TenantCommandBulkhead(int maxConcurrent, Duration timeout) {
         this.maxConcurrent = maxConcurrent;
         this.timeout = timeout;
+        this.running = CapacityPool.perOwner(maxConcurrent);
     }
 
     /** Runs a command on this thread, or fails without starting it. */
@@ -33,7 +33,7 @@ final class TenantCommandBulkhead {
 
     private synchronized void acquire(String tenant) throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        while (running.getOrDefault(tenant, 0) >= maxConcurrent) {
+        while (!running.tryAcquire(tenant)) {
             long left = deadline - System.nanoTime();
             if (left <= 0) {
                 throw Exit.NOT_READY.because(
@@ -41,11 +41,10 @@ final class TenantCommandBulkhead {
             }
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
-        running.merge(tenant, 1, Integer::sum);
     }
 
     private synchronized void release(String tenant) {
-        running.compute(tenant, (unused, count) -> count == 1 ? null : count - 1);
+        running.release(tenant, 1);
         notifyAll();
     }
 }

@@ -1,7 +1,6 @@
 package org.tallystick.application.internal;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +9,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.AccountId;
+import org.tallystick.support.CapacityPool;
 
 /**
  * Bulkhead for the accounts that the organisation has admitted. Each account gets at most half of the worker slots not used by
@@ -20,14 +20,14 @@ final class AdmittedBulkhead {
 
     static final int MAX_WAITING = 256;
 
-    private final OriginPermits slots;
+    private final CapacityPool<AccountId> slots; // guarded by this
     private final Executor workers;
 
     // Guarded by this. Empty while a slot is free, so new requests cannot jump the queue.
     private final Map<AccountId, CompletableFuture<Void>> queue = new LinkedHashMap<>();
 
     AdmittedBulkhead(int slots, Executor workers) {
-        this.slots = new OriginPermits(slots);
+        this.slots = CapacityPool.shared(slots);
         this.workers = workers;
     }
 
@@ -51,10 +51,10 @@ final class AdmittedBulkhead {
 
     /** Returns empty if a slot was acquired immediately; otherwise a future that completes when one is granted. */
     private synchronized Optional<CompletableFuture<Void>> acquire(AccountId account) {
-        if (slots.tryAcquire(nameOf(account))) {
+        if (slots.tryAcquire(account)) {
             return Optional.empty();
         }
-        if (slots.holdsAny(nameOf(account)) || queue.containsKey(account) || queue.size() == MAX_WAITING) {
+        if (slots.heldBy(account) > 0 || queue.containsKey(account) || queue.size() == MAX_WAITING) {
             throw new LedgerBusyException("too many concurrent requests from admitted accounts");
         }
         CompletableFuture<Void> waiter = new CompletableFuture<>();
@@ -64,10 +64,10 @@ final class AdmittedBulkhead {
 
     /** Releases a slot, and returns the future of the queued account that receives it, if any. */
     private synchronized Optional<CompletableFuture<Void>> release(AccountId account) {
-        slots.release(nameOf(account));
+        slots.release(account, 1);
         return queue.keySet().stream()
                 .findFirst()
-                .filter(next -> slots.tryAcquire(nameOf(next)))
+                .filter(slots::tryAcquire)
                 .map(queue::remove);
     }
 
@@ -80,7 +80,4 @@ final class AdmittedBulkhead {
         }
     }
 
-    private static List<String> nameOf(AccountId account) {
-        return List.of(account.toString());
-    }
 }

@@ -1,31 +1,28 @@
 package org.tallystick.application.internal;
 
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.AccountId;
+import org.tallystick.support.CapacityPool;
 
 /** Fixed-window rate limiter for one operation: counts calls per minute in total, per origin and per key. Thread-safe. */
 final class OperationRateLimiter {
     private static final int SHARES = 10;
     private static final long MINUTE_MILLIS = 60_000;
 
-    private final int perMinute;
-    private final int perCaller;
-    private final Map<AccountId, Integer> byCaller = new HashMap<>(); // at most perMinute entries
+    // All guarded by this. A rejected call adds no owner, so the total bounds both pools.
+    private final CapacityPool<String> byOrigin;
+    private final CapacityPool<AccountId> byCaller;
     private long minute;
-    private OriginPermits calls;
 
     OperationRateLimiter(int perMinute) {
         this(perMinute, perMinute / SHARES);
     }
 
     OperationRateLimiter(int perMinute, int perCaller) {
-        this.perCaller = perCaller;
-        this.perMinute = perMinute;
-        this.calls = new OriginPermits(perMinute);
+        this.byOrigin = CapacityPool.shared(perMinute);
+        this.byCaller = CapacityPool.perOwner(perCaller);
     }
 
     /** Counts a call, or throws {@link LedgerBusyException}. Rejected calls are not counted. */
@@ -33,12 +30,12 @@ final class OperationRateLimiter {
         long present = Math.floorDiv(now.toEpochMilli(), MINUTE_MILLIS);
         if (present != minute) {
             minute = present;
-            calls = new OriginPermits(perMinute);
+            byOrigin.clear();
             byCaller.clear();
         }
-        if (byCaller.getOrDefault(caller, 0) >= perCaller || !calls.tryAcquire(origin)) {
+        if (!byCaller.hasCapacityFor(caller) || !byOrigin.tryAcquireForPath(origin)) {
             throw new LedgerBusyException("rate limit exceeded; retry in a minute");
         }
-        byCaller.merge(caller, 1, Integer::sum);
+        byCaller.acquire(caller, 1);
     }
 }

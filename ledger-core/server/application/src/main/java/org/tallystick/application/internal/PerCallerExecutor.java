@@ -1,32 +1,25 @@
 package org.tallystick.application.internal;
 
-import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import org.tallystick.model.AccountId;
+import org.tallystick.support.CapacityPool;
+import org.tallystick.support.FairQueue;
 
 /**
  * Executor with a per-caller concurrency limit, so that one key cannot occupy all workers. Excess tasks queue behind the same
  * key's earlier tasks. The gateway limits each client's in-flight calls, which bounds these queues. Thread-safe.
  */
 final class PerCallerExecutor {
-    private static final class CallerQueue {
-        private final Queue<Runnable> waiting = new ArrayDeque<>();
-        private int running;
-    }
 
     private final ExecutorService workers;
-    private final int maxPerCaller;
-    private final Map<AccountId, CallerQueue> queues =
-            new HashMap<>(); // guarded by this; only callers with running tasks
+    private final CapacityPool<AccountId> running; // guarded by this
+    private final FairQueue<AccountId, Runnable> waiting = new FairQueue<>(); // guarded by this
 
     PerCallerExecutor(ExecutorService workers, int maxPerCaller) {
         this.workers = workers;
-        this.maxPerCaller = maxPerCaller;
+        this.running = CapacityPool.perOwner(maxPerCaller);
     }
 
     /**
@@ -35,14 +28,12 @@ final class PerCallerExecutor {
      * @throws RejectedExecutionException if the worker pool rejects the task
      */
     synchronized void execute(AccountId caller, Runnable task) {
-        CallerQueue queue = queues.getOrDefault(caller, new CallerQueue());
-        if (queue.running == maxPerCaller) {
-            queue.waiting.add(task);
+        if (!running.hasCapacityFor(caller)) {
+            waiting.add(caller, task);
             return;
         }
         workers.execute(() -> work(caller, task));
-        queue.running++;
-        queues.put(caller, queue);
+        running.acquire(caller, 1);
     }
 
     /** A caller's next task is requeued behind other callers' tasks. It stays on this worker only if the pool rejects it. */
@@ -50,7 +41,7 @@ final class PerCallerExecutor {
         Optional<Runnable> task = Optional.of(first);
         while (task.isPresent()) {
             task.get().run();
-            task = next(caller).filter(waiting -> !requeue(caller, waiting));
+            task = next(caller).filter(queued -> !requeue(caller, queued));
         }
     }
 
@@ -64,14 +55,13 @@ final class PerCallerExecutor {
     }
 
     private synchronized Optional<Runnable> next(AccountId caller) {
-        CallerQueue queue = queues.get(caller);
-        if (!queue.waiting.isEmpty() && !workers.isShutdown()) {
-            return Optional.of(queue.waiting.remove());
+        if (workers.isShutdown()) {
+            waiting.truncate(caller, 0);
         }
-        queue.running--;
-        if (queue.running == 0) {
-            queues.remove(caller);
+        Runnable task = waiting.poll(caller);
+        if (task == null) {
+            running.release(caller, 1);
         }
-        return Optional.empty();
+        return Optional.ofNullable(task);
     }
 }

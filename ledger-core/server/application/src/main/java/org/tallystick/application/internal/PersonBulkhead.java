@@ -1,18 +1,18 @@
 package org.tallystick.application.internal;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.Hash;
+import org.tallystick.support.CapacityPool;
 
 /** Bulkhead that limits the workers used by all keys of one person, since each sign-in creates a new key. Thread-safe. */
 final class PersonBulkhead {
     private final int maxPerPerson;
-    private final Map<Hash, Integer> running = new HashMap<>(); // guarded by this; only persons with running requests
+    private final CapacityPool<Hash> running; // guarded by this
 
     PersonBulkhead(int maxPerPerson) {
         this.maxPerPerson = maxPerPerson;
+        this.running = CapacityPool.perOwner(maxPerPerson);
     }
 
     /**
@@ -30,13 +30,12 @@ final class PersonBulkhead {
     }
 
     private synchronized void acquire(Hash person) {
-        if (running.getOrDefault(person, 0) >= maxPerPerson) {
+        if (!running.tryAcquire(person)) {
             throw new LedgerBusyException("this person has " + maxPerPerson + " requests in flight");
         }
-        running.merge(person, 1, Integer::sum);
     }
 
     private synchronized void release(Hash person) {
-        running.compute(person, (unused, count) -> count == 1 ? null : count - 1);
+        running.release(person, 1);
     }
 }

@@ -2,9 +2,8 @@ package org.tallystick.application.internal.signin;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
-import java.util.Map;
 import org.tallystick.model.Hash;
+import org.tallystick.support.CapacityPool;
 
 /**
  * Rate limiter for sign-ins per user, since each costs the organisation a transaction and some state. Holds one counter per
@@ -13,7 +12,7 @@ import org.tallystick.model.Hash;
 final class SignInRateLimiter {
     static final int MAX_PER_HOUR = 60;
 
-    private final Map<Hash, Integer> counts = new HashMap<>();
+    private final CapacityPool<Hash> counts = CapacityPool.perOwner(MAX_PER_HOUR);
     private Instant hour = Instant.EPOCH;
 
     /** Counts a sign-in, and rejects it if the limit is exceeded. */
@@ -23,7 +22,7 @@ final class SignInRateLimiter {
             hour = thisHour;
             counts.clear();
         }
-        if (counts.merge(person, 1, Integer::sum) > MAX_PER_HOUR) {
+        if (!counts.tryAcquire(person)) {
             throw SignInFailure.TOO_MANY.exception();
         }
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
+import org.tallystick.support.CapacityPool;
 
 /**
  * One gateway's fair share of its port's cache capacity. Thread-safe.
@@ -39,35 +40,24 @@ public final class CacheShares {
         }
     }
 
-    /** The capacity pool of one kind. Its monitor guards it and its shares. */
-    private static final class CachePool {
-        final long capacity;
-        long total;
-        int activeShares;
-
-        CachePool(long capacity) {
-            this.capacity = capacity;
-        }
-    }
 
     /** One cache's share of a pool. */
     public static final class CacheShare {
-        private final CachePool quota;
-        private long size;
+        private final CapacityPool<CacheShare> pool; // its monitor guards it and its shares
         private boolean isClosed;
 
-        private CacheShare(CachePool quota) {
-            this.quota = quota;
+        private CacheShare(CapacityPool<CacheShare> pool) {
+            this.pool = pool;
         }
 
         /** Records the cache's size, and returns whether it must shrink. Never true for a size of 0. */
         public boolean isExceededBy(long newSize) {
-            synchronized (quota) {
+            synchronized (pool) {
                 if (isClosed) {
                     return newSize > 0;
                 }
                 resize(newSize);
-                return quota.total > quota.capacity && size * quota.activeShares > quota.capacity;
+                return pool.free() < 0 && newSize * pool.owners() > pool.capacity();
             }
         }
 
@@ -76,8 +66,8 @@ public final class CacheShares {
          * recorded.
          */
         public boolean tryResize(long newSize) {
-            synchronized (quota) {
-                long before = size;
+            synchronized (pool) {
+                long before = pool.heldBy(this);
                 if (isExceededBy(newSize) && newSize > before) {
                     resize(before);
                     return false;
@@ -87,23 +77,22 @@ public final class CacheShares {
         }
 
         private void resize(long newSize) {
-            quota.total += newSize - size;
-            quota.activeShares += Long.signum(newSize) - Long.signum(size);
-            size = newSize;
+            pool.release(this, pool.heldBy(this));
+            pool.acquire(this, newSize);
         }
 
         private void close() {
-            synchronized (quota) {
+            synchronized (pool) {
                 resize(0);
                 isClosed = true;
             }
         }
     }
 
-    private final Map<CacheKind, CachePool> pools;
+    private final Map<CacheKind, CapacityPool<CacheShare>> pools;
     private final List<CacheShare> shares = new CopyOnWriteArrayList<>();
 
-    private CacheShares(Map<CacheKind, CachePool> pools) {
+    private CacheShares(Map<CacheKind, CapacityPool<CacheShare>> pools) {
         this.pools = pools;
     }
 
@@ -118,9 +107,9 @@ public final class CacheShares {
     }
 
     private static CacheShares withCapacityFactor(long factor) {
-        Map<CacheKind, CachePool> pools = new EnumMap<>(CacheKind.class);
+        Map<CacheKind, CapacityPool<CacheShare>> pools = new EnumMap<>(CacheKind.class);
         for (CacheKind kind : CacheKind.values()) {
-            pools.put(kind, new CachePool((kind == CacheKind.BODIES ? 1 : factor) * kind.capacity()));
+            pools.put(kind, CapacityPool.shared((kind == CacheKind.BODIES ? 1 : factor) * kind.capacity()));
         }
         return new CacheShares(pools);
     }

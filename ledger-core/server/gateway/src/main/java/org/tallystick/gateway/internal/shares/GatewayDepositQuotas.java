@@ -1,16 +1,22 @@
 package org.tallystick.gateway.internal.shares;
 
-import java.util.HashMap;
+import java.time.Duration;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.model.Hash;
+import org.tallystick.support.CapacityPool;
+import org.tallystick.support.KeyedRateLimiter;
+import org.tallystick.support.RateLimit;
 
 /**
  * Per-payer quotas for the resources that deposits use beyond their request: memory until the custodians respond, and custodian
@@ -38,7 +44,7 @@ public final class GatewayDepositQuotas {
 
     private static final long CLIENT_BYTES_PER_DAY = 1L << 30;
     private static final long GROUP_BYTES_PER_DAY = 4L << 30;
-    private static final long DAY_MILLIS = 24 * 3_600_000;
+    private static final Duration DAY = Duration.ofDays(1);
 
     /** How long a custodian stores a deposit that no finalised call references. */
     private static final long EXPIRY_MILLIS = 3_600_000;
@@ -46,30 +52,50 @@ public final class GatewayDepositQuotas {
     private final Predicate<Hash> isUnreferenced;
     private final LongSupplier millis;
     private final Map<Tier, CacheShares.CacheShare> portShares;
-    private final Set<Reservation> inFlight = new HashSet<>(); // guarded by this, like the next field
-    private final Set<Reservation> onDisk = new HashSet<>();
+    // Guarded by this.
+    private final TierPools inFlight = new TierPools(MEMORY_PER_TIER, MIN_MEMORY);
+    private final TierPools onDisk = new TierPools(DISK_PER_TIER, MIN_DISK);
+    private final KeyedRateLimiter<String> clients = new KeyedRateLimiter<>(RateLimit.of(CLIENT_BYTES_PER_DAY, DAY));
+    private final KeyedRateLimiter<String> groups = new KeyedRateLimiter<>(RateLimit.of(GROUP_BYTES_PER_DAY, DAY));
 
-    private final DailyAllowances clients = new DailyAllowances(CLIENT_BYTES_PER_DAY);
-    private final DailyAllowances groups = new DailyAllowances(GROUP_BYTES_PER_DAY);
+    /** The reservations of one resource, with a pool for each tier. */
+    private static final class TierPools {
+        private final long minBytes;
+        private final Map<Tier, CapacityPool<String>> pools = new EnumMap<>(Tier.class);
+        private final Set<Reservation> reservations = new HashSet<>();
 
-    /** Token buckets of bytes per day, by name. Guarded by the enclosing instance. */
-    private static final class DailyAllowances {
-        private final long bytesPerDay;
-        /** When each bucket will be full again; full buckets are omitted. */
-        private final Map<String, Long> refilledAt = new HashMap<>();
-
-        DailyAllowances(long bytesPerDay) {
-            this.bytesPerDay = bytesPerDay;
+        TierPools(long bytesPerTier, long minBytes) {
+            this.minBytes = minBytes;
+            for (Tier tier : Tier.values()) {
+                pools.put(tier, CapacityPool.shared(bytesPerTier));
+            }
         }
 
-        long used(String name, long now) {
-            refilledAt.values().removeIf(time -> time <= now);
-            return (refilledAt.getOrDefault(name, now) - now) * bytesPerDay / DAY_MILLIS;
+        boolean fits(Reservation wanted) {
+            CapacityPool<String> pool = pools.get(wanted.payer.tier());
+            List<String> path = wanted.payer.path();
+            long left = pool.free() - chargeOf(wanted);
+            return IntStream.range(0, path.size()).allMatch(level -> pool.heldBy(path.get(level)) <= left >> level);
         }
 
-        void use(String name, long bytes, long now) {
-            long before = Math.max(now, refilledAt.getOrDefault(name, now));
-            refilledAt.put(name, before + bytes * DAY_MILLIS / bytesPerDay);
+        void add(Reservation held) {
+            if (reservations.add(held)) {
+                pools.get(held.payer.tier()).acquireForPath(held.payer.path(), chargeOf(held));
+            }
+        }
+
+        void remove(Reservation held) {
+            if (reservations.remove(held)) {
+                pools.get(held.payer.tier()).releaseForPath(held.payer.path(), chargeOf(held));
+            }
+        }
+
+        void removeIf(Predicate<Reservation> hasEnded) {
+            reservations.stream().filter(hasEnded).toList().forEach(this::remove);
+        }
+
+        private long chargeOf(Reservation reservation) {
+            return Math.max(reservation.bytes, minBytes);
         }
     }
 
@@ -107,9 +133,9 @@ public final class GatewayDepositQuotas {
                 if (stored.isEmpty()) {
                     onDisk.remove(this);
                 } else {
-                    long now = millis.getAsLong();
-                    clients.use(payer.client(), Math.max(bytes, MIN_DISK), now);
-                    groups.use(payer.widestGroup(), Math.max(bytes, MIN_DISK), now);
+                    long nowNanos = TimeUnit.MILLISECONDS.toNanos(millis.getAsLong());
+                    clients.acquire(payer.client(), Math.max(bytes, MIN_DISK), nowNanos);
+                    groups.acquire(payer.widestGroup(), Math.max(bytes, MIN_DISK), nowNanos);
                 }
             }
         }
@@ -137,15 +163,16 @@ public final class GatewayDepositQuotas {
         onDisk.removeIf(held -> held.expiresAt <= now
                 || held.commitment.filter(isUnreferenced.negate()).isPresent());
         Reservation wanted = new Reservation(payer, bytes);
-        long ofClient = clients.used(payer.client(), now) + Math.max(bytes, MIN_DISK);
+        long nowNanos = TimeUnit.MILLISECONDS.toNanos(now);
+        long ofClient = clients.used(payer.client(), nowNanos) + Math.max(bytes, MIN_DISK);
         if (ofClient > CLIENT_BYTES_PER_DAY) {
             throw HttpProblem.busy("this client has exhausted its deposit quota of 1 GiB per day");
-        } else if (ofClient > GROUP_BYTES_PER_DAY - groups.used(payer.widestGroup(), now)) {
+        } else if (ofClient > GROUP_BYTES_PER_DAY - groups.used(payer.widestGroup(), nowNanos)) {
             throw HttpProblem.busy(
                     "this client has exhausted its share of the 4 GiB per day of its organisation or network");
-        } else if (!fits(wanted, inFlight, MEMORY_PER_TIER, MIN_MEMORY)) {
+        } else if (!inFlight.fits(wanted)) {
             throw HttpProblem.busy("this client has exhausted its share of the deposits in flight");
-        } else if (!fits(wanted, onDisk, DISK_PER_TIER, MIN_DISK)) {
+        } else if (!onDisk.fits(wanted)) {
             throw HttpProblem.busy(
                     "this client has exhausted its share of the deposits that no final call references. Submit"
                             + " those calls, or wait an hour");
@@ -158,33 +185,10 @@ public final class GatewayDepositQuotas {
     }
 
     private long bytesInFlight(Tier tier) {
-        return inFlight.stream()
+        return inFlight.reservations.stream()
                 .filter(held -> held.payer.tier() == tier)
                 .mapToLong(held -> held.bytes)
                 .sum();
     }
 
-    private static boolean fits(Reservation wanted, Set<Reservation> taken, long capacity, long minBytes) {
-        List<String> path = wanted.payer.path();
-        long free = capacity;
-        long[] usedAtLevel = new long[path.size()];
-        for (Reservation held : taken) {
-            if (held.payer.tier() == wanted.payer.tier()) {
-                long bytes = Math.max(held.bytes, minBytes);
-                free -= bytes;
-                for (int level = 0; level < path.size(); level++) {
-                    if (held.payer.path().get(level).equals(path.get(level))) {
-                        usedAtLevel[level] += bytes;
-                    }
-                }
-            }
-        }
-        long left = free - Math.max(wanted.bytes, minBytes);
-        for (int level = 0; level < path.size(); level++) {
-            if (usedAtLevel[level] > left >> level) {
-                return false;
-            }
-        }
-        return true;
-    }
 }
