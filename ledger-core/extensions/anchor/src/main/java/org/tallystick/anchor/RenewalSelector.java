@@ -1,7 +1,6 @@
 package org.tallystick.anchor;
 
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -9,12 +8,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.tallystick.contracts.anchors.Anchors.Engagement;
 import org.tallystick.contracts.anchors.Anchors.Entry;
 import org.tallystick.model.AccountId;
+import org.tallystick.support.FairQueue;
 
 /**
  * Selects the renewals that a set of receipts needs. For each expiring time stamp it takes, per witness, the timely renewal
@@ -29,7 +29,7 @@ final class RenewalSelector {
     private final NavigableMap<Entry, List<Entry>> renewed = new TreeMap<>(Comparator.comparingLong(Entry::number));
 
     /** Keyed by the senders of the time stamp and the renewal. */
-    private final Map<List<AccountId>, Queue<Link>> waiting = new LinkedHashMap<>();
+    private final FairQueue<List<AccountId>, Link> waiting = new FairQueue<>();
 
     private record Link(Entry stamp, Entry renewal) {}
 
@@ -43,9 +43,7 @@ final class RenewalSelector {
         RenewalSelector choice = new RenewalSelector(receipts, renewals);
         receipts.forEach(choice::offerRenewalsOf);
         while (!choice.waiting.isEmpty()) {
-            List<Link> round =
-                    choice.waiting.values().stream().map(Queue::remove).toList();
-            choice.waiting.values().removeIf(Queue::isEmpty);
+            List<Link> round = Stream.generate(choice.waiting::poll).limit(choice.waiting.keyCount()).toList();
             round.forEach(choice::take);
         }
         return choice;
@@ -53,8 +51,7 @@ final class RenewalSelector {
 
     private void offerRenewalsOf(Entry stamp) {
         for (Entry renewal : bestFor(stamp, candidates)) {
-            waiting.computeIfAbsent(List.of(stamp.by(), renewal.by()), unused -> new ArrayDeque<>())
-                    .add(new Link(stamp, renewal));
+            waiting.add(List.of(stamp.by(), renewal.by()), new Link(stamp, renewal));
         }
     }
 

@@ -1,9 +1,8 @@
 package org.tallystick.examples.municipality.notary;
 
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import org.tallystick.support.CapacityPool;
 
 /** Daily quota in which each origin gets a fair share of the remainder. A restart resets it. Thread-safe. */
 final class NotaryDailyQuota {
@@ -13,35 +12,27 @@ final class NotaryDailyQuota {
     /** Above the minimum, an origin's quota is the remainder divided by this value. */
     private static final int FAIR_SHARE_DIVISOR = 8;
 
-    private final int perDay;
-    private final Map<String, Integer> usedByName = new HashMap<>(); // only origins counted today
+    private final CapacityPool<String> quota;
     private LocalDate day = LocalDate.MIN;
-    private int used;
 
     NotaryDailyQuota(int perDay) {
-        this.perDay = perDay;
+        this.quota = CapacityPool.shared(perDay, FAIR_SHARE_DIVISOR);
     }
 
     /** Consumes one unit if the origin has quota left, and returns whether it did. */
     synchronized boolean tryAcquire(LocalDate today, List<String> origin) {
         if (today.isAfter(day)) {
             day = today;
-            used = 0;
-            usedByName.clear();
+            quota.clear();
         }
-        double ofOrigin = origin.stream()
-                .mapToInt(name -> usedByName.getOrDefault(name, 0))
-                .average()
-                .orElseThrow();
-        if (used == perDay || (ofOrigin >= MIN_PER_ORIGIN && FAIR_SHARE_DIVISOR * ofOrigin >= perDay - used)) {
-            return false;
+        if (quota.free() > 0 && quota.heldByPath(origin) < MIN_PER_ORIGIN) {
+            quota.acquireForPath(origin, 1);
+            return true;
         }
-        origin.forEach(name -> usedByName.merge(name, 1, Integer::sum));
-        used++;
-        return true;
+        return quota.tryAcquireForPath(origin);
     }
 
     synchronized boolean isExhausted(LocalDate today) {
-        return used == perDay && !today.isAfter(day);
+        return quota.free() == 0 && !today.isAfter(day);
     }
 }

@@ -3,14 +3,12 @@ package org.tallystick.ballot.internal.relay;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -44,6 +42,8 @@ import org.tallystick.contracts.poll.internal.BallotBox;
 import org.tallystick.contracts.poll.internal.Election;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.CapacityPool;
+import org.tallystick.support.FairQueue;
 
 /**
  * Admission control for ballots. Runs the cheapest checks first: size, list, time, signature, then proofs. Thread-safe.
@@ -79,7 +79,8 @@ public final class BallotIntake {
     private final Map<String, SubmitFailure> lastFailureByPoll =
             new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
     private final Map<VoterId, PendingBallot> inFlight = new HashMap<>();
-    private final Map<String, Queue<Runnable>> checksByOrganisation = new LinkedHashMap<>(); // in round-robin order
+    private final CapacityPool<String> slotsByOrganisation;
+    private final FairQueue<String, Runnable> checksByOrganisation = new FairQueue<>();
     private boolean closed;
 
     /** A poll's immutable parameters, once its election is finalized. */
@@ -116,6 +117,7 @@ public final class BallotIntake {
         this.quotas = quotas;
         this.proofThread = proofThread;
         this.maxInFlight = maxInFlight;
+        this.slotsByOrganisation = CapacityPool.shared(2L * maxInFlight);
         this.submit = submit;
     }
 
@@ -191,6 +193,7 @@ public final class BallotIntake {
                 return CompletableFuture.completedFuture(rejection.get());
             }
             inFlight.put(voter, waiting);
+            slotsByOrganisation.acquire(waiting.organisation(), 1);
         }
         Executor inTurn = check -> queueCheck(waiting.organisation(), check);
         CompletableFuture.supplyAsync(() -> checkAndSubmit(cast, rules, waiting), inTurn)
@@ -202,29 +205,18 @@ public final class BallotIntake {
 
     private void queueCheck(String organisation, Runnable check) {
         synchronized (this) {
-            checksByOrganisation
-                    .computeIfAbsent(organisation, absent -> new ArrayDeque<>())
-                    .add(check);
+            checksByOrganisation.add(organisation, check);
         }
         proofThread.execute(() -> nextCheck().run());
     }
 
     private synchronized Runnable nextCheck() {
-        String organisation = checksByOrganisation.keySet().iterator().next();
-        Queue<Runnable> checks = checksByOrganisation.remove(organisation);
-        Runnable next = checks.remove();
-        if (!checks.isEmpty()) {
-            checksByOrganisation.put(organisation, checks);
-        }
-        return next;
+        return checksByOrganisation.poll();
     }
 
     private synchronized boolean hasSlotFor(String organisation) {
-        long taken = inFlight.values().stream()
-                .filter(waiting -> waiting.organisation().equals(organisation))
-                .count();
-        boolean mayTakeSpare = taken * RESERVED_SLOT_SHARES < maxInFlight;
-        return inFlight.size() < (mayTakeSpare ? 2 * maxInFlight : maxInFlight);
+        boolean mayTakeSpare = slotsByOrganisation.heldBy(organisation) * RESERVED_SLOT_SHARES < maxInFlight;
+        return slotsByOrganisation.free() > (mayTakeSpare ? 0 : maxInFlight);
     }
 
     private synchronized Optional<Verdict> rejectionOf(VoterId voter, String organisation, Instant now) {
@@ -291,6 +283,7 @@ public final class BallotIntake {
     private void finish(VoterId voter, PendingBallot waiting, Verdict verdict) {
         synchronized (this) {
             inFlight.remove(voter);
+            slotsByOrganisation.release(waiting.organisation(), 1);
             if (verdict == Verdict.FALSE_PROOF) {
                 invalidBallots.merge(voter, 1, Integer::sum);
                 trim(invalidBallots, Poll.MAX_CREDENTIALS);
