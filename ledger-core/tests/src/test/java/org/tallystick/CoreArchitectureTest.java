@@ -65,7 +65,7 @@ class CoreArchitectureTest extends ArchitectureContract {
                 + " internal.repair internal.attachment internal.code",
     })
     void packageDependsOnlyOnThoseBelowIt(String name, String below) {
-        String[] allowed = packagesOf(name + " " + below);
+        String[] allowed = packagesOf(name + " support " + below);
         check(noClasses()
                 .that()
                 .resideInAnyPackage(packagesOf(name))

@@ -58,7 +58,8 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     private final RawMeter meter = new RawMeter(this);
     private final LinkChannels channels;
     private final Introductions introductions = new Introductions();
-    private final RateLimiter frameRate = new RateLimiter(RateLimit.perSecond(FRAMES_PER_SECOND).withBurst(FRAME_BURST));
+    private final RateLimiter frameRate =
+            new RateLimiter(RateLimit.perSecond(FRAMES_PER_SECOND).withBurst(FRAME_BURST));
 
     private Channel socket;
     private LinkWriter writer;
@@ -350,7 +351,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     }
 
     private void resume() {
-        long debt = frameRate.delayNanos( clock.getAsLong()); // may have grown since the pause began
+        long debt = frameRate.delayNanos(clock.getAsLong()); // may have grown since the pause began
         if (debt > 0) {
             socket.eventLoop().schedule(this::resume, debt, TimeUnit.NANOSECONDS);
         } else {

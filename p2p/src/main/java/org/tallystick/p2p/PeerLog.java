@@ -16,7 +16,8 @@ final class PeerLog {
 
     static final int SECONDS_PER_MESSAGE = 10;
 
-    private static final RateLimit MESSAGE_LIMIT = RateLimit.of(1, Duration.ofSeconds(SECONDS_PER_MESSAGE)).withBurst(BURST);
+    private static final RateLimit MESSAGE_LIMIT =
+            RateLimit.of(1, Duration.ofSeconds(SECONDS_PER_MESSAGE)).withBurst(BURST);
 
     private final Logger log;
     private final LongSupplier nanoTime;
@@ -27,7 +28,6 @@ final class PeerLog {
     PeerLog(Logger log, LongSupplier nanoTime) {
         this.log = log;
         this.nanoTime = nanoTime;
-        
     }
 
     void info(boolean isKnown, String format, Object... arguments) {

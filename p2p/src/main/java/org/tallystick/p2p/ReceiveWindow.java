@@ -57,7 +57,8 @@ final class ReceiveWindow {
 
     /** Grants credit for all units received since the last grant. */
     Grant grant(long now) {
-        Grant grant = new Grant(ungranted(), Math.max(byteRate.acquire(bytes, now), segmentRate.acquire(segments, now)));
+        Grant grant =
+                new Grant(ungranted(), Math.max(byteRate.acquire(bytes, now), segmentRate.acquire(segments, now)));
         bytes = 0;
         segments = 0;
         return grant;

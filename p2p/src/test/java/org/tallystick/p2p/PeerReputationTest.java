@@ -54,7 +54,6 @@ class PeerReputationTest {
         assertThat(penalties.bannedFor(NODE, 0)).isZero();
     }
 
-
     @Test
     void onlyAddressesThatMakeSenseFromTheirSourceAreAcceptable() throws Exception {
         InetAddress loopback = InetAddress.getLoopbackAddress();

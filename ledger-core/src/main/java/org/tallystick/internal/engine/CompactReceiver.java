@@ -78,14 +78,14 @@ public final class CompactReceiver {
         }
     }
 
-
     /** Sustained rate limit on a sender's reconstructed messages, in bytes per second. */
     static final long MAX_BYTES_PER_SECOND = 64L << 20;
 
     /** The burst limit in bytes: twice the maximum message size. */
     static final long MAX_BURST_BYTES = 2L * MessageKind.CONSENSUS.maxBytes();
 
-    private static final RateLimit BYTE_LIMIT = RateLimit.perSecond(MAX_BYTES_PER_SECOND).withBurst(MAX_BURST_BYTES);
+    private static final RateLimit BYTE_LIMIT =
+            RateLimit.perSecond(MAX_BYTES_PER_SECOND).withBurst(MAX_BURST_BYTES);
 
     /** The approximate heap usage of a decoded reference. */
     private static final int BYTES_PER_PART = 128;

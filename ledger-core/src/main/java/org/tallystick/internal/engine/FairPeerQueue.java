@@ -50,7 +50,6 @@ final class FairPeerQueue {
         return wasIdle;
     }
 
-
     /** Drops a peer's queued messages. */
     synchronized void removePeer(NodeId peer) {
         messages.truncate(peer, 0);

@@ -23,7 +23,8 @@ final class PayerCredit {
     private static final long MS_PER_CREDIT = 4_000;
 
     /** Above this rate of unpaid transactions, the node is under pressure. The maximum debt is repaid within a minute. */
-    private static final RateLimit UNPAID_LIMIT = RateLimit.perSecond(500).withBurst(1_000).withMaxDebt(29_000);
+    private static final RateLimit UNPAID_LIMIT =
+            RateLimit.perSecond(500).withBurst(1_000).withMaxDebt(29_000);
 
     private record Credit(long value, long since) {}
 

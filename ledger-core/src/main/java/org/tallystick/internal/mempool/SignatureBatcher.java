@@ -50,7 +50,6 @@ final class SignatureBatcher {
         void close();
     }
 
-
     SignatureBatcher(Executor workers, int parallelism, TransactionValidator validator) {
         this.workers = workers;
         this.parallelism = parallelism;

@@ -47,7 +47,8 @@ final class UnpaidSlots {
 
     void add(Payer payer, AccountId account) {
         payers.acquire(payer, 1, nowNanos);
-        senders.computeIfAbsent(new Sender(payer, account), absent -> new RateLimiter(SENDER_RELEASE_RATE)).acquire(1, nowNanos);
+        senders.computeIfAbsent(new Sender(payer, account), absent -> new RateLimiter(SENDER_RELEASE_RATE))
+                .acquire(1, nowNanos);
     }
 
     boolean isEmpty() {
@@ -67,5 +68,4 @@ final class UnpaidSlots {
     boolean hasCleanRecord(Payer payer, AccountId account) {
         return senders.size() < MAX_SENDERS && !senders.containsKey(new Sender(payer, account));
     }
-
 }

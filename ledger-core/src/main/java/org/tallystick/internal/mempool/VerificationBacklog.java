@@ -32,7 +32,10 @@ final class VerificationBacklog {
     synchronized boolean reserve(Object source, int size) {
         long ownSlots = slots.heldBy(source);
         boolean hasMemory = heapBytes(ownSlots, encodedBytes.heldBy(source)) < memory - heapBytes();
-        if (ownSlots >= maxPerSource || !hasMemory || !encodedBytes.hasCapacityFor(source) || !slots.tryAcquire(source)) {
+        if (ownSlots >= maxPerSource
+                || !hasMemory
+                || !encodedBytes.hasCapacityFor(source)
+                || !slots.tryAcquire(source)) {
             return false;
         }
         encodedBytes.acquire(source, size);

@@ -23,12 +23,13 @@ public final class PeerTaskQueue {
 
     private record Message(long cost, Runnable task) {}
 
-
     /**
      * Small messages fill the capacity cheaply, so a queue with more messages than submitted tasks is trimmed before a large
      * block.
      */
-    private static final Comparator<KeyBacklog> EVICTION_ORDER = Comparator.<KeyBacklog, Boolean>comparing(backlog -> backlog.size() > MAX_TASKS_PER_PEER).thenComparingLong(KeyBacklog::cost);
+    private static final Comparator<KeyBacklog> EVICTION_ORDER = Comparator.<KeyBacklog, Boolean>comparing(
+                    backlog -> backlog.size() > MAX_TASKS_PER_PEER)
+            .thenComparingLong(KeyBacklog::cost);
 
     private final Executor thread;
     private final long maxBytesPerPeer;

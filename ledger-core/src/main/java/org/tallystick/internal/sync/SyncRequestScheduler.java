@@ -28,7 +28,9 @@ final class SyncRequestScheduler {
     private static final long MAX_DEBT_NANOS = Duration.ofMillis(500).toNanos();
 
     /** A token is a nanosecond of serving. */
-    private static final RateLimit SERVING_LIMIT = RateLimit.of(1, Duration.ofNanos(ELAPSED_PER_SERVED)).withBurst(BURST_NANOS).withMaxDebt(MAX_DEBT_NANOS);
+    private static final RateLimit SERVING_LIMIT = RateLimit.of(1, Duration.ofNanos(ELAPSED_PER_SERVED))
+            .withBurst(BURST_NANOS)
+            .withMaxDebt(MAX_DEBT_NANOS);
 
     private record Waiting(NodeId peer, long since, Runnable handler) {}
 
@@ -110,7 +112,6 @@ final class SyncRequestScheduler {
         slots.release(peer, 1);
         eligibleAt.entrySet().removeIf(turn -> turn.getValue() - end <= 0 && slots.heldBy(turn.getKey()) == 0);
     }
-
 
     private void resume() {
         int requests;

@@ -43,7 +43,9 @@ final class RenewalSelector {
         RenewalSelector choice = new RenewalSelector(receipts, renewals);
         receipts.forEach(choice::offerRenewalsOf);
         while (!choice.waiting.isEmpty()) {
-            List<Link> round = Stream.generate(choice.waiting::poll).limit(choice.waiting.keyCount()).toList();
+            List<Link> round = Stream.generate(choice.waiting::poll)
+                    .limit(choice.waiting.keyCount())
+                    .toList();
             round.forEach(choice::take);
         }
         return choice;

@@ -65,10 +65,7 @@ final class AdmittedBulkhead {
     /** Releases a slot, and returns the future of the queued account that receives it, if any. */
     private synchronized Optional<CompletableFuture<Void>> release(AccountId account) {
         slots.release(account, 1);
-        return queue.keySet().stream()
-                .findFirst()
-                .filter(slots::tryAcquire)
-                .map(queue::remove);
+        return queue.keySet().stream().findFirst().filter(slots::tryAcquire).map(queue::remove);
     }
 
     /** The slot is already acquired, so the work must run even if the executor rejects it. */
@@ -79,5 +76,4 @@ final class AdmittedBulkhead {
             waiter.complete(null);
         }
     }
-
 }

@@ -40,7 +40,6 @@ public final class CacheShares {
         }
     }
 
-
     /** One cache's share of a pool. */
     public static final class CacheShare {
         private final CapacityPool<CacheShare> pool; // its monitor guards it and its shares

@@ -190,5 +190,4 @@ public final class GatewayDepositQuotas {
                 .mapToLong(held -> held.bytes)
                 .sum();
     }
-
 }
