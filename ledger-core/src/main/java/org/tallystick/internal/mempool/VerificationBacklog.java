@@ -31,11 +31,9 @@ final class VerificationBacklog {
     /** Reserves a slot for a transaction of the given size in bytes; false if its source has used its fair share. */
     synchronized boolean reserve(Object source, int size) {
         long ownSlots = slots.heldBy(source);
-        boolean hasMemory = heapBytes(ownSlots, encodedBytes.heldBy(source)) < memory - heapBytes();
-        if (ownSlots >= maxPerSource
-                || !hasMemory
-                || !encodedBytes.hasCapacityFor(source)
-                || !slots.tryAcquire(source)) {
+        long ownBytes = encodedBytes.heldBy(source);
+        boolean hasBytes = ownBytes < encodedBytes.free() && heapBytes(ownSlots, ownBytes) < memory - heapBytes();
+        if (!hasBytes || ownSlots >= maxPerSource || !slots.tryAcquire(source)) {
             return false;
         }
         encodedBytes.acquire(source, size);

@@ -27,9 +27,10 @@ public final class PeerTaskQueue {
      * Small messages fill the capacity cheaply, so a queue with more messages than submitted tasks is trimmed before a large
      * block.
      */
-    private static final Comparator<KeyBacklog> EVICTION_ORDER = Comparator.<KeyBacklog, Boolean>comparing(
-                    backlog -> backlog.size() > MAX_TASKS_PER_PEER)
-            .thenComparingLong(KeyBacklog::cost);
+    private static final Comparator<KeyBacklog> EVICTION_ORDER = (first, second) -> {
+        int byLength = Boolean.compare(first.size() > MAX_TASKS_PER_PEER, second.size() > MAX_TASKS_PER_PEER);
+        return byLength != 0 ? byLength : Long.compare(first.cost(), second.cost());
+    };
 
     private final Executor thread;
     private final long maxBytesPerPeer;

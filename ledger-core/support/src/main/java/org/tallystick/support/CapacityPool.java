@@ -72,17 +72,19 @@ public final class CapacityPool<K> {
 
     /** Acquires one unit if the owner {@linkplain #hasCapacityFor may}, and returns whether it did. */
     public boolean tryAcquire(K owner) {
-        boolean hasCapacity = hasCapacityFor(owner);
-        if (hasCapacity) {
-            acquire(owner, 1);
+        OwnerCounter counter = counters.get(owner);
+        if (!allowsMoreThan((double) unitsOf(counter))) {
+            return false;
         }
-        return hasCapacity;
+        add(counter == null ? newCounter(owner) : counter, 1);
+        used++;
+        return true;
     }
 
     /** Acquires units regardless of the owner's share and of the capacity. */
     public void acquire(K owner, long amount) {
-        add(owner, requireAmount(amount));
-        used += amount;
+        used += requireAmount(amount);
+        add(counterOf(owner), amount);
     }
 
     /**
@@ -91,14 +93,15 @@ public final class CapacityPool<K> {
      * @throws IllegalStateException if the owner holds fewer; nothing is released
      */
     public void release(K owner, long amount) {
-        add(owner, -requireAmount(amount));
+        OwnerCounter counter = counterOf(owner);
+        requireHeld(counter.held, amount);
+        add(counter, -amount);
         used -= amount;
     }
 
     /** Returns the units that an owner, or an element of a path, holds. */
     public long heldBy(K owner) {
-        OwnerCounter counter = counters.get(owner);
-        return counter == null ? 0 : counter.held;
+        return unitsOf(counters.get(owner));
     }
 
     /** Like {@link #tryAcquire}, for a path. */
@@ -114,17 +117,17 @@ public final class CapacityPool<K> {
     public void acquireForPath(List<K> path, long amount) {
         used += requireAmount(amount);
         for (K element : path) {
-            add(element, amount);
+            add(counterOf(element), amount);
         }
     }
 
     /** Like {@link #release}, for a path. */
     public void releaseForPath(List<K> path, long amount) {
         for (K element : path) {
-            requireHeld(heldBy(element), requireAmount(amount));
+            requireHeld(heldBy(element), amount);
         }
         for (K element : path) {
-            add(element, -amount);
+            add(counterOf(element), -amount);
         }
         used -= amount;
     }
@@ -174,15 +177,18 @@ public final class CapacityPool<K> {
         return held < (double) maxPerOwner && held * divisor < (double) free();
     }
 
-    private void add(K owner, long change) {
-        OwnerCounter counter = counters.get(owner);
-        long before = counter == null ? 0 : counter.held;
-        requireHeld(before, -change);
-        if (counter == null) {
-            counter = newCounter(owner);
-        }
+    private static long unitsOf(OwnerCounter counterOrNull) {
+        return counterOrNull == null ? 0 : counterOrNull.held;
+    }
+
+    private void add(OwnerCounter counter, long change) {
+        owners += Long.signum(counter.held + change) - Long.signum(counter.held);
         counter.held += change;
-        owners += Long.signum(counter.held) - Long.signum(before);
+    }
+
+    private OwnerCounter counterOf(K owner) {
+        OwnerCounter counter = counters.get(owner);
+        return counter == null ? newCounter(owner) : counter;
     }
 
     /** A sweep removes at least half of the counters, so the cost per new owner is constant on average. */
@@ -196,7 +202,7 @@ public final class CapacityPool<K> {
     }
 
     private static void requireHeld(long held, long released) {
-        if (released > held) {
+        if (requireAmount(released) > held) {
             throw new IllegalStateException("cannot release " + released + " units of an owner that holds " + held);
         }
     }
