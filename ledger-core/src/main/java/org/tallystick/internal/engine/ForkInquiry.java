@@ -1,10 +1,8 @@
 package org.tallystick.internal.engine;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -20,6 +18,7 @@ import org.tallystick.spi.consensus.EvidenceVerifier.Round;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.transport.MessageKind;
+import org.tallystick.support.CapacityPool;
 
 /**
  * Fork accountability: identifies the validators that caused a fork, which {@link ForkDetector} reports. Two nodes
@@ -51,9 +50,10 @@ public final class ForkInquiry {
     private final Executor thread;
     private final RoundCertificateIndex certificateIndex;
     private final EvidenceQueue waiting;
-    private final Map<NodeId, Integer> requestCounts = new HashMap<>(); // thread-confined; for the current window
-    private int nonValidatorRequests; // thread-confined; for the current window
-    private long windowStart; // on the thread
+    // Thread-confined, and all for the current window.
+    private final CapacityPool<NodeId> requests = CapacityPool.perOwner(MAX_REQUESTS_PER_PEER);
+    private int nonValidatorRequests;
+    private long windowStart;
 
     ForkInquiry(
             EvidencePool pool,
@@ -84,7 +84,7 @@ public final class ForkInquiry {
     /** Starts an exchange with a peer that claims to be on another branch. */
     void startExchange(NodeId peer) {
         enqueue(peer, 0, () -> {
-            if (countRequest(peer) == 1) {
+            if (tryCountRequest(peer) && requests.heldBy(peer) == 1) {
                 sendCertificates(peer, ForkInquiryMessage.MAX_REPLIES, new LinkedHashSet<>());
             }
         });
@@ -103,7 +103,7 @@ public final class ForkInquiry {
     public void received(NodeId peer, byte[] payload) {
         enqueue(peer, payload.length, () -> {
             try {
-                if (countRequest(peer) <= MAX_REQUESTS_PER_PEER) {
+                if (tryCountRequest(peer)) {
                     examine(peer, ForkInquiryMessage.decode(payload));
                 }
             } catch (MalformedException e) {
@@ -138,17 +138,18 @@ public final class ForkInquiry {
         });
     }
 
-    /** Counts a peer's request, and returns its number in the current window, from 1. */
-    private int countRequest(NodeId peer) {
-        if (requestCounts.isEmpty() || runtime.nanoTime() - windowStart >= WINDOW_NANOS) {
+    /** Counts a peer's request; false if the peer has reached its limit for the current window. */
+    private boolean tryCountRequest(NodeId peer) {
+        if (requests.used() == 0 || runtime.nanoTime() - windowStart >= WINDOW_NANOS) {
             windowStart = runtime.nanoTime();
-            requestCounts.clear();
+            requests.clear();
             nonValidatorRequests = 0;
         }
-        if (!waiting.isValidator(peer) && requestCounts.getOrDefault(peer, 0) < MAX_REQUESTS_PER_PEER) {
+        boolean isWithinLimit = requests.tryAcquire(peer);
+        if (isWithinLimit && !waiting.isValidator(peer)) {
             nonValidatorRequests++;
         }
-        return requestCounts.merge(peer, 1, Integer::sum);
+        return isWithinLimit;
     }
 
     private void examine(NodeId peer, ForkInquiryMessage message) {
