@@ -43,6 +43,7 @@
     <module>ledger-core/fixtures</module>
     <module>storage/projection</module>
     <module>ledger-core/server/gateway</module>
+    <module>ledger-core/extensions/relay</module>
     <module>ledger-core/extensions/signers</module>
     <module>ledger-core/extensions/certificates</module>
     <module>ledger-core/extensions/anchor</module>
@@ -269,6 +270,11 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-signers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-relay</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

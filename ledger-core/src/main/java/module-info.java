@@ -18,7 +18,6 @@ module org.tallystick.core {
     exports org.tallystick.api;
     exports org.tallystick.api.bootstrap;
     exports org.tallystick.bridge;
-    exports org.tallystick.bridge.relay;
     exports org.tallystick.codec;
     exports org.tallystick.contract;
     exports org.tallystick.contract.access;
@@ -127,6 +126,7 @@ module org.tallystick.core {
             org.tallystick.cli,
             org.tallystick.gateway,
             org.tallystick.projection,
+            org.tallystick.relay,
             org.tallystick.testkit;
     exports org.tallystick.internal.state to
             org.tallystick.testkit;

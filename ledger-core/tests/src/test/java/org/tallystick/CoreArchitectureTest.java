@@ -60,7 +60,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "contract, model codec crypto schema",
         "spi,      model codec crypto spi",
         "proof,    model codec crypto schema contract spi.consensus internal.runtime",
-        "bridge,   model codec crypto schema contract proof spi api", // its contract needs proofs, its relay a node
+        "bridge,   model codec crypto schema contract proof spi",
         "api,      model codec internal.files crypto spi schema contract proof internal.node internal.sync internal.lifecycle"
                 + " internal.repair internal.attachment internal.code",
     })

@@ -1,10 +1,10 @@
 package org.tallystick.examples.documents;
 
 import org.tallystick.api.bootstrap.LedgerBuilder;
-import org.tallystick.bridge.relay.EventRelay;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.towns.Settlement;
 import org.tallystick.node.NodeHost;
+import org.tallystick.relay.EventRelay;
 
 /** The code of the guide to events of other ledgers that the example does not have. */
 final class BridgeSnippets {

@@ -58,6 +58,7 @@ class DocumentsTest {
             "ledger-core/tests",
             "ledger-core/support",
             "ledger-core/extensions/contracts",
+            "ledger-core/extensions/relay",
             "ledger-core/extensions/signers",
             "ledger-core/extensions/ballot",
             "ledger-core/extensions/certificates",

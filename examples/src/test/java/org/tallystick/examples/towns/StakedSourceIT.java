@@ -19,7 +19,6 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.bridge.BridgeContract;
-import org.tallystick.bridge.relay.EventRelay;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.consensus.bft.BftEngine;
@@ -43,6 +42,7 @@ import org.tallystick.model.StakingTerms;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.p2p.PeerPort;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.relay.EventRelay;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /** A relay from a ledger with stake, whose node prunes its blocks, to a ledger with fees. Both run the engine {@code bft}. */

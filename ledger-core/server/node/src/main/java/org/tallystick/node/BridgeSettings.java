@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.api.Ledger;
-import org.tallystick.bridge.relay.EventRelay;
+import org.tallystick.relay.EventRelay;
 
 /**
  * Builds a tenant's cross-chain relays from its {@code bridges} setting. The governors register each source under its local

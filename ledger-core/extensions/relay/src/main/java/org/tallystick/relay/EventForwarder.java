@@ -1,4 +1,4 @@
-package org.tallystick.bridge.relay;
+package org.tallystick.relay;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -14,13 +14,11 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.Retention;
-import org.tallystick.bridge.BridgeContract;
 import org.tallystick.bridge.BridgeContract.Acceptance;
 import org.tallystick.bridge.BridgeContract.Bookmark;
 import org.tallystick.bridge.BridgeContract.Client;
 import org.tallystick.bridge.BridgeContract.Delivery;
-import org.tallystick.bridge.relay.DeliveryOutcome.Kind;
-import org.tallystick.bridge.relay.RelayStatus.Concern;
+import org.tallystick.bridge.BridgeContract;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.Proven;
@@ -32,6 +30,8 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.Receipt;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
+import org.tallystick.relay.DeliveryOutcome.Kind;
+import org.tallystick.relay.RelayStatus.Concern;
 
 /**
  * Scans the source's blocks for the events of a set of routes, and delivers them at least once. Blocking; not thread-safe.

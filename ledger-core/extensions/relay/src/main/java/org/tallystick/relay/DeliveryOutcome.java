@@ -1,4 +1,4 @@
-package org.tallystick.bridge.relay;
+package org.tallystick.relay;
 
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package org.tallystick.bridge.relay;
+package org.tallystick.relay;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Subscription;
-import org.tallystick.bridge.relay.RelayStatus.Concern;
 import org.tallystick.model.LedgerException;
+import org.tallystick.relay.RelayStatus.Concern;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**

@@ -1,12 +1,12 @@
-package org.tallystick.bridge.relay;
+package org.tallystick.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tallystick.bridge.BridgeContract;
 import org.tallystick.bridge.BridgeContract.Delivery;
+import org.tallystick.bridge.BridgeContract;
 import org.tallystick.model.Hash;
 
 class ParkedEventsTest {

@@ -1,4 +1,4 @@
-package org.tallystick.bridge.relay;
+package org.tallystick.relay;
 
 import java.time.Instant;
 import java.util.List;
@@ -9,12 +9,12 @@ import org.tallystick.api.LedgerState;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
 import org.tallystick.api.RevertedException;
-import org.tallystick.bridge.BridgeContract;
 import org.tallystick.bridge.BridgeContract.BlockMark;
 import org.tallystick.bridge.BridgeContract.Client;
 import org.tallystick.bridge.BridgeContract.Epoch;
 import org.tallystick.bridge.BridgeContract.EpochEnd;
 import org.tallystick.bridge.BridgeContract.KnownBlock;
+import org.tallystick.bridge.BridgeContract;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.registry.Versions;

@@ -1,2 +1,2 @@
 /** The service that relays events and validator set changes from one ledger to another. */
-package org.tallystick.bridge.relay;
+package org.tallystick.relay;

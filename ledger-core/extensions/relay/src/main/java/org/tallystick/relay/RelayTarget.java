@@ -1,11 +1,11 @@
-package org.tallystick.bridge.relay;
+package org.tallystick.relay;
 
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.bridge.BridgeContract;
 import org.tallystick.bridge.BridgeContract.Client;
+import org.tallystick.bridge.BridgeContract;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Proven;
 import org.tallystick.contract.Query;

@@ -1,4 +1,4 @@
-package org.tallystick.bridge.relay;
+package org.tallystick.relay;
 
 import java.time.Duration;
 import java.util.List;
@@ -6,8 +6,8 @@ import java.util.function.Function;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.bridge.BridgeContract.Client;
-import org.tallystick.bridge.relay.RelayStatus.Concern;
 import org.tallystick.model.LedgerException;
+import org.tallystick.relay.RelayStatus.Concern;
 
 /** One round of a relay's work, which may be repeated or aborted at any point. Blocking; not thread-safe. */
 final class RelayRound {

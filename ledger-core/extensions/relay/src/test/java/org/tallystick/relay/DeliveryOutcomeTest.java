@@ -1,4 +1,4 @@
-package org.tallystick.bridge.relay;
+package org.tallystick.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,12 +9,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
-import org.tallystick.bridge.relay.DeliveryOutcome.Kind;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
+import org.tallystick.relay.DeliveryOutcome.Kind;
 
 class DeliveryOutcomeTest {
     private static Kind kindOf(SubmitResult result) {

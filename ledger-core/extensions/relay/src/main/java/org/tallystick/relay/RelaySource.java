@@ -1,4 +1,4 @@
-package org.tallystick.bridge.relay;
+package org.tallystick.relay;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,4 +1,4 @@
-package org.tallystick.bridge.relay;
+package org.tallystick.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,9 +16,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerChain;
-import org.tallystick.bridge.BridgeContract;
 import org.tallystick.bridge.BridgeContract.Bookmark;
 import org.tallystick.bridge.BridgeContract.Delivery;
+import org.tallystick.bridge.BridgeContract;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.crypto.Sha256;

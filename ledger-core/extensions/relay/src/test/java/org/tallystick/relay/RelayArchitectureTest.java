@@ -1,0 +1,5 @@
+package org.tallystick.relay;
+
+import org.tallystick.testkit.architecture.PluginArchitectureContract;
+
+class RelayArchitectureTest extends PluginArchitectureContract {}
