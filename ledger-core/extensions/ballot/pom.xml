@@ -21,10 +21,6 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-contracts</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-testkit</artifactId>
       <scope>test</scope>
     </dependency>
@@ -86,7 +82,6 @@
                   <includes>
                     <include>org.tallystick:tallystick-ledger-core</include>
                     <include>org.tallystick:tallystick-support</include>
-                    <include>org.tallystick:tallystick-contracts</include>
                     <include>org.bouncycastle:bcprov-jdk18on</include>
                     <include>org.bouncycastle:bcutil-jdk18on</include>
                     <include>org.bouncycastle:bcpkix-jdk18on</include>

@@ -12,7 +12,7 @@
 
   <artifactId>tallystick-contracts</artifactId>
   <name>Tallystick: contracts</name>
-  <description>Reusable smart contracts that are not built into every ledger.</description>
+  <description>Smart contracts for benefit schemes and for agreements between organisations.</description>
 
   <dependencies>
     <dependency>

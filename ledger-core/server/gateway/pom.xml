@@ -109,7 +109,6 @@
                     <include>org.tallystick:tallystick-support</include>
                     <include>org.tallystick:tallystick-anchor</include>
                     <include>org.tallystick:tallystick-ballot</include>
-                    <include>org.tallystick:tallystick-contracts</include>
                     <include>io.netty</include>
                     <include>org.bouncycastle:bcprov-jdk18on</include>
                     <include>org.bouncycastle:bcutil-jdk18on</include>

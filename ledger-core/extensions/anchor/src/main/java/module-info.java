@@ -1,6 +1,6 @@
 /** Proof of existence: a notary, and checkpoints time-stamped by external witnesses. */
+@SuppressWarnings("module") // the test kit is present only in tests
 module org.tallystick.anchor {
-    requires transitive org.tallystick.contracts;
     requires transitive org.tallystick.core;
     requires static jdk.httpserver; // only for the fake time-stamp authority
     requires org.bouncycastle.pkix;
@@ -9,5 +9,10 @@ module org.tallystick.anchor {
     requires org.slf4j;
 
     exports org.tallystick.anchor;
+    exports org.tallystick.anchor.contract;
     exports org.tallystick.anchor.notary;
+
+    opens org.tallystick.anchor.contract to
+            org.tallystick.core,
+            org.tallystick.testkit;
 }

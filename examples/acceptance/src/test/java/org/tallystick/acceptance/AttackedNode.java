@@ -13,7 +13,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.ballot.Relay;
 import org.tallystick.ballot.Trustee;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.ballot.contract.Poll;
 import org.tallystick.examples.municipality.demo.SharedClock;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.node.cluster.LocalCluster;

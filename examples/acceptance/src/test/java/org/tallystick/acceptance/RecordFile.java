@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.tallystick.ballot.contract.internal.EventChain;
+import org.tallystick.ballot.contract.internal.RecordJson;
 import org.tallystick.ballot.internal.record.ArchiveEntry;
 import org.tallystick.ballot.internal.record.ArchiveReader;
 import org.tallystick.ballot.internal.record.ArchiveWriter;
 import org.tallystick.ballot.internal.record.RecordRejected;
-import org.tallystick.contracts.poll.internal.EventChain;
-import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.model.Hash;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -17,18 +17,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.acceptance.Programs.Ended;
+import org.tallystick.ballot.contract.PollRecords.Overview;
+import org.tallystick.ballot.contract.PollRecords.QuestionResult;
+import org.tallystick.ballot.contract.internal.Election;
+import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.ballot.internal.record.RecordMessages;
 import org.tallystick.cli.Tallystick;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.contracts.poll.PollRecords.QuestionResult;
-import org.tallystick.contracts.poll.internal.Election;
-import org.tallystick.contracts.poll.internal.Words;
-import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
+import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.model.Bytes;
 
 /** A poll of the town, with ballots of the page and of {@code belenios-tool}, before the verifiers of three authors. */

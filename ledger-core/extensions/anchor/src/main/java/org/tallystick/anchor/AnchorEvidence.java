@@ -2,10 +2,10 @@ package org.tallystick.anchor;
 
 import java.util.List;
 import java.util.Objects;
+import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.internal.merkle.MerkleProofs;
 import org.tallystick.internal.merkle.MerkleTree;
 import org.tallystick.model.BlockHeader;

@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.tallystick.anchor.AnchorEvidence.Covered;
 import org.tallystick.anchor.AnchorEvidence.Renewal;
 import org.tallystick.anchor.AnchorEvidence.WitnessReceipt;
+import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

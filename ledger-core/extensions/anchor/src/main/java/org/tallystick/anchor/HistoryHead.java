@@ -4,8 +4,8 @@ import java.util.Base64;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.model.Hash;
 
 /**

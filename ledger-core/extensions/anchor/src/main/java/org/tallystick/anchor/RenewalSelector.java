@@ -11,8 +11,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
-import org.tallystick.contracts.anchors.Anchors.Engagement;
-import org.tallystick.contracts.anchors.Anchors.Entry;
+import org.tallystick.anchor.contract.Anchors.Engagement;
+import org.tallystick.anchor.contract.Anchors.Entry;
 import org.tallystick.model.AccountId;
 import org.tallystick.support.FairQueue;
 

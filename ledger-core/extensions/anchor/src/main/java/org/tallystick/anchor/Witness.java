@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
-import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

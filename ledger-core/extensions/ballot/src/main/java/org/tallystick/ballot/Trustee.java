@@ -10,9 +10,9 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Metrics;
+import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.internal.trustee.NodeTrusteeLedger;
 import org.tallystick.ballot.internal.trustee.TrusteeScheduler;
-import org.tallystick.contracts.poll.Poll;
 import org.tallystick.internal.runtime.ServiceThreads;
 import org.tallystick.model.LedgerException;
 

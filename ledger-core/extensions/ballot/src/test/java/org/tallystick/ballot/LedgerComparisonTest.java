@@ -14,15 +14,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.ballot.contract.PollFixture;
+import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.ballot.contract.PollRecords.Overview;
+import org.tallystick.ballot.contract.PollRecords.OverviewOf;
+import org.tallystick.ballot.contract.PollRecords.Phase;
+import org.tallystick.ballot.contract.PollRecords.QuestionResult;
+import org.tallystick.ballot.contract.PollRecords.Result;
+import org.tallystick.ballot.contract.PollRecords.Terms;
 import org.tallystick.ballot.internal.record.HarnessPollQueries;
 import org.tallystick.ballot.internal.record.RecordStream;
-import org.tallystick.contracts.poll.PollRecords.Head;
-import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.contracts.poll.PollRecords.OverviewOf;
-import org.tallystick.contracts.poll.PollRecords.Phase;
-import org.tallystick.contracts.poll.PollRecords.QuestionResult;
-import org.tallystick.contracts.poll.PollRecords.Result;
-import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.model.Bytes;
 
 /** The contract's own record passes, and rows that another release of it could have written do not. */

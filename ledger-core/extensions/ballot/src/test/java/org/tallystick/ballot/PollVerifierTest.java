@@ -13,9 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.ballot.contract.PollFault;
 import org.tallystick.ballot.internal.record.ArchiveEntry;
 import org.tallystick.ballot.internal.record.SyntheticPollRecord;
-import org.tallystick.contracts.poll.PollFault;
 import org.tallystick.model.Hash;
 
 /** Whole files, honest and hostile, beyond the faults that the vectors have. */

@@ -8,12 +8,12 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.ballot.contract.PollFixture;
+import org.tallystick.ballot.contract.PollRecords.ListCredentials;
+import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contracts.poll.Poll;
-import org.tallystick.contracts.poll.PollRecords.ListCredentials;
-import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.model.Bytes;
 
 class RegistrarTest {

@@ -19,18 +19,18 @@ import org.tallystick.ballot.Relay.Verdict;
 import org.tallystick.ballot.RelayVoter.BallotRejectedException;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.ballot.contract.PollFixture;
+import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.ballot.contract.PollRecords.HeadOf;
+import org.tallystick.ballot.contract.PollRecords.Overview;
+import org.tallystick.ballot.contract.PollRecords.OverviewOf;
+import org.tallystick.ballot.contract.PollRecords.Phase;
+import org.tallystick.ballot.contract.PollRecords.Vote;
+import org.tallystick.ballot.contract.PollRecords.Voter;
+import org.tallystick.ballot.contract.PollRecords.VoterOf;
 import org.tallystick.ballot.internal.record.HarnessPollQueries;
 import org.tallystick.ballot.internal.record.PollQueries;
 import org.tallystick.ballot.internal.relay.ProvingRelay;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contracts.poll.PollRecords.Head;
-import org.tallystick.contracts.poll.PollRecords.HeadOf;
-import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.contracts.poll.PollRecords.OverviewOf;
-import org.tallystick.contracts.poll.PollRecords.Phase;
-import org.tallystick.contracts.poll.PollRecords.Vote;
-import org.tallystick.contracts.poll.PollRecords.Voter;
-import org.tallystick.contracts.poll.PollRecords.VoterOf;
 import org.tallystick.model.Bytes;
 
 /** A voter against relays that lie or prove stale states. Each test that reaches the test harness has its own code. */

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.tallystick.certificates.CertificateHolder.Challenge;
+import org.tallystick.certificates.contract.CertificateRecords.Definition;
+import org.tallystick.certificates.contract.CertificateRecords.KeyTerms;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contracts.certificate.CertificateRecords.Definition;
-import org.tallystick.contracts.certificate.CertificateRecords.KeyTerms;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -2,8 +2,8 @@ package org.tallystick.certificates;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.tallystick.contracts.certificate.CertificateRecords.Definition;
-import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
+import org.tallystick.certificates.contract.CertificateRecords.Definition;
+import org.tallystick.certificates.contract.CertificateRecords.IssuerKey;
 import org.tallystick.model.Bytes;
 
 /**

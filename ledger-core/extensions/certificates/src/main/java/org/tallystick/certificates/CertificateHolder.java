@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.tallystick.certificates.contract.CertificateRecords.Field;
+import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contracts.certificate.CertificateRecords.Field;
-import org.tallystick.contracts.certificate.CertificateRecords.Kind;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.contracts.certificate.CertificateRecords.Kind;
+import org.tallystick.certificates.contract.CertificateRecords.Kind;
 
 /**
  * The result of verifying a certificate. It holds as of a block and omits later revocations, so always display that time.

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.tallystick.contracts.certificate.CertificateRecords.Age;
-import org.tallystick.contracts.certificate.CertificateRecords.Definition;
-import org.tallystick.contracts.certificate.CertificateRecords.Field;
-import org.tallystick.contracts.certificate.CertificateRecords.ValueType;
+import org.tallystick.certificates.contract.CertificateRecords.Age;
+import org.tallystick.certificates.contract.CertificateRecords.Definition;
+import org.tallystick.certificates.contract.CertificateRecords.Field;
+import org.tallystick.certificates.contract.CertificateRecords.ValueType;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 

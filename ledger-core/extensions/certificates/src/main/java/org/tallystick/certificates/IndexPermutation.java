@@ -1,7 +1,7 @@
 package org.tallystick.certificates;
 
+import org.tallystick.certificates.contract.Certificates;
 import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.contracts.certificate.Certificates;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

@@ -30,9 +30,9 @@ import org.bouncycastle.cert.bc.BcX509ExtensionUtils;
 import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.pkcs.PKCS10CertificationRequestBuilder;
 import org.bouncycastle.util.IPAddress;
+import org.tallystick.certificates.contract.CertificateRecords.KeyTerms;
+import org.tallystick.certificates.contract.CertificateRecords.X509;
 import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.contracts.certificate.CertificateRecords.KeyTerms;
-import org.tallystick.contracts.certificate.CertificateRecords.X509;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 

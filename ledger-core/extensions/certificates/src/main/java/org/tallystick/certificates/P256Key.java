@@ -7,8 +7,8 @@ import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.HKDFParameters;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
-import org.tallystick.contracts.certificate.CertificateRecords.KeyTerms;
-import org.tallystick.contracts.certificate.CertificateRecords.X509;
+import org.tallystick.certificates.contract.CertificateRecords.KeyTerms;
+import org.tallystick.certificates.contract.CertificateRecords.X509;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 

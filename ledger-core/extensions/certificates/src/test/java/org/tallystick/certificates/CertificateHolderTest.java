@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.tallystick.certificates.CertificateHolder.Challenge;
+import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contracts.certificate.CertificateRecords.Kind;
 import org.tallystick.model.Bytes;
 
 class CertificateHolderTest {

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.certificates.CertificateVerdict.Shown;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.certificates.CertificateVerdict.Subject;
-import org.tallystick.contracts.certificate.CertificateRecords.Everything;
-import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
-import org.tallystick.contracts.certificate.Certificates;
+import org.tallystick.certificates.contract.CertificateRecords.Everything;
+import org.tallystick.certificates.contract.CertificateRecords.IssuerKey;
+import org.tallystick.certificates.contract.Certificates;
 import org.tallystick.testkit.ContractTestHarness;
 
 @Tag("slow")

@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.tallystick.contracts.certificate.CertificateRecords.Definition;
+import org.tallystick.certificates.contract.CertificateRecords.Definition;
 
 class FieldValuesTest {
     private static final Definition EXTRACT = Delft.EXTRACT.definition();

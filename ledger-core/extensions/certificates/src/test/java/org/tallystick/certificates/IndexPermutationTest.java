@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.contracts.certificate.Certificates;
+import org.tallystick.certificates.contract.Certificates;
 
 class IndexPermutationTest {
     private final IndexPermutation indexes =

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.contracts.certificate.CertificateRecords.X509;
+import org.tallystick.certificates.contract.CertificateRecords.X509;
 import org.tallystick.model.Bytes;
 
 /** OpenSSL checks the chain that wallets get, and certifies a key from its request as a real authority would. */

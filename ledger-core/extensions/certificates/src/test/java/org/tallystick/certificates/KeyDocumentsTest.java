@@ -12,7 +12,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.tallystick.contracts.certificate.CertificateRecords.X509;
+import org.tallystick.certificates.contract.CertificateRecords.X509;
 import org.tallystick.model.Bytes;
 
 class KeyDocumentsTest {

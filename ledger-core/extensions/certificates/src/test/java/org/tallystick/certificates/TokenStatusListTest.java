@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.tallystick.certificates.contract.CertificateRecords.IssuerKey;
+import org.tallystick.certificates.contract.CertificateRecords.KeyStatus;
+import org.tallystick.certificates.contract.Certificates;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
-import org.tallystick.contracts.certificate.CertificateRecords.KeyStatus;
-import org.tallystick.contracts.certificate.Certificates;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 

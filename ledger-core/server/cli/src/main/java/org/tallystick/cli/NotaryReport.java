@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.anchor.contract.Notary.Notarization;
 import org.tallystick.anchor.notary.NotarizedFile;
 import org.tallystick.anchor.notary.NotaryVerdict;
-import org.tallystick.contracts.notary.Notary.Notarization;
 import org.tallystick.model.SafeText;
 
 /**

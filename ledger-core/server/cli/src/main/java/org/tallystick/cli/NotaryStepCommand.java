@@ -5,6 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.anchor.contract.Notary.Ownership;
+import org.tallystick.anchor.contract.Notary.SignedRoot;
+import org.tallystick.anchor.contract.Notary;
 import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
@@ -13,9 +16,6 @@ import org.tallystick.cli.Tallystick.Reply;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractCodec;
-import org.tallystick.contracts.notary.Notary;
-import org.tallystick.contracts.notary.Notary.Ownership;
-import org.tallystick.contracts.notary.Notary.SignedRoot;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
@@ -25,10 +25,10 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine;
 
 /** The steps of {@link NotaryCommands} that run on the node. Each returns a hexadecimal result. */
 @Command(name = NotaryStepCommand.NAME, hidden = true, description = "A step of notarize or notary-proof.")

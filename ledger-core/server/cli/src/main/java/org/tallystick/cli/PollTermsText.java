@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.tallystick.contracts.poll.Poll;
-import org.tallystick.contracts.poll.PollRecords.Option;
-import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
-import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords.Option;
+import org.tallystick.ballot.contract.PollRecords.QuestionTerms;
+import org.tallystick.ballot.contract.PollRecords.Terms;
 import org.tallystick.model.SafeText;
 
 /** Formats a poll's terms as text. The organiser's text is quoted, so that it cannot spoof other options or terms. */

@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.tallystick.anchor.contract.Notary.Notarization;
+import org.tallystick.anchor.contract.Notary.SignedRoot;
 import org.tallystick.anchor.notary.NotarizedFile;
 import org.tallystick.anchor.notary.NotaryVerdict;
-import org.tallystick.contracts.notary.Notary.Notarization;
-import org.tallystick.contracts.notary.Notary.SignedRoot;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

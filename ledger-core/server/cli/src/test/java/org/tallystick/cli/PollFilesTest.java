@@ -14,10 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.ballot.Registrar;
-import org.tallystick.contracts.poll.Poll;
-import org.tallystick.contracts.poll.PollRecords.Option;
-import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
-import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords.Option;
+import org.tallystick.ballot.contract.PollRecords.QuestionTerms;
+import org.tallystick.ballot.contract.PollRecords.Terms;
 import org.tallystick.model.Amount;
 
 class PollFilesTest {

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.ballot.PollVerifier;
-import org.tallystick.contracts.poll.PollRecords.Deadline;
-import org.tallystick.contracts.poll.PollRecords.Head;
-import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.contracts.poll.PollRecords.Phase;
-import org.tallystick.contracts.poll.PollRecords.QuestionResult;
-import org.tallystick.contracts.poll.PollRecords.Result;
-import org.tallystick.contracts.poll.Question;
+import org.tallystick.ballot.contract.PollRecords.Deadline;
+import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.ballot.contract.PollRecords.Overview;
+import org.tallystick.ballot.contract.PollRecords.Phase;
+import org.tallystick.ballot.contract.PollRecords.QuestionResult;
+import org.tallystick.ballot.contract.PollRecords.Result;
+import org.tallystick.ballot.contract.Question;
 import org.tallystick.model.Hash;
 
 class PollRecordReportTest {

@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.tallystick.contracts.poll.PollRecords.CredentialList;
-import org.tallystick.contracts.poll.PollRecords.Option;
-import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
-import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.ballot.contract.PollRecords.CredentialList;
+import org.tallystick.ballot.contract.PollRecords.Option;
+import org.tallystick.ballot.contract.PollRecords.QuestionTerms;
+import org.tallystick.ballot.contract.PollRecords.Terms;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 

@@ -5,8 +5,8 @@ import java.util.List;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.ballot.Relay;
 import org.tallystick.ballot.Trustee;
+import org.tallystick.ballot.contract.Poll;
 import org.tallystick.contract.Contract;
-import org.tallystick.contracts.poll.Poll;
 
 /** Builds the secret ballot services from their settings. */
 record PollSettings(NodeSettings settings) {

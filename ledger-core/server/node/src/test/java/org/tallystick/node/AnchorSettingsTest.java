@@ -20,9 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.anchor.FakeTimeStampAuthority;
+import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Contract;
-import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 
 @Tag("slow")

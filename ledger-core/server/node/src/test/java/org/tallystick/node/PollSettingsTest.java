@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.bootstrap.LedgerBuilder;
+import org.tallystick.ballot.contract.Poll;
 import org.tallystick.contract.Contract;
-import org.tallystick.contracts.poll.Poll;
 
 class PollSettingsTest {
     @TempDir

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Kit;
-import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
-import org.tallystick.contracts.certificate.CertificateRecords.KeyStatus;
-import org.tallystick.contracts.certificate.CertificateRecords.Refresh;
+import org.tallystick.certificates.contract.CertificateRecords.IssuerKey;
+import org.tallystick.certificates.contract.CertificateRecords.KeyStatus;
+import org.tallystick.certificates.contract.CertificateRecords.Refresh;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.KeyStanding;
 

@@ -5,7 +5,7 @@ import org.tallystick.application.Access;
 import org.tallystick.application.Application;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Mandate;
-import org.tallystick.contracts.certificate.Certificates;
+import org.tallystick.certificates.contract.Certificates;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmitIssuerKey;

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.tallystick.application.Operation;
-import org.tallystick.contracts.certificate.CertificateRecords.X509;
+import org.tallystick.certificates.contract.CertificateRecords.X509;
 import org.tallystick.model.Bytes;
 
 /** PEM encoding of X.509 documents (RFC 7468). */

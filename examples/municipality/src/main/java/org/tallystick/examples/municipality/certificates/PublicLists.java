@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.Kit;
 import org.tallystick.certificates.CertificateIssuer;
-import org.tallystick.contracts.certificate.CertificateRecords.Everything;
-import org.tallystick.contracts.certificate.CertificateRecords.KindOf;
+import org.tallystick.certificates.contract.CertificateRecords.Everything;
+import org.tallystick.certificates.contract.CertificateRecords.KindOf;
 import org.tallystick.gateway.WebApplication.Document;
 import org.tallystick.model.Bytes;
 

@@ -1,11 +1,11 @@
 package org.tallystick.examples.municipality.certificates;
 
 import org.tallystick.application.Clerk;
-import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Edit;
+import org.tallystick.application.Dossiers;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
-import org.tallystick.contracts.certificate.CertificateRecords;
+import org.tallystick.certificates.contract.CertificateRecords;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

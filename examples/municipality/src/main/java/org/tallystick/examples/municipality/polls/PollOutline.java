@@ -2,11 +2,11 @@ package org.tallystick.examples.municipality.polls;
 
 import java.time.Instant;
 import java.util.List;
-import org.tallystick.contracts.poll.Poll;
-import org.tallystick.contracts.poll.PollRecords.CredentialList;
-import org.tallystick.contracts.poll.PollRecords.Option;
-import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
-import org.tallystick.contracts.poll.PollRecords.Terms;
+import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords.CredentialList;
+import org.tallystick.ballot.contract.PollRecords.Option;
+import org.tallystick.ballot.contract.PollRecords.QuestionTerms;
+import org.tallystick.ballot.contract.PollRecords.Terms;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;

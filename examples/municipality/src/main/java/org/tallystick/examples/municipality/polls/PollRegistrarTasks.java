@@ -2,8 +2,8 @@ package org.tallystick.examples.municipality.polls;
 
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
-import org.tallystick.contracts.poll.Poll;
-import org.tallystick.contracts.poll.PollRecords.Phase;
+import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.examples.municipality.polls.PollStore.CodesDestroyed;
 import org.tallystick.model.Hash;
 

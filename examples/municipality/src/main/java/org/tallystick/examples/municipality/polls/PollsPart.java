@@ -6,7 +6,7 @@ import org.tallystick.application.Application.Definition;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Mandate;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.ballot.contract.Poll;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.polls.PollOperations.AskToPrintParts;

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.ballot.contract.Poll;
 import org.tallystick.examples.municipality.ListFile;
 import org.tallystick.examples.municipality.ListFile.ListLayout;
 import org.tallystick.examples.municipality.ListFile.MappedLines;

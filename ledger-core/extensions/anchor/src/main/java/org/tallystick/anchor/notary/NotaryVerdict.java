@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.anchor.AnchorEvidence;
 import org.tallystick.anchor.AnchorVerifier;
-import org.tallystick.contracts.notary.Notary.Notarization;
-import org.tallystick.contracts.notary.Notary.SignedRoot;
+import org.tallystick.anchor.contract.Notary.Notarization;
+import org.tallystick.anchor.contract.Notary.SignedRoot;
 import org.tallystick.model.SafeText;
 import org.tallystick.proof.VerificationResult;
 

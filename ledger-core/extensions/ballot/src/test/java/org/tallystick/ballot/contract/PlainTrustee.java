@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.tallystick.contract.group.Group;
+import org.tallystick.ballot.contract.internal.Decryptions;
+import org.tallystick.ballot.contract.internal.Election;
+import org.tallystick.ballot.contract.internal.FactorClaim;
+import org.tallystick.ballot.contract.internal.KeyCeremony;
+import org.tallystick.ballot.contract.internal.SigmaProof;
+import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.contract.group.Group.Element;
 import org.tallystick.contract.group.Group.Scalar;
-import org.tallystick.contracts.poll.internal.Decryptions;
-import org.tallystick.contracts.poll.internal.Election;
-import org.tallystick.contracts.poll.internal.FactorClaim;
-import org.tallystick.contracts.poll.internal.KeyCeremony;
-import org.tallystick.contracts.poll.internal.SigmaProof;
-import org.tallystick.contracts.poll.internal.Words;
+import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
 
 /** The secret side of a trustee in plain arithmetic, with repeatable numbers. Unlike the real one, it can cheat. */

@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.tallystick.ballot.contract.PollFault;
+import org.tallystick.ballot.contract.PollRecords.Invalid;
+import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contracts.poll.PollFault;
-import org.tallystick.contracts.poll.PollRecords.Invalid;
-import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Bytes;
 import org.tallystick.testkit.ContractTestHarness;
 

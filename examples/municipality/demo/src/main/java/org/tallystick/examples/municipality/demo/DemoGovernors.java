@@ -6,11 +6,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.contracts.poll.PollRecords.Head;
-import org.tallystick.contracts.poll.PollRecords.Phase;
-import org.tallystick.contracts.poll.PollRecords.TermsOf;
-import org.tallystick.contracts.poll.PollRecords.Unfinished;
-import org.tallystick.contracts.poll.TrusteeRecords.SeatsOf;
+import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.ballot.contract.PollRecords.Phase;
+import org.tallystick.ballot.contract.PollRecords.TermsOf;
+import org.tallystick.ballot.contract.PollRecords.Unfinished;
+import org.tallystick.ballot.contract.TrusteeRecords.SeatsOf;
 
 /** Automatically consents to each poll proposed in the demo, one organisation at a time. Real governors review a poll first. */
 final class DemoGovernors {

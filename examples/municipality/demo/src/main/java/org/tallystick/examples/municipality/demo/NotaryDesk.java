@@ -2,12 +2,12 @@ package org.tallystick.examples.municipality.demo;
 
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.anchor.contract.Notary.Ownership;
+import org.tallystick.anchor.contract.Notary;
 import org.tallystick.anchor.notary.NotarizedFile;
 import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.contract.ContractCodec;
-import org.tallystick.contracts.notary.Notary;
-import org.tallystick.contracts.notary.Notary.Ownership;
 import org.tallystick.examples.municipality.notary.NotaryPart.ProveRoot;
 import org.tallystick.examples.municipality.notary.NotaryPart.RecordRoot;
 import org.tallystick.examples.municipality.notary.NotaryPart.RecordSignedRoot;

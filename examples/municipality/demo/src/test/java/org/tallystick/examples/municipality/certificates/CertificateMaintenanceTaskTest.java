@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.contracts.certificate.CertificateRecords.Everything;
+import org.tallystick.certificates.contract.CertificateRecords.Everything;
 
 class CertificateMaintenanceTaskTest {
     private HarnessCounter counter;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.certificates.P256Key;
-import org.tallystick.contracts.certificate.CertificateRecords.KeyTerms;
+import org.tallystick.certificates.contract.CertificateRecords.KeyTerms;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmitIssuerKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.ballot.contract.Poll;
 import org.tallystick.examples.municipality.polls.PollOperations.DropPollDraft;
 import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
 import org.tallystick.examples.municipality.polls.PollOperations.WithdrawPoll;

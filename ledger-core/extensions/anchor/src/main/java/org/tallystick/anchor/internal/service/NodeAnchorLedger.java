@@ -3,12 +3,12 @@ package org.tallystick.anchor.internal.service;
 import static org.tallystick.internal.runtime.ServiceFutures.await;
 
 import java.time.Instant;
+import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.ChainCursor;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
-import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;

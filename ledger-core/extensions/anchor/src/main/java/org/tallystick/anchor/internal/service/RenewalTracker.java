@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.api.ChainCursor;
-import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.Hash;
 

@@ -2,12 +2,12 @@ package org.tallystick.anchor.internal.service;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.tallystick.anchor.Witness;
 import org.tallystick.anchor.Witness.Progress.Stamped;
+import org.tallystick.anchor.Witness;
+import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

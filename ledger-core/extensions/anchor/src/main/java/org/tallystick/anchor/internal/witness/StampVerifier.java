@@ -35,7 +35,7 @@ import org.tallystick.anchor.WitnessTrust.Confirmed;
 import org.tallystick.anchor.WitnessTrust.Finding;
 import org.tallystick.anchor.WitnessTrust.Refuted;
 import org.tallystick.anchor.WitnessTrust.Unchecked;
-import org.tallystick.contracts.anchors.Anchors;
+import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.anchor.HistoryHead;
 import org.tallystick.anchor.SignedNote;
+import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.contract.access.AccessContract;
-import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.model.Bytes;
 
 class AnchorSchedulerTest {

@@ -2,7 +2,7 @@ package org.tallystick.ballot.internal.record;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.contracts.poll.internal.EventChain;
+import org.tallystick.ballot.contract.internal.EventChain;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

@@ -3,7 +3,7 @@ package org.tallystick.ballot.internal.record;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
-import org.tallystick.contracts.poll.internal.RecordJson;
+import org.tallystick.ballot.contract.internal.RecordJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

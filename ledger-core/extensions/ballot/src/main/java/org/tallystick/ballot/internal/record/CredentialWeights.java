@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.tallystick.ballot.contract.PollFault;
+import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.PollFault;
-import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Bytes;
 
 /** Parses the list of public credentials and their weights, the only file that is too large for the JSON parser. */

@@ -7,12 +7,12 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.tallystick.contracts.poll.Poll;
-import org.tallystick.contracts.poll.PollRecords.CredentialList;
-import org.tallystick.contracts.poll.PollRecords.Head;
-import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.contracts.poll.internal.Election;
-import org.tallystick.contracts.poll.internal.RecordJson;
+import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords.CredentialList;
+import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.ballot.contract.PollRecords.Overview;
+import org.tallystick.ballot.contract.internal.Election;
+import org.tallystick.ballot.contract.internal.RecordJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 

@@ -3,9 +3,9 @@ package org.tallystick.ballot.internal.relay;
 import java.io.IOException;
 import java.util.Optional;
 import org.tallystick.ballot.Relay.Verdict;
-import org.tallystick.contracts.poll.PollRecords.Head;
-import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.contracts.poll.PollRecords.Voter;
+import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.ballot.contract.PollRecords.Overview;
+import org.tallystick.ballot.contract.PollRecords.Voter;
 import org.tallystick.model.Bytes;
 
 /** A relay whose proofs are verified. Its rows are authentic but may be stale. Methods block, and fail without a proof. */

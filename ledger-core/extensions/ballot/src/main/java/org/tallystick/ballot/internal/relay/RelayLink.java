@@ -9,17 +9,17 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.ballot.Relay.Verdict;
+import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.ballot.contract.PollRecords.HeadOf;
+import org.tallystick.ballot.contract.PollRecords.Overview;
+import org.tallystick.ballot.contract.PollRecords.OverviewOf;
+import org.tallystick.ballot.contract.PollRecords.Voter;
+import org.tallystick.ballot.contract.PollRecords.VoterOf;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
-import org.tallystick.contracts.poll.Poll;
-import org.tallystick.contracts.poll.PollRecords.Head;
-import org.tallystick.contracts.poll.PollRecords.HeadOf;
-import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.contracts.poll.PollRecords.OverviewOf;
-import org.tallystick.contracts.poll.PollRecords.Voter;
-import org.tallystick.contracts.poll.PollRecords.VoterOf;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.http.BoundedHttp;
@@ -28,8 +28,8 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.ProofFetcher;
-import org.tallystick.proof.VerificationResult;
 import org.tallystick.proof.VerificationResult.Verified;
+import org.tallystick.proof.VerificationResult;
 
 /** An HTTP client for one untrusted relay. Any misbehaviour causes an {@link IOException}. Thread-safe. */
 public final class RelayLink {

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.tallystick.ballot.contract.internal.Decryptions;
+import org.tallystick.ballot.contract.internal.Election;
+import org.tallystick.ballot.contract.internal.FactorClaim;
+import org.tallystick.ballot.contract.internal.KeyCeremony;
+import org.tallystick.ballot.contract.internal.RecordJson;
+import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.internal.Decryptions;
-import org.tallystick.contracts.poll.internal.Election;
-import org.tallystick.contracts.poll.internal.FactorClaim;
-import org.tallystick.contracts.poll.internal.KeyCeremony;
-import org.tallystick.contracts.poll.internal.RecordJson;
-import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Bytes;
 
 /**

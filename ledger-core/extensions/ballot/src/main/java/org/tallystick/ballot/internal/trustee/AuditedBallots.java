@@ -1,6 +1,6 @@
 package org.tallystick.ballot.internal.trustee;
 
-import org.tallystick.contracts.poll.internal.EventChain;
+import org.tallystick.ballot.contract.internal.EventChain;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -2,14 +2,14 @@ package org.tallystick.ballot.internal.trustee;
 
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.ballot.contract.TrusteeRecords.Certify;
+import org.tallystick.ballot.contract.TrusteeRecords.Commit;
+import org.tallystick.ballot.contract.TrusteeRecords.Complain;
+import org.tallystick.ballot.contract.TrusteeRecords.Confirm;
+import org.tallystick.ballot.contract.TrusteeRecords.Deal;
+import org.tallystick.ballot.contract.TrusteeRecords.Step;
 import org.tallystick.ballot.internal.secret.TrusteeSecrets;
 import org.tallystick.contract.Call;
-import org.tallystick.contracts.poll.TrusteeRecords.Certify;
-import org.tallystick.contracts.poll.TrusteeRecords.Commit;
-import org.tallystick.contracts.poll.TrusteeRecords.Complain;
-import org.tallystick.contracts.poll.TrusteeRecords.Confirm;
-import org.tallystick.contracts.poll.TrusteeRecords.Deal;
-import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 

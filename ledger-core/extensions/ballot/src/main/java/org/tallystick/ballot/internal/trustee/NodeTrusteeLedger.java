@@ -7,10 +7,10 @@ import java.util.HashSet;
 import java.util.Set;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
+import org.tallystick.ballot.contract.Poll;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.members.MembersContract;
-import org.tallystick.contracts.poll.Poll;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Parameters;
 

@@ -2,13 +2,13 @@ package org.tallystick.ballot.internal.trustee;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.ballot.contract.PollRecords.Terms;
+import org.tallystick.ballot.contract.TrusteeRecords.Message;
+import org.tallystick.ballot.contract.TrusteeRecords.MessagesOf;
+import org.tallystick.ballot.contract.TrusteeRecords.Step;
+import org.tallystick.ballot.contract.internal.KeyCeremony;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.PollRecords.Head;
-import org.tallystick.contracts.poll.PollRecords.Terms;
-import org.tallystick.contracts.poll.TrusteeRecords.Message;
-import org.tallystick.contracts.poll.TrusteeRecords.MessagesOf;
-import org.tallystick.contracts.poll.TrusteeRecords.Step;
-import org.tallystick.contracts.poll.internal.KeyCeremony;
 import org.tallystick.model.Bytes;
 
 /**

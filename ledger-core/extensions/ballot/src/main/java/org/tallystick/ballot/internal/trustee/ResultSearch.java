@@ -3,9 +3,9 @@ package org.tallystick.ballot.internal.trustee;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.contracts.poll.TrusteeRecords.Announce;
-import org.tallystick.contracts.poll.TrusteeRecords.Message;
-import org.tallystick.contracts.poll.internal.Decryptions;
+import org.tallystick.ballot.contract.TrusteeRecords.Announce;
+import org.tallystick.ballot.contract.TrusteeRecords.Message;
+import org.tallystick.ballot.contract.internal.Decryptions;
 
 /**
  * Finds a set of trustees whose decryptions yield a result. Tries every subset, since it neither verifies proofs nor trusts the

@@ -3,17 +3,17 @@ package org.tallystick.ballot.internal.trustee;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.ballot.contract.PollRecords.BallotsOf;
+import org.tallystick.ballot.contract.PollRecords.CredentialList;
+import org.tallystick.ballot.contract.PollRecords.Phase;
+import org.tallystick.ballot.contract.PollRecords.Terms;
+import org.tallystick.ballot.contract.TrusteeRecords.Complain;
+import org.tallystick.ballot.contract.TrusteeRecords.Decrypt;
+import org.tallystick.ballot.contract.TrusteeRecords.Endorse;
+import org.tallystick.ballot.contract.TrusteeRecords.Message;
+import org.tallystick.ballot.contract.TrusteeRecords.Step;
 import org.tallystick.ballot.internal.secret.TrusteeSecrets;
 import org.tallystick.contract.Call;
-import org.tallystick.contracts.poll.PollRecords.BallotsOf;
-import org.tallystick.contracts.poll.PollRecords.CredentialList;
-import org.tallystick.contracts.poll.PollRecords.Phase;
-import org.tallystick.contracts.poll.PollRecords.Terms;
-import org.tallystick.contracts.poll.TrusteeRecords.Complain;
-import org.tallystick.contracts.poll.TrusteeRecords.Decrypt;
-import org.tallystick.contracts.poll.TrusteeRecords.Endorse;
-import org.tallystick.contracts.poll.TrusteeRecords.Message;
-import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.model.Bytes;
 
 /**

@@ -1,10 +1,10 @@
 package org.tallystick.ballot.internal.trustee;
 
 import java.util.Optional;
+import org.tallystick.ballot.contract.internal.EventChain;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contracts.poll.internal.EventChain;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;

@@ -8,8 +8,8 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.tallystick.ballot.contract.internal.Election;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.internal.Election;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

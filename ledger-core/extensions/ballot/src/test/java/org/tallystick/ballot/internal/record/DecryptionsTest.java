@@ -6,8 +6,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tallystick.contracts.poll.internal.Decryptions;
-import org.tallystick.contracts.poll.internal.Words;
+import org.tallystick.ballot.contract.internal.Decryptions;
+import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.contract.group.Group;
+import org.tallystick.ballot.contract.internal.FactorClaim;
+import org.tallystick.ballot.contract.internal.SigmaProof;
+import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.contract.group.Group.Scalar;
-import org.tallystick.contracts.poll.internal.FactorClaim;
-import org.tallystick.contracts.poll.internal.SigmaProof;
-import org.tallystick.contracts.poll.internal.Words;
+import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
 
 /** Claims of a trustee whose share is 7, about alphas that are the generator times 2 and 3. */

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.ballot.contract.PlainTrustee;
+import org.tallystick.ballot.contract.internal.KeyCeremony;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.internal.KeyCeremony;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

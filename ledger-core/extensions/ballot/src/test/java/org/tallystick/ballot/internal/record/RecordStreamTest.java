@@ -14,17 +14,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.PollVerifier;
+import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.ballot.contract.PollFixture;
+import org.tallystick.ballot.contract.PollRecords.BallotOf;
+import org.tallystick.ballot.contract.PollRecords.BatchOf;
+import org.tallystick.ballot.contract.PollRecords.Overview;
+import org.tallystick.ballot.contract.PollRecords.OverviewOf;
+import org.tallystick.ballot.contract.PollRecords.Phase;
+import org.tallystick.ballot.contract.TrusteeRecords.Decrypt;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
-import org.tallystick.contracts.poll.Poll;
-import org.tallystick.contracts.poll.PollRecords.BallotOf;
-import org.tallystick.contracts.poll.PollRecords.BatchOf;
-import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.contracts.poll.PollRecords.OverviewOf;
-import org.tallystick.contracts.poll.PollRecords.Phase;
-import org.tallystick.contracts.poll.TrusteeRecords.Decrypt;
 
 /** The archive that {@link LedgerRecord} and {@link RecordStream} make of one poll, judged by the verifier. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

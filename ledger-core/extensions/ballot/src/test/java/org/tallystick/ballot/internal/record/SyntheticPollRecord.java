@@ -9,16 +9,16 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.ballot.contract.PlainTrustee;
-import org.tallystick.contract.group.Group;
+import org.tallystick.ballot.contract.Question;
+import org.tallystick.ballot.contract.internal.Decryptions;
+import org.tallystick.ballot.contract.internal.Election;
+import org.tallystick.ballot.contract.internal.EncryptedTally;
+import org.tallystick.ballot.contract.internal.EventChain;
+import org.tallystick.ballot.contract.internal.KeyCeremony;
+import org.tallystick.ballot.contract.internal.RecordJson;
+import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.contract.group.Group.Element;
-import org.tallystick.contracts.poll.Question;
-import org.tallystick.contracts.poll.internal.Decryptions;
-import org.tallystick.contracts.poll.internal.Election;
-import org.tallystick.contracts.poll.internal.EncryptedTally;
-import org.tallystick.contracts.poll.internal.EventChain;
-import org.tallystick.contracts.poll.internal.KeyCeremony;
-import org.tallystick.contracts.poll.internal.RecordJson;
-import org.tallystick.contracts.poll.internal.Words;
+import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
 
 /** Builds the record of a poll with two of three trustees, event by event. Each step can be given false data. */

@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.ballot.contract.PollFault;
+import org.tallystick.ballot.contract.internal.RecordJson;
+import org.tallystick.ballot.contract.internal.SigmaProof;
+import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.PollFault;
-import org.tallystick.contracts.poll.internal.RecordJson;
-import org.tallystick.contracts.poll.internal.SigmaProof;
-import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Bytes;
 
 class TrusteeKeysTest {

@@ -3,11 +3,11 @@ package org.tallystick.ballot.internal.secret;
 import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
-import org.tallystick.contract.group.Group;
+import org.tallystick.ballot.contract.internal.KeyCeremony;
+import org.tallystick.ballot.contract.internal.SigmaProof;
+import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.contract.group.Group.Scalar;
-import org.tallystick.contracts.poll.internal.KeyCeremony;
-import org.tallystick.contracts.poll.internal.SigmaProof;
-import org.tallystick.contracts.poll.internal.Words;
+import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
 
 /**

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.tallystick.ballot.contract.internal.KeyCeremony;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.internal.KeyCeremony;
 import org.tallystick.model.Bytes;
 
 /** An attack shows something only if the cheat's messages are right in all but the one thing that it changes. */

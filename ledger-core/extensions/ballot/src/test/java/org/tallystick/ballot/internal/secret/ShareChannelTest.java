@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.Poll;
-import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Bytes;
 
 class ShareChannelTest {

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.tallystick.ballot.contract.Question;
+import org.tallystick.ballot.contract.internal.Decryptions;
+import org.tallystick.ballot.contract.internal.Election;
+import org.tallystick.ballot.contract.internal.KeyCeremony;
+import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.Question;
-import org.tallystick.contracts.poll.internal.Decryptions;
-import org.tallystick.contracts.poll.internal.Election;
-import org.tallystick.contracts.poll.internal.KeyCeremony;
-import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -10,18 +10,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.contract.PollFixture;
+import org.tallystick.ballot.contract.PollRecords.Phase;
+import org.tallystick.ballot.contract.TrusteeRecords.Certify;
+import org.tallystick.ballot.contract.TrusteeRecords.Commit;
+import org.tallystick.ballot.contract.TrusteeRecords.Complain;
+import org.tallystick.ballot.contract.TrusteeRecords.Confirm;
+import org.tallystick.ballot.contract.TrusteeRecords.Deal;
+import org.tallystick.ballot.contract.TrusteeRecords.Message;
+import org.tallystick.ballot.contract.TrusteeRecords.MessagesOf;
+import org.tallystick.ballot.contract.TrusteeRecords.Step;
 import org.tallystick.ballot.internal.secret.TrusteeSecrets;
 import org.tallystick.ballot.internal.secret.TrusteeSeed;
 import org.tallystick.contract.Call;
-import org.tallystick.contracts.poll.PollRecords.Phase;
-import org.tallystick.contracts.poll.TrusteeRecords.Certify;
-import org.tallystick.contracts.poll.TrusteeRecords.Commit;
-import org.tallystick.contracts.poll.TrusteeRecords.Complain;
-import org.tallystick.contracts.poll.TrusteeRecords.Confirm;
-import org.tallystick.contracts.poll.TrusteeRecords.Deal;
-import org.tallystick.contracts.poll.TrusteeRecords.Message;
-import org.tallystick.contracts.poll.TrusteeRecords.MessagesOf;
-import org.tallystick.contracts.poll.TrusteeRecords.Step;
 
 class CeremonyParticipantTest {
     private final PollFixture poll = new PollFixture();

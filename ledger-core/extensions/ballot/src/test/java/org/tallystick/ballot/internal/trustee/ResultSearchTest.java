@@ -6,12 +6,12 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.tallystick.ballot.contract.PollFixture;
+import org.tallystick.ballot.contract.PollRecords.Phase;
+import org.tallystick.ballot.contract.TrusteeRecords.Announce;
+import org.tallystick.ballot.contract.TrusteeRecords.Message;
+import org.tallystick.ballot.contract.internal.Decryptions;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.PollRecords.Phase;
-import org.tallystick.contracts.poll.TrusteeRecords.Announce;
-import org.tallystick.contracts.poll.TrusteeRecords.Message;
-import org.tallystick.contracts.poll.internal.Decryptions;
 
 class ResultSearchTest {
     private static PollFixture poll;

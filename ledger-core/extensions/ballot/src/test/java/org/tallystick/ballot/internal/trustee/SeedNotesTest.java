@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.internal.EventChain;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contracts.poll.Poll;
-import org.tallystick.contracts.poll.internal.EventChain;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.ballot.contract.PollFixture;
-import org.tallystick.contracts.poll.PollRecords.Phase;
-import org.tallystick.contracts.poll.PollRecords.TermsOf;
-import org.tallystick.contracts.poll.PollRecords.Withdraw;
+import org.tallystick.ballot.contract.PollRecords.Phase;
+import org.tallystick.ballot.contract.PollRecords.TermsOf;
+import org.tallystick.ballot.contract.PollRecords.Withdraw;
 
 class TrusteeSchedulerTest {
     private final PollFixture poll = new PollFixture();

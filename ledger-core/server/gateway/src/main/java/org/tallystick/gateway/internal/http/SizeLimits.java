@@ -3,7 +3,7 @@ package org.tallystick.gateway.internal.http;
 import io.netty.handler.codec.http.HttpRequest;
 import java.util.Optional;
 import java.util.function.IntSupplier;
-import org.tallystick.contracts.poll.Poll;
+import org.tallystick.ballot.contract.Poll;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;

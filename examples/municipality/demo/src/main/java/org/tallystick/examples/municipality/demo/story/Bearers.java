@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.tallystick.certificates.CertificateHolder;
 import org.tallystick.certificates.CertificateHolder.Challenge;
-import org.tallystick.certificates.CertificateVerdict;
+import org.tallystick.certificates.CertificateHolder;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.certificates.CertificateVerdict.Subject;
+import org.tallystick.certificates.CertificateVerdict;
 import org.tallystick.certificates.P256Key;
+import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.contracts.certificate.CertificateRecords.Kind;
 import org.tallystick.examples.municipality.demo.story.TrackedCertificate.CodeForm;
 import org.tallystick.model.Bytes;
 

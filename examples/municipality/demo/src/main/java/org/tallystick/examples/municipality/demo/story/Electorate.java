@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.tallystick.ballot.RelayVoter;
-import org.tallystick.contracts.poll.PollRecords.Overview;
+import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.examples.municipality.demo.ConcurrentUsers;
 import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.model.Bytes;

@@ -7,11 +7,11 @@ import java.util.stream.IntStream;
 import org.tallystick.application.Secrets;
 import org.tallystick.ballot.Registrar;
 import org.tallystick.ballot.RelayVoter;
+import org.tallystick.ballot.contract.PollRecords.FixedElection;
+import org.tallystick.ballot.contract.PollRecords.Overview;
+import org.tallystick.ballot.contract.PollRecords.QuestionTerms;
+import org.tallystick.ballot.contract.PollRecords.Terms;
 import org.tallystick.contract.group.Group;
-import org.tallystick.contracts.poll.PollRecords.FixedElection;
-import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
-import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.model.Bytes;
 
 /** Kinds of ballot that must never be counted. */

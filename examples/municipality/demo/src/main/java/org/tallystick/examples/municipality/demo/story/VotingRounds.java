@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
-import org.tallystick.contracts.poll.PollRecords.Cast;
+import org.tallystick.ballot.contract.PollRecords.Cast;
 import org.tallystick.examples.municipality.demo.ConcurrentUsers;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.DemoWait;

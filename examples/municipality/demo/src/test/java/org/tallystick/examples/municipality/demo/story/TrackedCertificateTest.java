@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.certificates.CertificateVerdict.Status;
-import org.tallystick.contracts.certificate.CertificateRecords.Wording;
+import org.tallystick.certificates.contract.CertificateRecords.Wording;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateKind;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateLine;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;

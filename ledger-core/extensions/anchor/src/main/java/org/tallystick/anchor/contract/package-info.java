@@ -1,0 +1,5 @@
+/**
+ * The smart contracts {@link org.tallystick.anchor.contract.Anchors}, which records checkpoints and their external time stamps,
+ * and {@link org.tallystick.anchor.contract.Notary}, which records the hashes of documents.
+ */
+package org.tallystick.anchor.contract;

@@ -1,0 +1,113 @@
+package org.tallystick.ballot.contract;
+
+import java.time.Instant;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.StateMap;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Bytes;
+import org.tallystick.model.Hash;
+import org.tallystick.model.Parameters;
+
+/**
+ * A smart contract for secret ballots: the bulletin board of Belenios, protocol version 1. The state is the complete public
+ * record of each poll, and has passed every public check of the protocol.
+ *
+ * <p>The records are defined in {@link PollRecords} and {@link TrusteeRecords}. Stateless and thread-safe.
+ */
+public final class Poll extends PollRecords {
+    /**
+     * The role that proposes and withdraws polls, scoped to {@link Terms#organiser}. Effective only in an order with four-eyes
+     * approval. Each poll uses 1 of its amount.
+     */
+    public static final String ORGANISER = "organiser";
+
+    /** The role that lets an office consent for its organisation (the role's scope). Governors do not need it. */
+    public static final String TRUSTEE = "trustee";
+
+    private final PollTables tables = new PollTables( // the order of the tables is part of the encoding
+            table("heads", PollId.class, Head.class),
+            lookup("terms", PollId.class, Terms.class),
+            lookup("elections", PollId.class, FixedElection.class),
+            lookup("voters", VoterId.class, Voter.class),
+            lookup("ballots", Numbered.class, Bytes.class),
+            lookup("batches", Numbered.class, Batch.class),
+            lookup("tallies", PollId.class, Bytes.class),
+            lookup("seats", Numbered.class, Seat.class),
+            lookup("messages", MessageId.class, Message.class),
+            table("unfinished", PollId.class, Phase.class),
+            lookup("mandates", AccountId.class, Long.class));
+
+    /** Version 1. */
+    public Poll() {
+        super("poll", 1);
+        labels("en", PollLabels.ENGLISH);
+        labels("nl", PollLabels.DUTCH);
+        registerCalls();
+        registerQueries();
+    }
+
+    private void registerCalls() {
+        ProposalRules proposals = new ProposalRules(tables);
+        call(Propose.class, proposals::propose);
+        act(Withdraw.class, proposals::withdraw);
+        act(Consent.class, proposals::consent);
+        act(ListCredentials.class, proposals::list);
+        CeremonyRules ceremony = new CeremonyRules(tables);
+        act(Certify.class, ceremony::certify);
+        act(Commit.class, ceremony::commit);
+        act(Deal.class, ceremony::deal);
+        act(Confirm.class, ceremony::confirm);
+        act(Complain.class, ceremony::complain);
+        act(Endorse.class, ceremony::endorse);
+        VotingRules voting = new VotingRules(tables, ceremony);
+        call(Cast.class, voting::cast);
+        act(Close.class, voting::close);
+        act(Decrypt.class, voting::decrypt);
+        act(Announce.class, voting::announce);
+    }
+
+    private void registerQueries() {
+        query(HeadOf.class, (of, state) -> tables.heads().get(state, new PollId(of.poll())));
+        query(TermsOf.class, (of, state) -> tables.termsOf(state, of.poll()));
+        query(
+                ElectionOf.class,
+                (of, state) -> tables.elections().get(state, new PollId(tables.known(state, of.poll()))));
+        query(DeadlineOf.class, (of, state) -> PollClock.deadline(state, tables.head(state, of.poll()), of.now()));
+        query(BatchOf.class, (of, state) -> tables.batch(state, tables.known(state, of.poll()), of.number()));
+        query(VoterOf.class, (of, state) -> tables.voter(state, tables.known(state, of.poll()), of.credential()));
+        query(OverviewOf.class, (of, state) -> tables.overview(state, of.poll()));
+        query(BallotOf.class, (of, state) -> tables.ballot(state, tables.known(state, of.poll()), of.number()));
+        query(BallotsOf.class, (of, state) -> tables.ballotsAfter(state, of.poll(), of.after()));
+        query(TallyOf.class, (of, state) -> tables.tallies().get(state, new PollId(tables.known(state, of.poll()))));
+        query(SeatsOf.class, (of, state) -> tables.seatsOf(state, tables.known(state, of.poll())));
+        query(
+                MessagesOf.class,
+                (of, state) -> tables.sent(state, tables.known(state, of.poll()), of.attempt(), of.step()));
+        query(AllPolls.class, (all, state) -> tables.headsAfter(state, all.after()));
+        query(Unfinished.class, (all, state) -> tables.unfinishedAfter(state, all.after(), MAX_PAGE));
+        query(Due.class, (due, state) -> tables.due(state, due.now()));
+    }
+
+    /** Returns the {@code heads} table, for proving only a head. Other rows are proved through their queries. */
+    public StateMap<PollId, Head> heads() {
+        return tables.heads();
+    }
+
+    /** Returns the hash that identifies the terms in a head and in a {@link Consent}. */
+    public Hash hashOf(Terms terms) {
+        return tables.hashOf(terms);
+    }
+
+    /**
+     * Throws the {@link FlawedTerms} that {@link Propose} would for malformed terms, so that a service can validate before
+     * requesting approval.
+     */
+    public static void checkForm(Terms terms, Instant now) throws ContractRevert {
+        PollTermsValidator.check(terms, now);
+    }
+
+    /** Returns whether all of a poll's calls fit within the given transaction limits, as {@link Propose} requires. */
+    public static boolean fits(Terms terms, Parameters limits) {
+        return new PollCosts(terms).fit(limits);
+    }
+}

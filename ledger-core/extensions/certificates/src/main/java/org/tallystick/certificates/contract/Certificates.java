@@ -1,0 +1,64 @@
+package org.tallystick.certificates.contract;
+
+import java.time.Instant;
+import org.tallystick.contract.ContractRevert;
+import org.tallystick.model.Bytes;
+
+/**
+ * A smart contract that acts as the trust registry for certificates. It stores what a third party needs for verification: the
+ * kinds, the issuers' keys with their signing periods, and revocation lists. Issuing needs no transaction, so the ledger does
+ * not know which certificates exist, or for whom.
+ *
+ * <p>The records are defined in {@link CertificateRecords}. The issuing organisation's name is the scope of two roles, whose
+ * amounts are cumulative limits per account. Stateless and thread-safe.
+ */
+public final class Certificates extends CertificateRecords {
+    /**
+     * The role that can make certificates valid: it defines kinds, registers keys and vouches. Effective only in an order with
+     * four-eyes approval. Each kind, key and page of vouchers uses 1 of its amount. It includes a revoker's permissions,
+     * without limit.
+     */
+    public static final String CERTIFIER = "certifier";
+
+    /** The role that can only invalidate certificates and needs no second approval. Each revocation uses 1 unit of its allowance. */
+    public static final String REVOKER = "revoker";
+
+    /** Version 1. */
+    public Certificates() {
+        super("certificates", 1);
+        labels("en", CertificateLabels.ENGLISH);
+        labels("nl", CertificateLabels.DUTCH);
+        CertificateTables tables = new CertificateTables( // the order of the tables is part of the encoding
+                value("head", Head.class),
+                lookup("kinds", Integer.class, Kind.class),
+                lookup("keys", Integer.class, IssuerKey.class),
+                lookup("statusPages", PageId.class, Bytes.class),
+                lookup("vouchers", PageId.class, Vouchers.class),
+                lookup("latest", KindName.class, Integer.class),
+                lookup("numbers", Point.class, Integer.class),
+                lookup("mandates", Mandate.class, Long.class));
+        CertificateRules rules = new CertificateRules(tables);
+        call(Define.class, rules::define);
+        call(AdmitKey.class, rules::admit);
+        act(RetireKey.class, rules::retire);
+        act(ReportStolen.class, rules::reportStolen);
+        act(Vouch.class, rules::vouch);
+        act(Revoke.class, rules::revoke);
+        act(Refresh.class, (refresh, context) -> tables.count(context, 0, 0));
+        query(Everything.class, (everything, state) -> tables.catalogue(state));
+        query(KindOf.class, (of, state) -> tables.kinds().get(state, of.kind()));
+        query(LatestOf.class, (of, state) -> tables.latestKind(state, of.name()));
+        query(KeyOf.class, (of, state) -> tables.keys().get(state, of.key()));
+        query(NumberOf.class, (of, state) -> tables.numbers().get(state, of.point()));
+    }
+
+    /** Throws the {@link Flawed} that {@link Define} would, so that a service can validate before requesting approval. */
+    public static void checkForm(Definition definition) throws ContractRevert {
+        CertificateTermsValidator.check(definition);
+    }
+
+    /** Performs the equivalent validation for {@link AdmitKey}. */
+    public static void checkForm(KeyTerms terms, Instant now) throws ContractRevert {
+        CertificateTermsValidator.check(terms, now);
+    }
+}

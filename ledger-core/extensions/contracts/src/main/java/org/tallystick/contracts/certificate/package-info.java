@@ -1,2 +1,0 @@
-/** The trust registry for certificates: kinds, issuer keys and revocations. Contains no personal data. */
-package org.tallystick.contracts.certificate;

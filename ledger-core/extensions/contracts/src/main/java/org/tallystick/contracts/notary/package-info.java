@@ -1,2 +1,0 @@
-/** Proof of existence: the ledger records when it first saw a root over salted hashes of files. */
-package org.tallystick.contracts.notary;
