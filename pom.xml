@@ -33,8 +33,10 @@
     <module>ledger-core/support</module>
     <module>ledger-core</module>
     <module>ledger-core/bom</module>
+    <module>ledger-core/extensions/attachments</module>
     <module>ledger-core/testkit</module>
     <module>ledger-core/tests</module>
+    <module>ledger-core/extensions/attachments/tests</module>
     <module>ledger-core/extensions/contracts</module>
     <module>consensus</module>
     <module>consensus/simulations</module>
@@ -270,6 +272,11 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-signers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-attachments</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -761,7 +768,7 @@
                     <rule>
                       <element>PACKAGE</element>
                       <includes>
-                        <include>org.tallystick.internal.attachment*</include>
+                        <include>org.tallystick.attachments.internal*</include>
                         <include>org.tallystick.storage.attachments</include>
                         <include>org.tallystick.contract.*</include>
                       </includes>

@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-attachments</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-storage</artifactId>
     </dependency>
     <dependency>

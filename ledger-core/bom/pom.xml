@@ -76,6 +76,11 @@
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-attachments</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
         <artifactId>tallystick-relay</artifactId>
         <version>${project.version}</version>
       </dependency>

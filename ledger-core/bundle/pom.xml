@@ -78,6 +78,7 @@
                 <collect from="ledger-core/support" as="support" />
                 <collect from="ledger-core/extensions/contracts" as="contracts" />
                 <collect from="ledger-core/extensions/relay" as="relay" />
+                <collect from="ledger-core/extensions/attachments" as="attachments" />
                 <collect from="ledger-core/extensions/signers" as="signers" />
                 <collect from="ledger-core/extensions/anchor" as="anchor" />
                 <collect from="ledger-core/extensions/ballot" as="ballot" />

@@ -25,6 +25,10 @@
       <artifactId>tallystick-ledger-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-attachments</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>compile</scope>

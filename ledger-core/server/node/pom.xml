@@ -54,6 +54,10 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-attachments</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-relay</artifactId>
     </dependency>
     <dependency>

@@ -37,14 +37,13 @@ module org.tallystick.core {
     exports org.tallystick.proof;
     exports org.tallystick.schema;
     exports org.tallystick.schema.decoder;
+    exports org.tallystick.spi.attachments;
     exports org.tallystick.spi.consensus;
     exports org.tallystick.spi.runtime;
     exports org.tallystick.spi.storage;
     exports org.tallystick.spi.transport;
 
     // Internal to Tallystick's modules. These packages have no compatibility guarantee.
-    exports org.tallystick.internal.attachment to
-            org.tallystick.testkit;
     exports org.tallystick.internal.limiter to // and, at run time, to each loaded contract
             org.tallystick.testkit;
     exports org.tallystick.internal.chain to
@@ -67,12 +66,14 @@ module org.tallystick.core {
             org.tallystick.spring,
             org.tallystick.testkit;
     exports org.tallystick.internal.contract to
+            org.tallystick.attachments,
             org.tallystick.cli,
             org.tallystick.gateway,
             org.tallystick.testkit;
     exports org.tallystick.internal.crypto to
             org.tallystick.anchor,
             org.tallystick.application,
+            org.tallystick.attachments,
             org.tallystick.ballot,
             org.tallystick.certificates,
             org.tallystick.cli,
@@ -112,6 +113,7 @@ module org.tallystick.core {
     exports org.tallystick.internal.runtime to
             org.tallystick.anchor,
             org.tallystick.application,
+            org.tallystick.attachments,
             org.tallystick.ballot,
             org.tallystick.gateway,
             org.tallystick.node,
@@ -136,4 +138,6 @@ module org.tallystick.core {
             org.tallystick.cli;
     exports org.tallystick.internal.trie to
             org.tallystick.testkit;
+
+    uses org.tallystick.spi.attachments.AttachmentProvider;
 }

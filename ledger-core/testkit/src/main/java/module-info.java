@@ -7,6 +7,7 @@ module org.tallystick.testkit {
     requires com.google.protobuf;
     requires jdk.management;
     requires org.assertj.core;
+    requires org.tallystick.attachments;
     requires static com.tngtech.archunit;
     requires static tools.jackson.databind;
 

@@ -11,6 +11,7 @@ module org.tallystick.node {
     requires transitive org.tallystick.storage;
     requires transitive org.tallystick.signers;
     requires java.logging;
+    requires org.tallystick.attachments;
     requires org.tallystick.relay;
     requires org.slf4j;
 

@@ -90,8 +90,9 @@ public interface Ledger extends AutoCloseable {
     default LedgerAttachments attachments() {
         return service(LedgerAttachments.class)
                 .orElseThrow(() -> new LedgerException(
-                        "this node is closed, or has no store for attachments; see LedgerBuilder.attachments. To"
-                                + " deposit, it must also be a custodian; otherwise send the call through a custodian's node"
+                        "this node is closed, or has no store for attachments; see LedgerBuilder.attachments, which"
+                                + " needs the dependency org.tallystick:tallystick-attachments. To deposit,"
+                                + " it must also be a custodian; otherwise send the call through a custodian's node"
                                 + " or its HTTP gateway"));
     }
 

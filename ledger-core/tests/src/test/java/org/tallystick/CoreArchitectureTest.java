@@ -62,7 +62,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "proof,    model codec crypto schema contract spi.consensus internal.runtime",
         "bridge,   model codec crypto schema contract proof spi",
         "api,      model codec internal.files crypto spi schema contract proof internal.node internal.sync internal.lifecycle"
-                + " internal.repair internal.attachment internal.code",
+                + " internal.repair internal.code",
     })
     void packageDependsOnlyOnThoseBelowIt(String name, String below) {
         String[] allowed = packagesOf(name + " support " + below);
@@ -88,7 +88,6 @@ class CoreArchitectureTest extends ArchitectureContract {
     @CsvSource({
         "index,     ''",
         "state,     ''",
-        "attachment, ''",
         "trie,      state",
         "execution, state trie",
         "lifecycle, execution",

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.certificates.CertificateHolder.Challenge;
 import org.tallystick.certificates.CertificateHolder;
+import org.tallystick.certificates.CertificateHolder.Challenge;
 import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
-import org.tallystick.examples.municipality.demo.CertificateDesk.HeldCertificate;
 import org.tallystick.examples.municipality.demo.CertificateDesk;
+import org.tallystick.examples.municipality.demo.CertificateDesk.HeldCertificate;
 import org.tallystick.model.Bytes;
 
 /** The page on which a landlord checks a certificate: served, without connection, and as a saved file. */

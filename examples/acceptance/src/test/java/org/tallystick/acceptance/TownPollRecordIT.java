@@ -26,9 +26,9 @@ import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.ballot.internal.record.RecordMessages;
 import org.tallystick.cli.Tallystick;
 import org.tallystick.contract.group.Group;
+import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
-import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.model.Bytes;
 
 /** A poll of the town, with ballots of the page and of {@code belenios-tool}, before the verifiers of three authors. */

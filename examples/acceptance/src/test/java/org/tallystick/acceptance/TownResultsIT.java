@@ -16,8 +16,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.PollVerifier;
 import org.tallystick.ballot.contract.PollRecords.Phase;
-import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 import org.tallystick.examples.municipality.demo.PollDesk;
+import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 
 /** The public pages with the results of polls, and their verifier: served, saved, and behind relays that lie. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -32,9 +32,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.tallystick.ballot.contract.PollRecords.ElectionOf;
 import org.tallystick.ballot.contract.PollRecords.Result;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
-import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

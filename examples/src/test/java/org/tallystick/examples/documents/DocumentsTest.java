@@ -59,6 +59,7 @@ class DocumentsTest {
             "ledger-core/support",
             "ledger-core/extensions/contracts",
             "ledger-core/extensions/relay",
+            "ledger-core/extensions/attachments/tests",
             "ledger-core/extensions/signers",
             "ledger-core/extensions/ballot",
             "ledger-core/extensions/certificates",

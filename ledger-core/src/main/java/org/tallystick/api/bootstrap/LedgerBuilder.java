@@ -25,9 +25,6 @@ import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.attachment.CustodianOptions;
-import org.tallystick.internal.attachment.CustodianSetup;
-import org.tallystick.internal.attachment.SaltSource;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.node.CodePolicy;
 import org.tallystick.internal.node.DueCallKeeper;
@@ -45,6 +42,9 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.Checkpoint;
+import org.tallystick.spi.attachments.CustodianOptions;
+import org.tallystick.spi.attachments.CustodianSetup;
+import org.tallystick.spi.attachments.SaltSource;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.spi.storage.KeyVault;
@@ -53,8 +53,8 @@ import org.tallystick.spi.storage.WatermarkStore;
 import org.tallystick.spi.transport.Transport;
 
 /**
- * Configures a node and starts it with {@link #open()}. All components except contracts must be set explicitly; nothing is
- * discovered from files or the class path. Not thread-safe.
+ * Configures a node and starts it with {@link #open()}. All components except contracts must be set explicitly. Only the
+ * module that stores {@linkplain #attachments attachments} is discovered on the class path. Not thread-safe.
  */
 public final class LedgerBuilder {
     private static final Duration KEEPER_POLL_INTERVAL = Duration.ofSeconds(2);
@@ -195,6 +195,8 @@ public final class LedgerBuilder {
     /**
      * Sets the attachment store and the vault for its root key. Without them the node can neither store nor read attachments. A
      * node that has been a custodian opens only with the store and vault that it last used, or after {@link #declareLoss}.
+     *
+     * <p>Requires the dependency {@code org.tallystick:tallystick-attachments}; without it, {@link #open()} fails.
      */
     public LedgerBuilder attachments(AttachmentStore store, KeyVault vault) {
         Objects.requireNonNull(store, "store");

@@ -24,9 +24,6 @@ import org.tallystick.api.Projection;
 import org.tallystick.api.Retention;
 import org.tallystick.api.StoreCorruption;
 import org.tallystick.codec.GenesisCodec;
-import org.tallystick.internal.attachment.AttachmentLink;
-import org.tallystick.internal.attachment.AttachmentService;
-import org.tallystick.internal.attachment.CustodianSetup;
 import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.query.CallbackDispatcher;
@@ -37,6 +34,10 @@ import org.tallystick.internal.runtime.Tenant;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
+import org.tallystick.spi.attachments.AttachmentLink;
+import org.tallystick.spi.attachments.AttachmentProvider;
+import org.tallystick.spi.attachments.CustodianService;
+import org.tallystick.spi.attachments.CustodianSetup;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
 
@@ -75,7 +76,7 @@ public final class NodeSupervisor {
     private final Object closing = new Object();
     private volatile NodeParts node;
     private final EarlyRequestBuffer attachmentRequests = new EarlyRequestBuffer();
-    private volatile Optional<AttachmentService> attachments = Optional.empty();
+    private volatile Optional<CustodianService> attachments = Optional.empty();
     private volatile boolean awaitsAttachments; // the other services are already running and may need attachments
     private volatile boolean closed; // written under this
     private volatile boolean restarting; // no node is open
@@ -117,7 +118,7 @@ public final class NodeSupervisor {
      * @param onHealthChange listeners for health changes
      * @param custodian the setup for storing attachments, if the node is a custodian
      * @param autoRestart whether to restart a node whose store fails or is corrupt
-     * @throws LedgerException if the components do not match the genesis
+     * @throws LedgerException if the components do not match the genesis, or a custodian lacks the attachments module
      * @throws RuntimeException as documented by the storage and the transport
      */
     public static Ledger open(
@@ -128,6 +129,7 @@ public final class NodeSupervisor {
             List<LedgerService> services,
             Optional<CustodianSetup> custodian,
             boolean autoRestart) {
+        Optional<AttachmentProvider> provider = custodian.map(setup -> AttachmentModule.provider());
         boolean keepsChanges = !services.isEmpty() || custodian.isPresent();
         NodeSupervisor supervisor =
                 new NodeSupervisor(config, retention, corruptionListeners, keepsChanges, autoRestart);
@@ -149,7 +151,7 @@ public final class NodeSupervisor {
                 service.start(ledger);
                 supervisor.services.add(service);
             }
-            custodian.ifPresent(setup -> supervisor.startAttachments(setup, ledger));
+            custodian.ifPresent(setup -> supervisor.startAttachments(provider.orElseThrow(), setup, ledger));
             return ledger;
         } catch (RuntimeException | Error e) {
             supervisor.close();
@@ -162,9 +164,9 @@ public final class NodeSupervisor {
     }
 
     /** Attachments start last and close first, so the projection is available for as long as they confirm erasures. */
-    private void startAttachments(CustodianSetup setup, Ledger ledger) {
+    private void startAttachments(AttachmentProvider provider, CustodianSetup setup, Ledger ledger) {
         AttachmentLink link = new NodeAttachmentLink(this, ledger, service(Projection.class));
-        AttachmentService opened = AttachmentService.open(setup, link, runtime, config.verifier());
+        CustodianService opened = provider.open(setup, link, runtime, config.verifier());
         attachments = Optional.of(opened);
         services.add(opened);
         awaitsAttachments = false;
@@ -177,7 +179,7 @@ public final class NodeSupervisor {
         return attachmentRequests;
     }
 
-    Optional<AttachmentService> attachments() {
+    Optional<CustodianService> attachments() {
         return attachments;
     }
 
@@ -185,7 +187,7 @@ public final class NodeSupervisor {
     void onFinalBlocks() {
         runtime.markActive();
         subscriptions.wake();
-        attachments.ifPresent(AttachmentService::onFinalBlocks);
+        attachments.ifPresent(CustodianService::onFinalBlocks);
     }
 
     <S> Optional<S> service(Class<S> type) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.api.LedgerAttachments.OpenAttachment;
+import org.tallystick.attachments.internal.AttachmentContent;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
@@ -31,14 +32,13 @@ import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.attachment.AttachmentContent;
-import org.tallystick.internal.attachment.SaltSource;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.proof.Disclosure;
+import org.tallystick.spi.attachments.SaltSource;
 
 /**
  * Simulates the attachment custodians of a {@link ContractTestHarness}: stores attachments in memory, and signs for them. Not

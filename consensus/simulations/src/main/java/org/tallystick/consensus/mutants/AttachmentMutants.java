@@ -6,7 +6,8 @@ import org.tallystick.consensus.mutants.Mutant.Edit;
 /** Bugs of the code that keeps and erases attachments. {@link AttachmentHunt} searches for them. */
 final class AttachmentMutants {
 
-    private static final String ATTACHMENT = "ledger-core/src/main/java/org/tallystick/internal/attachment/";
+    private static final String ATTACHMENT =
+            "ledger-core/extensions/attachments/src/main/java/org/tallystick/attachments/internal/";
 
     static final Mutant SERVES_AFTER_START = Mutant.of(
             "attachments served before the node has caught up",

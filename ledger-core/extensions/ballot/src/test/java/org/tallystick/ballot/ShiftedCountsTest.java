@@ -43,9 +43,9 @@ import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.ballot.internal.record.HarnessPollQueries;
 import org.tallystick.ballot.internal.record.RecordStream;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.group.Group;
 import org.tallystick.contract.group.Group.Element;
 import org.tallystick.contract.group.Group.Scalar;
-import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
 
 /** Attack in which one trustee, using its own share and one voter code, flips a 3-1 result for yes into 3-1 for no. */

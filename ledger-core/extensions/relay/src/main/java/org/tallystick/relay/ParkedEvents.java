@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.bridge.BridgeContract.Delivery;
 import org.tallystick.bridge.BridgeContract;
+import org.tallystick.bridge.BridgeContract.Delivery;
 
 /** The retry queue of events, oldest first; at most {@link BridgeContract#MAX_PARKED}. Not thread-safe. */
 final class ParkedEvents {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tallystick.bridge.BridgeContract.Delivery;
 import org.tallystick.bridge.BridgeContract;
+import org.tallystick.bridge.BridgeContract.Delivery;
 import org.tallystick.model.Hash;
 
 class ParkedEventsTest {

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.anchor.contract.Notary;
 import org.tallystick.anchor.contract.Notary.Ownership;
 import org.tallystick.anchor.contract.Notary.SignedRoot;
-import org.tallystick.anchor.contract.Notary;
 import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
@@ -25,10 +25,10 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine;
 
 /** The steps of {@link NotaryCommands} that run on the node. Each returns a hexadecimal result. */
 @Command(name = NotaryStepCommand.NAME, hidden = true, description = "A step of notarize or notary-proof.")

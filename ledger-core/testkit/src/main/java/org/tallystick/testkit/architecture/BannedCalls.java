@@ -110,7 +110,9 @@ final class BannedCalls extends ArchCondition<JavaClass> {
                     .instead(THREADS),
             ban("java.util.Collection", "parallelStream").instead(THREADS),
             ban("java.util.stream.BaseStream", "parallel").instead(THREADS),
-            ban("java.util.ServiceLoader", "load", "loadInstalled").instead(LOADING));
+            ban("java.util.ServiceLoader", "load", "loadInstalled")
+                    .in(type -> type.getName().equals("org.tallystick.internal.node.AttachmentModule"))
+                    .instead(LOADING));
 
     BannedCalls() {
         super("avoid what a library must leave to its host and to its runtime");

@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.tallystick.attachments.internal.AttachmentService;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.attachment.AttachmentService;
-import org.tallystick.internal.attachment.CustodianOptions;
-import org.tallystick.internal.attachment.CustodianSetup;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
+import org.tallystick.spi.attachments.CustodianOptions;
+import org.tallystick.spi.attachments.CustodianSetup;
 import org.tallystick.testkit.MockSigner;
 
 /** A simulated attachment custodian: its volume, its operator's settings, and its host's observations. */

@@ -22,12 +22,12 @@ import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.attachment.CustodianSetup;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
+import org.tallystick.spi.attachments.CustodianSetup;
 
 /**
  * A simulated cluster whose honest nodes store attachments, with one retention class and one account, the clerk. The clerk is

@@ -1,8 +1,8 @@
 package org.tallystick.examples.municipality.certificates;
 
 import org.tallystick.application.Clerk;
-import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers;
+import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
 import org.tallystick.certificates.contract.CertificateRecords;

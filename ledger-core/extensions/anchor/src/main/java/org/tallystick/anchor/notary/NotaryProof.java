@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.tallystick.anchor.AnchoredProof;
+import org.tallystick.anchor.contract.Notary;
 import org.tallystick.anchor.contract.Notary.Notarization;
 import org.tallystick.anchor.contract.Notary.NotarizationOf;
 import org.tallystick.anchor.contract.Notary.Ownership;
 import org.tallystick.anchor.contract.Notary.SignedRoot;
-import org.tallystick.anchor.contract.Notary;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.codec.CanonicalReader;
@@ -25,8 +25,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.LightClient;
-import org.tallystick.proof.VerificationResult.Reason;
 import org.tallystick.proof.VerificationResult;
+import org.tallystick.proof.VerificationResult.Reason;
 
 /**
  * A self-contained proof of existence for a set of files: their names, sizes, hashes and salts, and the ledger's proof of their

@@ -14,8 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.tallystick.ballot.contract.Poll;
-import org.tallystick.ballot.contract.PollFault;
 import org.tallystick.ballot.contract.PollRecords.Close;
 import org.tallystick.ballot.contract.PollRecords.ElectionOf;
 import org.tallystick.ballot.contract.PollRecords.ListIncomplete;

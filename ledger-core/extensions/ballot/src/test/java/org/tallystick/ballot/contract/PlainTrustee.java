@@ -10,9 +10,9 @@ import org.tallystick.ballot.contract.internal.FactorClaim;
 import org.tallystick.ballot.contract.internal.KeyCeremony;
 import org.tallystick.ballot.contract.internal.SigmaProof;
 import org.tallystick.ballot.contract.internal.Words;
+import org.tallystick.contract.group.Group;
 import org.tallystick.contract.group.Group.Element;
 import org.tallystick.contract.group.Group.Scalar;
-import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
 
 /** The secret side of a trustee in plain arithmetic, with repeatable numbers. Unlike the real one, it can cheat. */

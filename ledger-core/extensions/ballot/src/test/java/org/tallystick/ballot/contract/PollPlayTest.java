@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tallystick.ballot.contract.PollFault;
 import org.tallystick.ballot.contract.PollRecords.Cast;
 import org.tallystick.ballot.contract.PollRecords.Close;
 import org.tallystick.ballot.contract.PollRecords.Head;

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.tallystick.ballot.contract.PollFault;
 import org.tallystick.ballot.contract.PollRecords.Invalid;
 import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.contract.ContractRevert;

@@ -13,8 +13,6 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.ballot.contract.Poll;
-import org.tallystick.ballot.contract.PollFault;
 import org.tallystick.ballot.contract.PollRecords.AllPolls;
 import org.tallystick.ballot.contract.PollRecords.BallotOf;
 import org.tallystick.ballot.contract.PollRecords.BallotsOf;

@@ -2,8 +2,8 @@ package org.tallystick.examples.municipality.demo;
 
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.anchor.contract.Notary.Ownership;
 import org.tallystick.anchor.contract.Notary;
+import org.tallystick.anchor.contract.Notary.Ownership;
 import org.tallystick.anchor.notary.NotarizedFile;
 import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.application.ApplicationClient;

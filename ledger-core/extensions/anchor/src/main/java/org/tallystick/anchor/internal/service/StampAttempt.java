@@ -2,8 +2,8 @@ package org.tallystick.anchor.internal.service;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.tallystick.anchor.Witness.Progress.Stamped;
 import org.tallystick.anchor.Witness;
+import org.tallystick.anchor.Witness.Progress.Stamped;
 import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;

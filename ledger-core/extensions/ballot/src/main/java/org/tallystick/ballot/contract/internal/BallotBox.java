@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.ballot.contract.PollFault;
 import org.tallystick.ballot.contract.Question;
+import org.tallystick.contract.group.Group;
 import org.tallystick.contract.group.Group.Element;
 import org.tallystick.contract.group.Group.Scalar;
-import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 

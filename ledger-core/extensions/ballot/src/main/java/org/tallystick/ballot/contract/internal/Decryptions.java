@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.tallystick.contract.group.Group;
 import org.tallystick.contract.group.Group.Element;
 import org.tallystick.contract.group.Group.Scalar;
-import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
 
 /**

@@ -3,8 +3,8 @@ package org.tallystick.ballot.contract.internal;
 import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.ballot.contract.Question;
-import org.tallystick.contract.group.Group.Element;
 import org.tallystick.contract.group.Group;
+import org.tallystick.contract.group.Group.Element;
 import org.tallystick.model.Bytes;
 
 /** The running sum of ballots, in binary: alpha and beta of each choice. {@link RecordJson#tally} writes it. */

@@ -3,9 +3,9 @@ package org.tallystick.ballot.contract.internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.contract.group.Group;
 import org.tallystick.contract.group.Group.Element;
 import org.tallystick.contract.group.Group.Scalar;
-import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
 
 /**

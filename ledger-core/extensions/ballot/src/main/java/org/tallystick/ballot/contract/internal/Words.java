@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.contract.group.Group.Element;
 import org.tallystick.contract.group.Group;
+import org.tallystick.contract.group.Group.Element;
 import org.tallystick.model.Bytes;
 
 /** Reads and joins binary messages, which are big-endian points and scalars of {@value #SIZE} bytes each. */

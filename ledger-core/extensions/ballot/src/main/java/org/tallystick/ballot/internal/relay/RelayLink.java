@@ -28,8 +28,8 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.ProofFetcher;
-import org.tallystick.proof.VerificationResult.Verified;
 import org.tallystick.proof.VerificationResult;
+import org.tallystick.proof.VerificationResult.Verified;
 
 /** An HTTP client for one untrusted relay. Any misbehaviour causes an {@link IOException}. Thread-safe. */
 public final class RelayLink {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.tallystick.contract.group.Group;
 import org.tallystick.contract.group.Group.Element;
 import org.tallystick.contract.group.Group.Scalar;
-import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
 
 /** Proofs of the private key 7 with the nonce 5. */

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.ballot.contract.internal.FactorClaim;
 import org.tallystick.ballot.contract.internal.SigmaProof;
 import org.tallystick.ballot.contract.internal.Words;
-import org.tallystick.contract.group.Group.Scalar;
 import org.tallystick.contract.group.Group;
+import org.tallystick.contract.group.Group.Scalar;
 import org.tallystick.model.Bytes;
 
 /** Claims of a trustee whose share is 7, about alphas that are the generator times 2 and 3. */

@@ -17,8 +17,8 @@ import org.tallystick.ballot.contract.internal.EventChain;
 import org.tallystick.ballot.contract.internal.KeyCeremony;
 import org.tallystick.ballot.contract.internal.RecordJson;
 import org.tallystick.ballot.contract.internal.Words;
-import org.tallystick.contract.group.Group.Element;
 import org.tallystick.contract.group.Group;
+import org.tallystick.contract.group.Group.Element;
 import org.tallystick.model.Bytes;
 
 /** Builds the record of a poll with two of three trustees, event by event. Each step can be given false data. */

@@ -6,8 +6,8 @@ import java.util.function.UnaryOperator;
 import org.tallystick.ballot.contract.internal.KeyCeremony;
 import org.tallystick.ballot.contract.internal.SigmaProof;
 import org.tallystick.ballot.contract.internal.Words;
-import org.tallystick.contract.group.Group.Scalar;
 import org.tallystick.contract.group.Group;
+import org.tallystick.contract.group.Group.Scalar;
 import org.tallystick.model.Bytes;
 
 /**

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.tallystick.certificates.CertificateIssuer;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.certificates.IssuedCertificate;
-import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.certificates.contract.CertificateRecords;
+import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.examples.municipality.Town;
 
 /** An attacker who has copied an issuer key and signs arbitrary, backdated certificates. Not thread-safe. */

@@ -1,0 +1,126 @@
+package org.tallystick.attachments.internal;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+import static org.tallystick.attachments.internal.IoFutures.compute;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.tallystick.api.LedgerAttachments;
+import org.tallystick.api.LedgerAttachments.OpenAttachment;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentRecords.Registration;
+import org.tallystick.crypto.Signer;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+
+/** Opens an attachment for a reader, from the local copy if it is intact, or else from the first custodian that serves it. */
+final class AttachmentReader {
+
+    private final CustodianContext context;
+    private final ReadPermission permission;
+    private final Hash commitment;
+    private final List<Signer> keys;
+    private final List<String> failures = new ArrayList<>();
+
+    private AttachmentReader(CustodianContext context, ReadPermission permission, List<Signer> keys) {
+        this.context = context;
+        this.permission = permission;
+        this.commitment = permission.entry().commitment();
+        this.keys = keys;
+    }
+
+    /** See {@link LedgerAttachments#read}. */
+    static CompletableFuture<OpenAttachment> open(
+            CustodianContext context, Hash commitment, AccountId reader, String purpose, List<Signer> keys) {
+        Supplier<AttachmentReader> entitled =
+                () -> new AttachmentReader(context, new ReadPermission(context, commitment, reader, purpose), keys);
+        if (context.files().hasIntact(commitment)) {
+            return context.lease()
+                    .whenCurrent()
+                    .thenCompose(current -> entitled.get().openOwnCopy());
+        }
+        return entitled.get().openRemote();
+    }
+
+    private CompletableFuture<OpenAttachment> openOwnCopy() {
+        Registration entry = permission.entry();
+        try {
+            context.store()
+                    .logAccess(
+                            entry,
+                            permission.reader(),
+                            permission.purpose(),
+                            entry.terms().dataClass().organisation());
+            ChunkSource file = context.files().source(commitment);
+            AttachmentContent content = AttachmentContent.open(file, commitment);
+            return completedFuture(new GuardedAttachment(entry, content, file, file, () -> permission.require(true)));
+        } catch (IOException e) {
+            failures.add(e.getMessage());
+            return openRemote();
+        }
+    }
+
+    private CompletableFuture<OpenAttachment> openRemote() {
+        PublicKey self = context.registry().self();
+        ClassRules rules = context.registry().rules(permission.entry());
+        if (keys.isEmpty() && !rules.isHeldBy(self)) { // only a dishonest custodian would respond
+            throw new LedgerBusyException("a node that is not a custodian needs the reader's keys");
+        }
+        Instant until = context.link().now().plus(ReadTicket.LIFETIME);
+        ReadTicket ticket = new ReadTicket(permission.reader(), permission.purpose(), until, List.of())
+                .signedBy(keys, new ReadTicket.Scope(context.link().chainId(), new NodeId(self), commitment));
+        return openAtAny(othersSlowLast(rules).iterator(), ticket);
+    }
+
+    private List<Custodian> othersSlowLast(ClassRules rules) {
+        List<Custodian> others = new ArrayList<>(rules.holders());
+        others.removeIf(context.registry()::isSelf);
+        // so that a retry can avoid the same faulty custodian
+        Collections.rotate(others, context.runtime().random().nextInt());
+        Set<PublicKey> slow = context.peers().slowCustodians();
+        others.sort(Comparator.comparing(custodian -> slow.contains(custodian.node())));
+        return others;
+    }
+
+    private CompletableFuture<OpenAttachment> openAtAny(Iterator<Custodian> custodians, ReadTicket ticket) {
+        if (!custodians.hasNext()) {
+            return failedFuture(new LedgerBusyException("no custodian delivered the attachment " + failures));
+        }
+        Custodian custodian = custodians.next();
+        return openAt(custodian, ticket).exceptionallyCompose(IoFutures.catching(IOException.class, failure -> {
+            failures.add(custodian.organisation() + ": " + failure.getMessage());
+            context.registry()
+                    // the cause may be that read access has expired
+                    .requireReader(commitment, permission.reader(), permission.purpose());
+            return openAtAny(custodians, ticket);
+        }));
+    }
+
+    private CompletableFuture<OpenAttachment> openAt(Custodian custodian, ReadTicket ticket) {
+        // A gateway reads without keys, and blocking its thread would delay other readers.
+        CustodianClient.SlowPeerPolicy slowPeerPolicy =
+                keys.isEmpty() ? CustodianClient.SlowPeerPolicy.SKIP_SLOW : CustodianClient.SlowPeerPolicy.INCLUDE_SLOW;
+        RemoteChunks remote = RemoteChunks.forReader(context, custodian.node(), commitment, ticket, slowPeerPolicy);
+        return remote.manifest()
+                .thenCompose(content -> IoFutures.inSequence(content.chunksOfSmallFields(), remote::prefetch)
+                        .thenApply(compute(kept -> new GuardedAttachment(
+                                permission.entry(),
+                                content,
+                                remote.cachedChunks(),
+                                remote.blocking(),
+                                () -> permission.require(false)))));
+    }
+}

@@ -1,0 +1,165 @@
+package org.tallystick.attachments.internal;
+
+import static org.tallystick.attachments.internal.IoFutures.compute;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.api.LedgerAttachments.DepositDraft;
+import org.tallystick.api.LedgerAttachments.Deposited;
+import org.tallystick.api.LedgerAttachments.NotACustodianException;
+import org.tallystick.api.LedgerBusyException;
+import org.tallystick.codec.MalformedException;
+import org.tallystick.contract.Attachment;
+import org.tallystick.contract.Deposit;
+import org.tallystick.contract.Deposit.DataClass;
+import org.tallystick.contract.Deposit.DepositTerms;
+import org.tallystick.contract.Personal;
+import org.tallystick.contract.PersonalCodec;
+import org.tallystick.contract.PersonalCodec.Part;
+import org.tallystick.contract.attachments.AttachmentRecords.ClassRules;
+import org.tallystick.contract.attachments.AttachmentRecords.Custodian;
+import org.tallystick.contract.attachments.AttachmentsContract;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Hash;
+import org.tallystick.model.NodeId;
+import org.tallystick.model.PublicKey;
+import org.tallystick.spi.attachments.SaltSource;
+
+/** Deposits the application's attachments: stores each locally and collects enough custody signatures. Thread-safe. */
+final class Depositor {
+
+    private final CustodianContext context;
+    private final ConsentWaiter consent;
+    private final CustodyCollector collector;
+    private final UnreferencedDeposits unreferenced;
+    private final TransferLimiter.Throttle throttle;
+
+    Depositor(
+            CustodianContext context,
+            ConsentWaiter consent,
+            CustodyCollector collector,
+            UnreferencedDeposits unreferenced) {
+        this.context = context;
+        this.consent = consent;
+        this.collector = collector;
+        this.unreferenced = unreferenced;
+        this.throttle = context.limiter().newThrottle();
+    }
+
+    /** Builds a deposit draft from a Java object. */
+    static DepositDraft draftOf(Attachment.Undeposited given) throws IOException {
+        Class<?> type = given.value().getClass();
+        try {
+            return new DepositDraft(
+                    type.getSimpleName(),
+                    type.getAnnotation(Personal.class).value(),
+                    PersonalCodec.of(type).parts(given.value()),
+                    given.subject(),
+                    given.organisation(),
+                    given.replaces(),
+                    Hash.ZERO);
+        } catch (MalformedException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    CompletableFuture<Deposited> deposit(AccountId sender, DepositDraft draft) {
+        DataClass dataClass = new DataClass(draft.organisation().orElseGet(this::ownOrganisation), draft.className());
+        return consent.awaitRules(dataClass, rules -> isCustodian(rules) && hasEnoughCustodians(rules, dataClass))
+                .thenCompose(rules -> {
+                    requireCustodians(rules, dataClass);
+                    Hash random = context.store().salts().next();
+                    SaltSource salts = SaltSource.derivedFrom(draft.random(), random);
+                    return context.lease()
+                            .whenCurrent()
+                            .thenApply(
+                                    compute(current -> store(termsOf(sender, draft, dataClass), draft.fields(), salts)))
+                            .thenCompose(unsigned -> collectCustody(unsigned, rules))
+                            .thenApply(deposit -> new Deposited(deposit, random));
+                });
+    }
+
+    private String ownOrganisation() {
+        return context.registry().ownOrganisation().orElse("");
+    }
+
+    private boolean isCustodian(ClassRules rules) {
+        return rules.isHeldBy(context.registry().self());
+    }
+
+    private static boolean hasEnoughCustodians(ClassRules rules, DataClass dataClass) {
+        List<PublicKey> present = rules.present().stream().map(Custodian::node).toList();
+        return rules.isCustody(present, dataClass.organisation());
+    }
+
+    private void requireCustodians(ClassRules rules, DataClass dataClass) {
+        String name = dataClass.name() + " of " + dataClass.organisation();
+        if (!isCustodian(rules)) {
+            throw new NotACustodianException("this node is not a custodian of " + name
+                    + ", and only a custodian accepts deposits. "
+                    + adviceOnCustodians(rules)
+                    + "have a controller of " + dataClass.organisation() + " name this node in SetClass. For another"
+                    + " organisation's class, use Attachment.keptFor" + adviceOnConsent(rules));
+        } else if (!rules.invited().isEmpty() && !hasEnoughCustodians(rules, dataClass)) {
+            throw new LedgerBusyException("too few nodes hold " + name + adviceOnConsent(rules));
+        }
+    }
+
+    private static String adviceOnCustodians(ClassRules rules) {
+        List<String> custodians =
+                rules.present().stream().map(Custodian::organisation).distinct().toList();
+        return custodians.isEmpty()
+                ? "It has none yet; "
+                : "Send the call through a custodian's node or its HTTP gateway (there are custodians at " + custodians
+                        + "), or ";
+    }
+
+    private static String adviceOnConsent(ClassRules rules) {
+        if (rules.invited().isEmpty()) {
+            return "";
+        }
+        return ". The nodes of "
+                + rules.invited().stream().map(Custodian::organisation).toList()
+                + " have not consented; their operators do that with the setting hold-for (in Java:"
+                + " LedgerBuilder.holdFor)";
+    }
+
+    private DepositTerms termsOf(AccountId sender, DepositDraft draft, DataClass dataClass) {
+        return new DepositTerms(
+                draft.kind(),
+                dataClass,
+                draft.subject().orElse(sender),
+                sender,
+                draft.replaces(),
+                context.link().now().plus(AttachmentsContract.DEPOSIT_TTL));
+    }
+
+    /** Writes the file and returns the unsigned deposit. */
+    private Deposit store(DepositTerms terms, List<Part> fields, SaltSource salts) throws IOException {
+        UnreferencedDeposits.Origin origin =
+                new UnreferencedDeposits.Origin(new NodeId(context.registry().self()), terms.depositor());
+        unreferenced.requireQuota(origin);
+        AttachmentContent content = context.files()
+                .put(
+                        ownOrganisation(),
+                        terms.validUntil(),
+                        context.runtime()::requireOpen,
+                        out -> AttachmentContent.write(terms.hash(), fields, salts, out));
+        unreferenced.add(content.commitment(), origin);
+        return new Deposit(terms, content.root(), List.of());
+    }
+
+    private CompletableFuture<Deposit> collectCustody(Deposit unsigned, ClassRules rules) {
+        Hash commitment = unsigned.commitment();
+        return throttle.file(
+                        context.files().find(commitment).map(SealedFile::size).orElse(0L))
+                .thenCompose(paced -> collector.collect(unsigned, rules))
+                .thenApply(custody -> new Deposit(unsigned.terms(), unsigned.root(), custody))
+                .exceptionallyCompose(IoFutures.catching(LedgerBusyException.class, tooFew -> {
+                    context.files().erase(List.of(commitment)); // no call can reference it
+                    unreferenced.remove(commitment);
+                    throw tooFew;
+                }));
+    }
+}

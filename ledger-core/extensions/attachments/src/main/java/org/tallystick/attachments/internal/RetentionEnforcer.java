@@ -1,0 +1,117 @@
+package org.tallystick.attachments.internal;
+
+import static org.tallystick.attachments.internal.IoFutures.step;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.contract.attachments.AttachmentRecords.AnchorLog;
+import org.tallystick.contract.attachments.AttachmentRecords.Expire;
+import org.tallystick.model.SafeText;
+import org.tallystick.spi.attachments.AttachmentLink;
+
+/**
+ * Time-based maintenance: orders due erasures, commits past days' access logs on-chain, and deletes old logs. Rounds must not
+ * overlap.
+ */
+final class RetentionEnforcer {
+
+    /** An organisation's own nodes activate its orders without a limit; other custodians are only a fallback. */
+    private static final int FOREIGN_EXPIRY_BURST = 20;
+
+    private static final Duration FOREIGN_EXPIRY_INTERVAL = Duration.ofMinutes(30);
+
+    private final AttachmentLink link;
+    private final CustodianRuntime runtime;
+    private final AttachmentRegistryClient registry;
+    private final CustodianLease lease;
+    private final AttachmentAccessLog log;
+    private final Map<String, CustodianCallRateLimiter> foreignExpiries = new HashMap<>(); // by organisation
+    private final RestoreGracePeriod gracePeriod;
+    private volatile List<String> deferred = List.of(); // organisations whose erasures the last round deferred
+    private ChainRollbackDetector rollbackDetector;
+    private long anchoredDay; // the last day whose root is anchored in that history
+
+    RetentionEnforcer(CustodianContext parts) {
+        this.link = parts.link();
+        this.runtime = parts.runtime();
+        this.registry = parts.registry();
+        this.lease = parts.lease();
+        this.log = parts.store().log();
+        this.rollbackDetector = new ChainRollbackDetector(link);
+        this.gracePeriod = new RestoreGracePeriod(runtime::nanoTime);
+    }
+
+    /**
+     * Activates no erasure for an hour: lost blocks may have contained a cancellation, a legal hold or a retention extension.
+     * Thread-safe.
+     */
+    void startGracePeriod() {
+        gracePeriod.grant();
+    }
+
+    /** Thread-safe. */
+    List<String> warnings() {
+        return deferred.stream()
+                .map(organisation -> "The ledger may have been rolled back, so this node holds back the erasures of "
+                        + SafeText.line(organisation)
+                        + " that are due, for up to an hour or until the next start. If lost blocks had cancelled one"
+                        + " or extended a retention period, use SetHold now, or stop the node and restore a later"
+                        + " backup.")
+                .toList();
+    }
+
+    CompletableFuture<Void> round() {
+        if (!lease.isCurrent()) {
+            return IoFutures.done();
+        }
+        if (!rollbackDetector.isIntact()) {
+            rollbackDetector = new ChainRollbackDetector(link);
+            anchoredDay = 0;
+            startGracePeriod();
+        }
+        List<String> due = registry.dueOrganisations();
+        boolean isReprieved = gracePeriod.isActive();
+        deferred = isReprieved ? due : List.of();
+        return IoFutures.inSequence(isReprieved ? List.<String>of() : due, this::expire)
+                .thenCompose(step(expired -> anchorPastDays()))
+                .thenCompose(step(anchored -> {
+                    log.removeOld(link.head().timestamp());
+                    return IoFutures.done();
+                }));
+    }
+
+    private CompletableFuture<Void> expire(String organisation) {
+        boolean isOwn = registry.ownOrganisation().equals(Optional.of(organisation));
+        return isOwn || rateLimiterFor(organisation).tryAcquire()
+                ? registry.call(new Expire(organisation))
+                : IoFutures.done();
+    }
+
+    private CustodianCallRateLimiter rateLimiterFor(String organisation) {
+        return foreignExpiries.computeIfAbsent(
+                organisation,
+                unused ->
+                        new CustodianCallRateLimiter(FOREIGN_EXPIRY_BURST, FOREIGN_EXPIRY_INTERVAL, runtime::nanoTime));
+    }
+
+    private CompletableFuture<Void> anchorPastDays() throws IOException {
+        for (Optional<Long> next = log.pastDayAfter(anchoredDay);
+                next.isPresent();
+                next = log.pastDayAfter(anchoredDay)) {
+            long day = next.get();
+            if (!registry.hasLogRoot(day)) {
+                return registry.call(new AnchorLog(day, log.root(day))).thenCompose(step(anchored -> {
+                    anchoredDay = day;
+                    return anchorPastDays();
+                }));
+            }
+            anchoredDay = day;
+        }
+        return IoFutures.done();
+    }
+}

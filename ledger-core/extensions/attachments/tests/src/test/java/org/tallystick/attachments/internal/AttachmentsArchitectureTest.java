@@ -1,0 +1,5 @@
+package org.tallystick.attachments.internal;
+
+import org.tallystick.testkit.architecture.PluginArchitectureContract;
+
+class AttachmentsArchitectureTest extends PluginArchitectureContract {}

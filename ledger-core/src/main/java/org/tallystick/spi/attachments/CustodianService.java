@@ -1,0 +1,19 @@
+package org.tallystick.spi.attachments;
+
+import org.tallystick.api.LedgerAttachments;
+import org.tallystick.model.NodeId;
+
+/**
+ * A custodian's attachment service: the application's API, and the notifications from the node. It starts after the node's other
+ * services, and closes before them. Thread-safe. The notifications must not block or throw.
+ */
+public interface CustodianService extends LedgerAttachments {
+    /** Called on any of the node's threads after one or more blocks have become final, and after the node has restarted. */
+    void onFinalBlocks();
+
+    /** Handles a message that a peer passed to {@link AttachmentLink#send}, on the transport thread. The payload is untrusted. */
+    void received(NodeId from, byte[] payload);
+
+    /** Called on the transport thread when a peer disconnects. */
+    void disconnected(NodeId peer);
+}
