@@ -46,6 +46,9 @@ module org.tallystick.core {
     // Internal to Tallystick's modules. These packages have no compatibility guarantee.
     exports org.tallystick.internal.limiter to // and, at run time, to each loaded contract
             org.tallystick.testkit;
+    exports org.tallystick.internal.binding to
+            org.tallystick.application,
+            org.tallystick.gateway;
     exports org.tallystick.internal.chain to
             org.tallystick.testkit;
     exports org.tallystick.internal.code to

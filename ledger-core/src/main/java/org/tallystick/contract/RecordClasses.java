@@ -12,10 +12,6 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -32,15 +28,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.tallystick.internal.schema.Binding;
 import org.tallystick.internal.schema.ValueCodec;
-import org.tallystick.model.AccountId;
-import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Decimal;
-import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
-import org.tallystick.model.PublicKey;
-import org.tallystick.model.TransactionSignature;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.ContractSchema.PersonalRecord;
 import org.tallystick.schema.FieldType;
@@ -56,24 +46,6 @@ final class RecordClasses implements Binding {
     private static final int MAX_DEPTH = 8;
     private static final int MAX_LABEL_LENGTH = 500;
     private static final Pattern LANGUAGE = Pattern.compile("[a-z]{2}");
-    private static final Map<Class<?>, Basic> BASIC = Map.ofEntries(
-            Map.entry(Void.class, Basic.NOTHING),
-            Map.entry(long.class, Basic.LONG),
-            Map.entry(Long.class, Basic.LONG),
-            Map.entry(int.class, Basic.INT),
-            Map.entry(Integer.class, Basic.INT),
-            Map.entry(boolean.class, Basic.BOOLEAN),
-            Map.entry(Boolean.class, Basic.BOOLEAN),
-            Map.entry(Amount.class, Basic.AMOUNT),
-            Map.entry(Instant.class, Basic.INSTANT),
-            Map.entry(LocalDate.class, Basic.DATE),
-            Map.entry(YearMonth.class, Basic.MONTH),
-            Map.entry(Duration.class, Basic.DURATION),
-            Map.entry(Decimal.class, Basic.DECIMAL),
-            Map.entry(Hash.class, Basic.HASH),
-            Map.entry(AccountId.class, Basic.ACCOUNT),
-            Map.entry(PublicKey.class, Basic.KEY),
-            Map.entry(TransactionSignature.class, Basic.SIGNATURE));
 
     /** Codec cache, keyed by type and display name. Codecs for non-generic classes are identical across contracts. */
     private static final ClassValue<Map<List<?>, ValueCodec<Object>>> CODECS = new ClassValue<>() {
@@ -192,8 +164,8 @@ final class RecordClasses implements Binding {
         }
         if (type == String.class || type == Bytes.class) {
             return withoutLimit(type, use);
-        } else if (BASIC.containsKey(type)) {
-            return BASIC.get(type);
+        } else if (Basic.of(type).isPresent()) {
+            return Basic.of(type).orElseThrow();
         } else if (type.isEnum()) {
             return choice(type);
         } else if (type.isSealed() && type.isInterface()) {

@@ -1,9 +1,21 @@
 package org.tallystick.schema;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import org.tallystick.model.AccountId;
+import org.tallystick.model.Amount;
+import org.tallystick.model.Decimal;
+import org.tallystick.model.Hash;
+import org.tallystick.model.PublicKey;
+import org.tallystick.model.TransactionSignature;
 
 /** The type of a value in a contract's records. {@code ledger-core/docs/reference/formats.md} specifies the encoding of each. */
 public sealed interface FieldType
@@ -31,7 +43,7 @@ public sealed interface FieldType
         INT(4),
         /** True or false. */
         BOOLEAN(1),
-        /** An {@link org.tallystick.model.Amount}. */
+        /** An {@link Amount}. */
         AMOUNT(8),
         /** An instant with millisecond precision. */
         INSTANT(8),
@@ -43,19 +55,43 @@ public sealed interface FieldType
         KEY(33),
         /** A public key and its signature. */
         SIGNATURE(97),
-        /** A {@link java.time.LocalDate} in the years 1 to 9999. */
+        /** A {@link LocalDate} in the years 1 to 9999. */
         DATE(4),
-        /** A {@link java.time.YearMonth} in the years 1 to 9999. */
+        /** A {@link YearMonth} in the years 1 to 9999. */
         MONTH(4),
-        /** A {@link java.time.Duration} with millisecond precision; may be negative. */
+        /** A {@link Duration} with millisecond precision; may be negative. */
         DURATION(8),
-        /** A {@link org.tallystick.model.Decimal}. */
+        /** A {@link Decimal}. */
         DECIMAL(16);
+
+    private static final Map<Class<?>, Basic> BY_CLASS = Map.ofEntries(
+            Map.entry(Void.class, NOTHING),
+            Map.entry(long.class, LONG),
+            Map.entry(Long.class, LONG),
+            Map.entry(int.class, INT),
+            Map.entry(Integer.class, INT),
+            Map.entry(boolean.class, BOOLEAN),
+            Map.entry(Boolean.class, BOOLEAN),
+            Map.entry(Amount.class, AMOUNT),
+            Map.entry(Instant.class, INSTANT),
+            Map.entry(LocalDate.class, DATE),
+            Map.entry(YearMonth.class, MONTH),
+            Map.entry(Duration.class, DURATION),
+            Map.entry(Decimal.class, DECIMAL),
+            Map.entry(Hash.class, HASH),
+            Map.entry(AccountId.class, ACCOUNT),
+            Map.entry(PublicKey.class, KEY),
+            Map.entry(TransactionSignature.class, SIGNATURE));
 
         private final int size;
 
         Basic(int size) {
             this.size = size;
+        }
+
+        /** Returns the type that a Java class has in a schema; empty if it is not a basic type. */
+        public static Optional<Basic> of(Class<?> javaType) {
+            return Optional.ofNullable(BY_CLASS.get(javaType));
         }
 
         @Override

@@ -58,6 +58,7 @@ class CoreArchitectureTest extends ArchitectureContract {
         "codec,    model crypto internal.limiter",
         "schema,   model codec internal.limiter",
         "contract, model codec crypto schema",
+        "internal.binding, model codec schema contract",
         "spi,      model codec crypto spi",
         "proof,    model codec crypto schema contract spi.consensus internal.runtime",
         "bridge,   model codec crypto schema contract proof spi",

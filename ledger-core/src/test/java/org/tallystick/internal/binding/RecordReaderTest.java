@@ -1,4 +1,4 @@
-package org.tallystick.application.internal;
+package org.tallystick.internal.binding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,8 +12,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-class TypedJsonReaderTest {
-    private static final TypedJsonReader STRICT = new TypedJsonReader(true);
+class RecordReaderTest {
+    private static final RecordBinder BINDER = new RecordBinder(member -> member.setAccessible(true));
 
     enum Size {
         SMALL
@@ -37,14 +37,14 @@ class TypedJsonReaderTest {
             Optional<Map<@MaxBytes(1) String, @MaxBytes(2) String>> notes) {}
 
     private static void assertRejected(Class<?> type, String json, String message) {
-        assertThatThrownBy(() -> STRICT.read(type, json.replace('\'', '"')))
+        assertThatThrownBy(() -> BINDER.readStrict(type, json.replace('\'', '"')))
                 .isInstanceOf(MalformedException.class)
                 .hasMessage(message);
     }
 
     @Test
     void aLimitAlsoHoldsInsideAnOptionalAListOrAMap() throws MalformedException {
-        STRICT.read(Bounded.class, "{\"name\":\"ë\",\"codes\":[\"00\",\"01\"],\"notes\":{\"a\":\"bc\"}}");
+        BINDER.readStrict(Bounded.class, "{\"name\":\"ë\",\"codes\":[\"00\",\"01\"],\"notes\":{\"a\":\"bc\"}}");
 
         assertRejected(Bounded.class, "{'name':'ëe'}", "Bounded.name must have at most 2 bytes");
         assertRejected(Bounded.class, "{'codes':['00','01','02']}", "Bounded.codes must have at most 2 items");
@@ -55,7 +55,7 @@ class TypedJsonReaderTest {
 
     @Test
     void whatWasStoredIsReadThoughItsLimitHasShrunk() throws MalformedException {
-        assertThat(new TypedJsonReader(false).read(Bounded.class, "{\"name\":\"long\"}"))
+        assertThat(BINDER.readLenient(Bounded.class, "{\"name\":\"long\"}"))
                 .isEqualTo(new Bounded(Optional.of("long"), Optional.empty(), Optional.empty()));
     }
 
@@ -70,7 +70,7 @@ class TypedJsonReaderTest {
 
     @Test
     void aTypeMemberChoosesOnlyAmongThePermittedRecords() throws MalformedException {
-        assertThat(STRICT.read(Payment.class, "{\"_type\":\"Cash\"}")).isEqualTo(new Cash());
+        assertThat(BINDER.readStrict(Payment.class, "{\"_type\":\"Cash\"}")).isEqualTo(new Cash());
         for (String json : List.of("{}", "{'_type':'Unrelated'}", "{'_type':'" + Unrelated.class.getName() + "'}")) {
             assertRejected(Payment.class, json, "Payment needs a _type that is a Payment");
         }
@@ -78,7 +78,7 @@ class TypedJsonReaderTest {
 
     @Test
     void typeVariablesAreFollowedThroughNestedRecords() throws MalformedException {
-        assertThat(STRICT.read(Nested.class, "{\"box\":{\"content\":{\"content\":\"SMALL\"}}}"))
+        assertThat(BINDER.readStrict(Nested.class, "{\"box\":{\"content\":{\"content\":\"SMALL\"}}}"))
                 .isEqualTo(new Nested(new Box<>(new Box<>(Size.SMALL))));
     }
 

@@ -1,12 +1,8 @@
-package org.tallystick.application.internal;
+package org.tallystick.internal.binding;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
@@ -17,49 +13,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.tallystick.application.internal.RecordShape.Limits;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Blob;
-import org.tallystick.gateway.WebApplication.OperationRejectedException;
+import org.tallystick.internal.binding.RecordShape.Limits;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
-import org.tallystick.model.AccountId;
-import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
-import org.tallystick.model.Decimal;
-import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
-import org.tallystick.model.PublicKey;
-import org.tallystick.model.TransactionSignature;
 import org.tallystick.schema.FieldType.Basic;
 import org.tallystick.schema.ValueJson;
 
 /**
- * The deserialiser of {@link TypedJson}. Errors name the declared field and its constraint, and never include the input.
+ * The deserialiser of {@link RecordBinder}. Errors name the declared field and its constraint, and never include the input.
  *
+ * @param rethrown the exceptions that propagate from a record's constructor
  * @param isStrict true for requests: limits are enforced, and unknown members are errors
  */
-record TypedJsonReader(boolean isStrict) {
+record RecordReader(ClassValue<RecordShape> shapes, List<Class<? extends RuntimeException>> rethrown, boolean isStrict) {
     /** This many values take about 10 MB during parsing. */
     private static final int MAX_REQUEST_VALUES = 50_000;
-
-    private static final Map<Class<?>, Basic> SCALARS = Map.ofEntries(
-            Map.entry(long.class, Basic.LONG),
-            Map.entry(Long.class, Basic.LONG),
-            Map.entry(int.class, Basic.INT),
-            Map.entry(Integer.class, Basic.INT),
-            Map.entry(boolean.class, Basic.BOOLEAN),
-            Map.entry(Boolean.class, Basic.BOOLEAN),
-            Map.entry(Amount.class, Basic.AMOUNT),
-            Map.entry(Instant.class, Basic.INSTANT),
-            Map.entry(LocalDate.class, Basic.DATE),
-            Map.entry(YearMonth.class, Basic.MONTH),
-            Map.entry(Duration.class, Basic.DURATION),
-            Map.entry(Decimal.class, Basic.DECIMAL),
-            Map.entry(Hash.class, Basic.HASH),
-            Map.entry(AccountId.class, Basic.ACCOUNT),
-            Map.entry(PublicKey.class, Basic.KEY),
-            Map.entry(TransactionSignature.class, Basic.SIGNATURE));
 
     /** A declared type, with the bindings of its type variables. */
     private record Declared(Type type, Map<Type, Declared> variables) {
@@ -75,10 +47,6 @@ record TypedJsonReader(boolean isStrict) {
         Declared argument(int index) {
             return new Declared(((ParameterizedType) type).getActualTypeArguments()[index], variables);
         }
-    }
-
-    static boolean isScalar(Class<?> type) {
-        return type == String.class || type == Bytes.class || SCALARS.containsKey(type);
     }
 
     Object read(Type type, String json) throws MalformedException {
@@ -128,7 +96,7 @@ record TypedJsonReader(boolean isStrict) {
                         value(declared.argument(1), member.getValue(), path + "{}"));
             }
             return Collections.unmodifiableMap(members);
-        } else if (isScalar(type) || type == Blob.class || type.isEnum()) {
+        } else if (RecordBinder.isScalar(type) || type == Blob.class || type.isEnum()) {
             return scalar(type, json, path);
         } else if (type.isRecord()) {
             return record(declared, object(json, path), path);
@@ -139,7 +107,7 @@ record TypedJsonReader(boolean isStrict) {
     }
 
     private static Object scalar(Class<?> type, Object json, String path) throws MalformedException {
-        Basic basic = SCALARS.get(type);
+        Basic basic = Basic.of(type).orElse(null);
         boolean mayBeBare =
                 basic == Basic.LONG || basic == Basic.INT || basic == Basic.AMOUNT || basic == Basic.BOOLEAN;
         boolean isBare = json instanceof Long || json instanceof Boolean;
@@ -177,7 +145,7 @@ record TypedJsonReader(boolean isStrict) {
         for (int i = 0; declared.type() instanceof ParameterizedType && i < type.getTypeParameters().length; i++) {
             variables.put(type.getTypeParameters()[i], declared.argument(i));
         }
-        RecordShape shape = RecordShape.of(type);
+        RecordShape shape = shapes.get(type);
         for (Object name : isStrict ? members.keySet() : Set.of()) {
             if (!shape.names().contains(name) && !name.equals(ValueJson.TYPE)) {
                 throw new MalformedException(path + " may have only the members " + shape.names());
@@ -223,13 +191,15 @@ record TypedJsonReader(boolean isStrict) {
         }
     }
 
-    /** A record's constructor may reject the operation. The messages of its other exceptions are discarded. */
-    private static Object construct(Class<?> type, Object[] fields, String path) throws MalformedException {
+    /** The message of an exception that is not rethrown is discarded, since it could quote a value. */
+    private Object construct(Class<?> type, Object[] fields, String path) throws MalformedException {
         try {
-            return RecordShape.of(type).construct(fields);
+            return shapes.get(type).construct(fields);
         } catch (InvocationTargetException e) {
-            if (e.getCause() instanceof OperationRejectedException rejection) {
-                throw rejection;
+            for (Class<? extends RuntimeException> exception : rethrown) {
+                if (exception.isInstance(e.getCause())) {
+                    throw exception.cast(e.getCause());
+                }
             }
             throw new MalformedException(path + " must be a valid " + type.getSimpleName());
         }

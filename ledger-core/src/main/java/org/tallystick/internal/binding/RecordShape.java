@@ -1,5 +1,6 @@
-package org.tallystick.application.internal;
+package org.tallystick.internal.binding;
 
+import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Constructor;
@@ -8,26 +9,20 @@ import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.tallystick.contract.Statement;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
- * Cached reflection metadata of a record class, for {@link TypedJson}. Looking up fields and constructor costs more than the
+ * Cached reflection metadata of a record class, for {@link RecordBinder}. Looking up fields and constructor costs more than the
  * JSON conversion, so they are cached until the class is unloaded. Immutable.
  *
  * @param names of the fields, in their order
  * @param isTagged whether its JSON names its type, as that of a statement or of an option of a sealed interface does
  */
 record RecordShape(List<Member> members, List<String> names, boolean isTagged, Constructor<?> constructor) {
-    private static final ClassValue<RecordShape> SHAPES = new ClassValue<>() {
-        @Override
-        protected RecordShape computeValue(Class<?> type) {
-            return introspect(type);
-        }
-    };
-
     /**
      * The limits on a type.
      *
@@ -54,9 +49,9 @@ record RecordShape(List<Member> members, List<String> names, boolean isTagged, C
 
     /** A field, with the limits that it declares. */
     record Member(String name, Type type, Method accessor, Limits limits) {
-        private static Member of(RecordComponent component) {
+        private static Member of(RecordComponent component, Consumer<AccessibleObject> makeAccessible) {
             Method accessor = component.getAccessor();
-            accessor.setAccessible(true);
+            makeAccessible.accept(accessor);
             return new Member(
                     component.getName(), component.getGenericType(), accessor, Limits.of(component.getAnnotatedType()));
         }
@@ -70,19 +65,24 @@ record RecordShape(List<Member> members, List<String> names, boolean isTagged, C
         }
     }
 
-    static RecordShape of(Class<?> type) {
-        return SHAPES.get(type);
+    static ClassValue<RecordShape> newCache(Consumer<AccessibleObject> makeAccessible) {
+        return new ClassValue<>() {
+            @Override
+            protected RecordShape computeValue(Class<?> type) {
+                return introspect(type, makeAccessible);
+            }
+        };
     }
 
-    private static RecordShape introspect(Class<?> type) {
+    private static RecordShape introspect(Class<?> type, Consumer<AccessibleObject> makeAccessible) {
         List<RecordComponent> components = List.of(type.getRecordComponents());
         boolean isOption = Stream.of(type.getInterfaces()).anyMatch(Class::isSealed);
         try {
             Constructor<?> constructor = type.getDeclaredConstructor(
                     components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
-            constructor.setAccessible(true);
+            makeAccessible.accept(constructor);
             return new RecordShape(
-                    components.stream().map(Member::of).toList(),
+                    components.stream().map(component -> Member.of(component, makeAccessible)).toList(),
                     components.stream().map(RecordComponent::getName).toList(),
                     isOption || Statement.class.isAssignableFrom(type),
                     constructor);
