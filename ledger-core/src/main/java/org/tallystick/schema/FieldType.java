@@ -64,24 +64,24 @@ public sealed interface FieldType
         /** A {@link Decimal}. */
         DECIMAL(16);
 
-    private static final Map<Class<?>, Basic> BY_CLASS = Map.ofEntries(
-            Map.entry(Void.class, NOTHING),
-            Map.entry(long.class, LONG),
-            Map.entry(Long.class, LONG),
-            Map.entry(int.class, INT),
-            Map.entry(Integer.class, INT),
-            Map.entry(boolean.class, BOOLEAN),
-            Map.entry(Boolean.class, BOOLEAN),
-            Map.entry(Amount.class, AMOUNT),
-            Map.entry(Instant.class, INSTANT),
-            Map.entry(LocalDate.class, DATE),
-            Map.entry(YearMonth.class, MONTH),
-            Map.entry(Duration.class, DURATION),
-            Map.entry(Decimal.class, DECIMAL),
-            Map.entry(Hash.class, HASH),
-            Map.entry(AccountId.class, ACCOUNT),
-            Map.entry(PublicKey.class, KEY),
-            Map.entry(TransactionSignature.class, SIGNATURE));
+        private static final Map<Class<?>, Basic> BY_CLASS = Map.ofEntries(
+                Map.entry(Void.class, NOTHING),
+                Map.entry(long.class, LONG),
+                Map.entry(Long.class, LONG),
+                Map.entry(int.class, INT),
+                Map.entry(Integer.class, INT),
+                Map.entry(boolean.class, BOOLEAN),
+                Map.entry(Boolean.class, BOOLEAN),
+                Map.entry(Amount.class, AMOUNT),
+                Map.entry(Instant.class, INSTANT),
+                Map.entry(LocalDate.class, DATE),
+                Map.entry(YearMonth.class, MONTH),
+                Map.entry(Duration.class, DURATION),
+                Map.entry(Decimal.class, DECIMAL),
+                Map.entry(Hash.class, HASH),
+                Map.entry(AccountId.class, ACCOUNT),
+                Map.entry(PublicKey.class, KEY),
+                Map.entry(TransactionSignature.class, SIGNATURE));
 
         private final int size;
 

@@ -124,7 +124,8 @@ public final class RecordBinder {
         } else if (value instanceof Record record) {
             return membersOf(record);
         }
-        throw new IllegalArgumentException("JSON cannot hold a " + value.getClass().getName());
+        throw new IllegalArgumentException(
+                "JSON cannot hold a " + value.getClass().getName());
     }
 
     static boolean isScalar(Class<?> type) {

@@ -29,7 +29,8 @@ import org.tallystick.schema.ValueJson;
  * @param rethrown the exceptions that propagate from a record's constructor
  * @param isStrict true for requests: limits are enforced, and unknown members are errors
  */
-record RecordReader(ClassValue<RecordShape> shapes, List<Class<? extends RuntimeException>> rethrown, boolean isStrict) {
+record RecordReader(
+        ClassValue<RecordShape> shapes, List<Class<? extends RuntimeException>> rethrown, boolean isStrict) {
     /** This many values take about 10 MB during parsing. */
     private static final int MAX_REQUEST_VALUES = 50_000;
 

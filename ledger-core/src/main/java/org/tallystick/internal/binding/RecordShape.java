@@ -82,7 +82,9 @@ record RecordShape(List<Member> members, List<String> names, boolean isTagged, C
                     components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
             makeAccessible.accept(constructor);
             return new RecordShape(
-                    components.stream().map(component -> Member.of(component, makeAccessible)).toList(),
+                    components.stream()
+                            .map(component -> Member.of(component, makeAccessible))
+                            .toList(),
                     components.stream().map(RecordComponent::getName).toList(),
                     isOption || Statement.class.isAssignableFrom(type),
                     constructor);

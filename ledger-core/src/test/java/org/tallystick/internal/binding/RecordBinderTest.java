@@ -126,7 +126,8 @@ class RecordBinderTest {
         }
 
         long number() {
-            return anyOf(List.of(0L, Long.MIN_VALUE, Long.MAX_VALUE, 1L << 53, random.nextLong() >> random.nextInt(64)));
+            return anyOf(
+                    List.of(0L, Long.MIN_VALUE, Long.MAX_VALUE, 1L << 53, random.nextLong() >> random.nextInt(64)));
         }
 
         String text() {
@@ -165,8 +166,12 @@ class RecordBinderTest {
             for (RecordBinder binder : List.of(BINDER, unquoted)) {
                 String json = binder.write(sample);
 
-                assertThat(binder.readStrict(Sample.class, json)).as("seed %d", seed).isEqualTo(sample);
-                assertThat(binder.readLenient(Sample.class, json)).as("seed %d", seed).isEqualTo(sample);
+                assertThat(binder.readStrict(Sample.class, json))
+                        .as("seed %d", seed)
+                        .isEqualTo(sample);
+                assertThat(binder.readLenient(Sample.class, json))
+                        .as("seed %d", seed)
+                        .isEqualTo(sample);
             }
         }
     }
@@ -197,7 +202,10 @@ class RecordBinderTest {
             try {
                 BINDER.readStrict(Sample.class, json);
             } catch (MalformedException e) {
-                assertThat(e).as("seed %d", seed).hasMessageStartingWith("Sample").hasNoCause();
+                assertThat(e)
+                        .as("seed %d", seed)
+                        .hasMessageStartingWith("Sample")
+                        .hasNoCause();
                 assertThat(e.getMessage()).as("seed %d", seed).doesNotContain("secret", "424242");
                 rejected++;
             }
@@ -225,7 +233,8 @@ class RecordBinderTest {
         String json = BINDER.write(new Upload(Blob.of(Bytes.fromHex("00ff"))));
 
         assertThat(json).isEqualTo("{\"file\":\"AP8=\"}");
-        try (InputStream in = ((Upload) BINDER.readStrict(Upload.class, json)).file().open()) {
+        try (InputStream in =
+                ((Upload) BINDER.readStrict(Upload.class, json)).file().open()) {
             assertThat(in.readAllBytes()).containsExactly(0x00, 0xff);
         }
     }
