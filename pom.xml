@@ -1101,11 +1101,7 @@
                       <exclude>org.tallystick.contract.fees</exclude>
                       <exclude>org.tallystick.contract.staking</exclude>
                       <exclude>org.tallystick.internal</exclude>
-                      <exclude>org.tallystick.consensus.internal</exclude>
-                      <exclude>org.tallystick.gateway.internal</exclude>
-                      <exclude>org.tallystick.node.internal</exclude>
-                      <exclude>org.tallystick.officefiles.internal</exclude>
-                      <exclude>org.tallystick.storage.internal</exclude>
+                      <exclude>org.tallystick.*.internal</exclude>
                       <exclude>org.tallystick.cli</exclude>
                     </excludes>
                   </parameter>

@@ -18,6 +18,7 @@
     <!-- One JVM: a second one would JIT-compile the same code again. -->
     <test.tuning>${test.optimising}</test.tuning>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- These tests count towards the engines' coverage. -->
     <coverage.data>${project.basedir}/../target/jacoco.exec</coverage.data>
   </properties>
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.examples.modules.MavenModule;
 
 /** The code that readers copy from the documents. */
 class DocumentsTest {
@@ -49,34 +50,6 @@ class DocumentsTest {
             "run/backup-and-upgrade.md",
             "run/change-validators.md",
             "start/proofs.md");
-    /** Only their sources are read: other modules may be writing to their build directories meanwhile. */
-    private static final List<String> MODULES_WITH_GUARDS = List.of(
-            "ledger-core",
-            "ledger-core/server/node",
-            "ledger-core/server/cli",
-            "ledger-core/testkit",
-            "ledger-core/tests",
-            "ledger-core/support",
-            "ledger-core/extensions/contracts",
-            "ledger-core/extensions/relay",
-            "ledger-core/extensions/attachments/tests",
-            "ledger-core/extensions/signers",
-            "ledger-core/extensions/ballot",
-            "ledger-core/extensions/certificates",
-            "ledger-core/extensions/anchor",
-            "examples/municipality",
-            "examples/municipality/demo",
-            "ledger-core/server/spring-boot-starter",
-            "storage",
-            "storage/projection",
-            "p2p",
-            "ledger-core/server/gateway",
-            "ledger-core/server/application",
-            "ledger-core/server/office-files",
-            "consensus",
-            "consensus/simulations",
-            "examples",
-            "examples/acceptance");
 
     private static final Pattern CODE =
             Pattern.compile("```java\n(?!package example;)(.*?)```", Pattern.DOTALL); // HostsIT builds the others
@@ -156,8 +129,11 @@ class DocumentsTest {
     @Tag("slow")
     void theTestsThatGuardPromisesExist() throws Exception {
         List<Path> sources = new ArrayList<>();
-        for (String module : MODULES_WITH_GUARDS) {
-            sources.addAll(files(ROOT.resolve(module).resolve("src"), ".java"));
+        for (MavenModule module : MavenModule.all()) {
+            // Only the sources are read: other modules may be writing to their build directories meanwhile.
+            if (Files.exists(module.resolve("src"))) {
+                sources.addAll(files(module.resolve("src"), ".java"));
+            }
         }
         for (String document : List.of(
                 "reference/threat-model.md",

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.tallystick.contract.RecordContract;
+import org.tallystick.examples.modules.MavenModule;
 import org.tallystick.testkit.SchemaWording;
 
 /** Every contract that is shipped can be read in English and Dutch. It finds them in the sources, so none is missed. */
 class ShippedWordingTest {
-    private static final Path ROOT = Path.of("..");
     private static final Pattern CONTRACT = Pattern.compile(
             "(?ms)^package ([\\w.]+);.*?^(?:public )?(?:final )?class (\\w+)\\s+extends \\w*(?:RecordContract|Records)\\b");
 
@@ -130,15 +130,14 @@ class ShippedWordingTest {
         return found;
     }
 
+    /** The contracts of the test kit, the fixtures and the benchmarks are never shown to users. */
     private static List<Path> sourceFolders() throws IOException {
-        Stream<Path> libraries = Stream.of("ledger-core", "ledger-core/extensions/contracts", "ledger-core/server/application", "examples")
-                .map(ROOT::resolve);
-        try (Stream<Path> applications = Files.list(ROOT.resolve("examples"))) {
-            return Stream.concat(libraries, applications)
-                    .map(module -> module.resolve("src/main/java"))
-                    .filter(Files::isDirectory)
-                    .toList();
-        }
+        return MavenModule.all().stream()
+                .filter(module -> module.isPublished() || module.path().startsWith("examples"))
+                .filter(module -> !module.artifactId().equals("tallystick-testkit"))
+                .map(module -> module.resolve("src/main/java"))
+                .filter(Files::isDirectory)
+                .toList();
     }
 
     private static List<Path> javaFiles(Path folder) throws IOException {

@@ -87,8 +87,8 @@ class TownArchitectureTest {
     @Test
     void nothingThatAHostDeploysUsesTheSharedTimerOfTheJdk() throws IOException {
         List<Path> sources = new ArrayList<>(sourcesOfTheService());
-        for (String module : List.of("node", "spring-boot-starter")) {
-            sources.addAll(files(Path.of("../../ledger-core", module, "src/main/java"), ".java"));
+        for (String module : List.of("node", "cli", "spring-boot-starter")) {
+            sources.addAll(files(Path.of("../../ledger-core/server", module, "src/main/java"), ".java"));
         }
         assertThat(sources)
                 .allSatisfy(source -> assertThat(source)

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class TownDocumentsTest {
     private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)(#[^)]*)?\\)");
+    private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
     private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+(?:Test|IT))(?:[.#](\\w+))?`");
 
     static Stream<Path> documents() throws IOException {
@@ -40,13 +41,8 @@ class TownDocumentsTest {
     @Test
     void theTestsThatDocumentsNameExist() throws IOException {
         Map<String, Path> tests = new HashMap<>();
-        for (String module : List.of(
-                ".",
-                "demo",
-                "../acceptance",
-                "../../ledger-core/extensions/contracts",
-                "../../ledger-core/server/application")) {
-            try (Stream<Path> files = Files.walk(Path.of(module, "src/test/java"))) {
+        for (Path folder : testFolders()) {
+            try (Stream<Path> files = Files.walk(folder)) {
                 files.forEach(file -> tests.put(file.getFileName().toString(), file));
             }
         }
@@ -62,5 +58,14 @@ class TownDocumentsTest {
             }
         }
         assertThat(missing).isEmpty();
+    }
+
+    private static List<Path> testFolders() throws IOException {
+        Path root = Path.of("../..");
+        return MODULE.matcher(Files.readString(root.resolve("pom.xml")))
+                .results()
+                .map(module -> root.resolve(module.group(1)).resolve("src/test/java"))
+                .filter(Files::isDirectory)
+                .toList();
     }
 }
