@@ -41,6 +41,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.attachments.SaltSource;
 import org.tallystick.spi.storage.AttachmentStore;
+import org.tallystick.support.CapacityPool;
 
 /**
  * This node's attachment access log: one file per day, with fixed-size entries. An index records each day's entry count and the
@@ -96,7 +97,7 @@ final class AttachmentAccessLog {
     private final NavigableMap<Long, Long> lines = new ConcurrentSkipListMap<>(); // by day
     private final Map<Access, Instant> recent = new LinkedHashMap<>();
     private final Map<QuotaKey, Long> linesByQuota = new HashMap<>(); // for a single day, counted since startup
-    private final Map<Person, Integer> lastLinesByPerson = new HashMap<>(); // the same
+    private final CapacityPool<Person> lastLinesByPerson = CapacityPool.perOwner(RESERVE_LINES_PER_PERSON); // the same
     private long quotaDay;
     private volatile long since; // in Unix milliseconds
     private boolean initialized;
@@ -228,10 +229,9 @@ final class AttachmentAccessLog {
 
     /** Any depositing account is a data subject, and could otherwise prevent everyone else from reading their own data. */
     private void takeReserveLine(Person person) throws IOException {
-        if (lastLinesByPerson.getOrDefault(person, 0) >= RESERVE_LINES_PER_PERSON) {
+        if (!lastLinesByPerson.tryAcquire(person)) {
             throw new IOException("this reader has used up its quota of this node's access log for today");
         }
-        lastLinesByPerson.merge(person, 1, Integer::sum);
     }
 
     private void append(LogPosition position, Reading reading, String payer) throws IOException {

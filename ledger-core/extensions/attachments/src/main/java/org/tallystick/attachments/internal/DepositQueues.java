@@ -4,11 +4,11 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.AccountId;
+import org.tallystick.support.FairQueue;
 
 /**
  * Bulkhead for deposits, with a queue and a concurrency limit per responsible organisation, because a deposit waits for that
@@ -18,10 +18,11 @@ final class DepositQueues {
 
     static final int MAX_IN_FLIGHT = 4;
 
+    /** Per organisation. A sender gets no more slots than remain free. */
     private static final int MAX_QUEUED = 20_000;
 
     private static final class Partition {
-        final RoundRobinQueue<AccountId, IoFutures.AsyncOperation<?>> waiting = new RoundRobinQueue<>(MAX_QUEUED);
+        final FairQueue<AccountId, IoFutures.AsyncOperation<?>> waiting = new FairQueue<>();
         int inFlight;
     }
 
@@ -40,9 +41,10 @@ final class DepositQueues {
         IoFutures.AsyncOperation<T> reported = () ->
                 IoFutures.start(deposit).whenComplete((value, failure) -> IoFutures.settle(outcome, value, failure));
         Partition partition = partitions.computeIfAbsent(organisation, unused -> new Partition());
-        if (!partition.waiting.offer(sender, reported)) {
+        if (partition.waiting.size(sender) >= MAX_QUEUED - partition.waiting.size()) {
             return failedFuture(new LedgerBusyException("too many queued attachments for this account"));
         }
+        partition.waiting.add(sender, reported);
         if (partition.inFlight < MAX_IN_FLIGHT) {
             partition.inFlight++;
             startNext(organisation, partition);
@@ -52,10 +54,10 @@ final class DepositQueues {
 
     /** Assigns a freed slot to the next queued deposit, if any. */
     private synchronized void startNext(String organisation, Partition partition) {
-        Optional<IoFutures.AsyncOperation<?>> next = partition.waiting.poll();
-        if (next.isPresent()) {
-            threads.execute(() ->
-                    IoFutures.start(next.get()).whenComplete((value, failure) -> startNext(organisation, partition)));
+        IoFutures.AsyncOperation<?> next = partition.waiting.poll();
+        if (next != null) {
+            threads.execute(
+                    () -> IoFutures.start(next).whenComplete((value, failure) -> startNext(organisation, partition)));
             return;
         }
         partition.inFlight--;

@@ -13,6 +13,8 @@ import org.tallystick.contract.attachments.AttachmentRecords.Confirm;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.attachments.AttachmentLink;
+import org.tallystick.support.RateLimit;
+import org.tallystick.support.RateLimiter;
 
 /**
  * Confirms erasures on-chain, once the {@link ErasureExecutor} has executed the order and the application's listeners and the
@@ -21,9 +23,8 @@ import org.tallystick.spi.attachments.AttachmentLink;
 final class ErasureConfirmer {
 
     /** A confirmation covers all earlier orders, so rate limiting only delays it. */
-    private static final int CONFIRMATION_BURST = 500;
-
-    private static final Duration CONFIRMATION_INTERVAL = Duration.ofMinutes(2);
+    private static final RateLimit CONFIRMATION_LIMIT =
+            RateLimit.of(1, Duration.ofMinutes(2)).withBurst(500);
 
     private final AttachmentLink link;
     private final AttachmentRegistryClient registry;
@@ -31,7 +32,8 @@ final class ErasureConfirmer {
     private final CustodianStore store;
     private final ErasureExecutor executor;
     private final List<Consumer<ErasureOrder>> listeners;
-    private final CustodianCallRateLimiter rateLimiter;
+    private final CustodianRuntime runtime;
+    private final RateLimiter rateLimiter = new RateLimiter(CONFIRMATION_LIMIT);
     private ChainRollbackDetector rollbackDetector; // the history that the two sequence numbers refer to
     private volatile long notifiedTurn; // the last order delivered to all listeners
     private long settledTurn; // the last order that is confirmed or does not involve this node
@@ -43,8 +45,7 @@ final class ErasureConfirmer {
         this.store = parts.store();
         this.executor = executor;
         this.listeners = listeners;
-        this.rateLimiter =
-                new CustodianCallRateLimiter(CONFIRMATION_BURST, CONFIRMATION_INTERVAL, parts.runtime()::nanoTime);
+        this.runtime = parts.runtime();
         this.rollbackDetector = executor.progress().history();
     }
 
@@ -135,7 +136,7 @@ final class ErasureConfirmer {
             return IoFutures.done();
         }
         store.files().requirePresent();
-        if (!rateLimiter.tryAcquire()) {
+        if (!rateLimiter.tryAcquire(1, runtime.nanoTime())) {
             return IoFutures.done();
         }
         return registry.call(new Confirm(last.turn(), last.turnHash())).thenRun(() -> settledTurn = last.turn());

@@ -13,6 +13,8 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.attachments.AttachmentsContract.Withdrawal;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.attachments.AttachmentLink;
+import org.tallystick.support.RateLimit;
+import org.tallystick.support.RateLimiter;
 
 /**
  * Erases deposits that have expired or were withdrawn on-chain. The local clock triggers the check, but only the time of a
@@ -21,9 +23,9 @@ import org.tallystick.spi.attachments.AttachmentLink;
 final class ExpiredDepositSweeper {
 
     /** On an idle ledger, the node triggers a block to establish that a deposit has expired. */
-    private static final int TIME_BLOCK_BURST = 10;
+    private static final RateLimit TIME_BLOCK_LIMIT =
+            RateLimit.of(1, Duration.ofMinutes(10)).withBurst(10);
 
-    private static final Duration TIME_BLOCK_INTERVAL = Duration.ofMinutes(10);
     private static final Duration PAUSE_AFTER_TIME_BLOCK = Duration.ofSeconds(1);
 
     /** Limits the work per round, so that the next erasure is not delayed. */
@@ -37,7 +39,7 @@ final class ExpiredDepositSweeper {
     private final AttachmentRegistryClient registry;
     private final SealedFiles files;
     private final UnreferencedDeposits unreferenced;
-    private final CustodianCallRateLimiter timeBlocks;
+    private final RateLimiter timeBlocks = new RateLimiter(TIME_BLOCK_LIMIT);
     private final RestoreGracePeriod gracePeriod;
 
     /** Withdrawn deposits, retained until their expiry because a transfer may still be in flight. Bounded by the on-chain rows. */
@@ -57,7 +59,6 @@ final class ExpiredDepositSweeper {
         this.registry = registry;
         this.files = files;
         this.unreferenced = unreferenced;
-        this.timeBlocks = new CustodianCallRateLimiter(TIME_BLOCK_BURST, TIME_BLOCK_INTERVAL, runtime::nanoTime);
         this.gracePeriod = new RestoreGracePeriod(runtime::nanoTime);
     }
 
@@ -109,7 +110,7 @@ final class ExpiredDepositSweeper {
             expiredDeposits.forEach(unreferenced::remove);
         }
         eraseWithdrawn();
-        if (needsLaterBlock && timeBlocks.tryAcquire()) {
+        if (needsLaterBlock && timeBlocks.tryAcquire(1, runtime.nanoTime())) {
             return registry.call(TIME_BLOCK).thenCompose(block -> runtime.delay(PAUSE_AFTER_TIME_BLOCK));
         }
         return IoFutures.done();

@@ -4,15 +4,15 @@ import static org.tallystick.attachments.internal.IoFutures.step;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.contract.attachments.AttachmentRecords.AnchorLog;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.attachments.AttachmentLink;
+import org.tallystick.support.KeyedRateLimiter;
+import org.tallystick.support.RateLimit;
 
 /**
  * Time-based maintenance: orders due erasures, commits past days' access logs on-chain, and deletes old logs. Rounds must not
@@ -20,17 +20,19 @@ import org.tallystick.spi.attachments.AttachmentLink;
  */
 final class RetentionEnforcer {
 
-    /** An organisation's own nodes activate its orders without a limit; other custodians are only a fallback. */
-    private static final int FOREIGN_EXPIRY_BURST = 20;
-
-    private static final Duration FOREIGN_EXPIRY_INTERVAL = Duration.ofMinutes(30);
+    /**
+     * This node pays for the call, so another organisation must not be able to exhaust its quota. An organisation's own nodes
+     * activate its orders without a limit; other custodians are only a fallback.
+     */
+    private static final RateLimit FOREIGN_EXPIRY_LIMIT =
+            RateLimit.of(1, Duration.ofMinutes(30)).withBurst(20);
 
     private final AttachmentLink link;
     private final CustodianRuntime runtime;
     private final AttachmentRegistryClient registry;
     private final CustodianLease lease;
     private final AttachmentAccessLog log;
-    private final Map<String, CustodianCallRateLimiter> foreignExpiries = new HashMap<>(); // by organisation
+    private final KeyedRateLimiter<String> foreignExpiries = new KeyedRateLimiter<>(FOREIGN_EXPIRY_LIMIT);
     private final RestoreGracePeriod gracePeriod;
     private volatile List<String> deferred = List.of(); // organisations whose erasures the last round deferred
     private ChainRollbackDetector rollbackDetector;
@@ -87,16 +89,9 @@ final class RetentionEnforcer {
 
     private CompletableFuture<Void> expire(String organisation) {
         boolean isOwn = registry.ownOrganisation().equals(Optional.of(organisation));
-        return isOwn || rateLimiterFor(organisation).tryAcquire()
+        return isOwn || foreignExpiries.tryAcquire(organisation, 1, runtime.nanoTime())
                 ? registry.call(new Expire(organisation))
                 : IoFutures.done();
-    }
-
-    private CustodianCallRateLimiter rateLimiterFor(String organisation) {
-        return foreignExpiries.computeIfAbsent(
-                organisation,
-                unused ->
-                        new CustodianCallRateLimiter(FOREIGN_EXPIRY_BURST, FOREIGN_EXPIRY_INTERVAL, runtime::nanoTime));
     }
 
     private CompletableFuture<Void> anchorPastDays() throws IOException {

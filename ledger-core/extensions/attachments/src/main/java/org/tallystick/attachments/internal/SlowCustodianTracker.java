@@ -7,9 +7,11 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.tallystick.model.PublicKey;
+import org.tallystick.support.RateLimit;
+import org.tallystick.support.RateLimiter;
 
 /**
- * Tracks slow custodians with a leaky bucket. A custodian that responds just before each timeout never fails and could occupy a
+ * Tracks slow custodians with a token bucket. A custodian that responds just before each timeout never fails and could occupy a
  * thread indefinitely. Wait time therefore accrues as a debt that drains over time, and a custodian in debt is tried last or
  * skipped. Thread-safe.
  */
@@ -17,12 +19,13 @@ final class SlowCustodianTracker {
     /** Responses within this time accrue no debt. */
     private static final long FREE_NANOS = Duration.ofMillis(250).toNanos();
 
-    private static final int DEBT_FACTOR = 4;
-    private static final long TOLERATED_NANOS = Duration.ofSeconds(8).toNanos();
-    private static final long MAX_DEBT_NANOS = Duration.ofSeconds(30).toNanos();
+    /** A token is a nanosecond of waiting, which may take a quarter of the time. The maximum debt is repaid in 22 s. */
+    private static final RateLimit WAIT_LIMIT = RateLimit.of(1, Duration.ofNanos(4))
+            .withBurst(Duration.ofSeconds(2).toNanos())
+            .withMaxDebt(Duration.ofMillis(5_500).toNanos());
 
     private final LongSupplier nanoTime;
-    private final Map<PublicKey, Long> repaidAt = new HashMap<>();
+    private final Map<PublicKey, RateLimiter> waits = new HashMap<>();
 
     SlowCustodianTracker(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -33,17 +36,17 @@ final class SlowCustodianTracker {
         long now = nanoTime.getAsLong();
         long excess = now - sentAt - FREE_NANOS;
         if (excess > 0) {
-            long debt = Math.max(0, repaidAt.getOrDefault(custodian, now) - now) + DEBT_FACTOR * excess;
-            repaidAt.put(custodian, now + Math.min(debt, MAX_DEBT_NANOS));
+            waits.computeIfAbsent(custodian, absent -> new RateLimiter(WAIT_LIMIT))
+                    .acquire(excess, now);
         }
     }
 
     /** Returns the custodians that are currently considered slow. */
     synchronized Set<PublicKey> currentlySlow() {
         long now = nanoTime.getAsLong();
-        repaidAt.values().removeIf(at -> at - now <= 0);
-        return repaidAt.keySet().stream()
-                .filter(custodian -> repaidAt.get(custodian) - now > TOLERATED_NANOS)
+        waits.values().removeIf(limiter -> limiter.isFull(now));
+        return waits.keySet().stream()
+                .filter(custodian -> waits.get(custodian).delayNanos(now) > 0)
                 .collect(Collectors.toSet());
     }
 }

@@ -3,6 +3,8 @@ package org.tallystick.attachments.internal;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
+import org.tallystick.support.RateLimit;
+import org.tallystick.support.RateLimiter;
 
 /**
  * Rate limiter for attachments while the ledger is busy. Each {@link Throttle} then allows 10 attachments and 2 MB per second,
@@ -16,6 +18,10 @@ final class TransferLimiter {
     static final Duration BURST = Duration.ofSeconds(5);
     static final Duration ITEM_COST = Duration.ofMillis(100);
     static final Duration CHUNK_COST = Duration.ofMillis(32);
+
+    /** A token is a nanosecond of cost. */
+    private static final RateLimit COST_LIMIT =
+            RateLimit.of(1, Duration.ofNanos(1)).withBurst(BURST.toNanos());
 
     private final CustodianRuntime runtime;
     private volatile long transactionsBefore;
@@ -38,7 +44,7 @@ final class TransferLimiter {
     /** Token bucket of one peer or organisation. Each method charges for work and completes when the payer may proceed. */
     final class Throttle {
 
-        private long paidUntil = runtime.nanoTime() - BURST.toNanos();
+        private final RateLimiter rateLimiter = new RateLimiter(COST_LIMIT); // guarded by this
 
         /** Throttles a small attachment or a denied request. */
         CompletableFuture<Void> item() {
@@ -59,9 +65,7 @@ final class TransferLimiter {
             if (!busy) {
                 return IoFutures.done();
             }
-            long now = runtime.nanoTime();
-            paidUntil = Math.max(paidUntil, now - BURST.toNanos()) + cost.toNanos();
-            return runtime.delay(Duration.ofNanos(paidUntil - now));
+            return runtime.delay(Duration.ofNanos(rateLimiter.acquire(cost.toNanos(), runtime.nanoTime())));
         }
     }
 }

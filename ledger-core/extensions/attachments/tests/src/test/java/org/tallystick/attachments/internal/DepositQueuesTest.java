@@ -41,6 +41,20 @@ class DepositQueuesTest {
     }
 
     @Test
+    void eachSenderGetsHalfOfTheFreeSlots() {
+        assertThat(fill(SENDER)).isEqualTo(DepositQueues.MAX_IN_FLIGHT + 10_000);
+        assertThat(fill(new AccountId(Sha256.hash(Bytes.EMPTY)))).isEqualTo(5_000);
+    }
+
+    private int fill(AccountId sender) {
+        int accepted = 0;
+        while (!queues.add("town", sender, CompletableFuture::new).isDone()) {
+            accepted++;
+        }
+        return accepted;
+    }
+
+    @Test
     void aDepositThatThrowsFreesItsPlace() {
         for (int i = 0; i <= DepositQueues.MAX_IN_FLIGHT; i++) {
             CompletableFuture<Void> failed = queues.add("town", SENDER, () -> {
