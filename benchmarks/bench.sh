@@ -7,7 +7,7 @@ root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 module=benchmarks/soak # it depends on benchmarks, so its class path has every command
 . "$root/.mvn/launch.sh"
 
-main=org.tallystick.benchmarks.Bench
+main=org.tallystick.benchmarks.cli.Bench
 fast=$target/fast # a copy of the jars that starts faster, and an archive of the classes that a node loads
 archive=$fast/node.jsa
 

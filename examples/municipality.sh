@@ -12,4 +12,4 @@ tuning="-Xmn150m -Xmx2g ${collector:--XX:+UseSerialGC} $pages -Xlog:disable -Xlo
 refusal=$("$java" $tuning -version 2>&1) || give_up "$refusal"
 exec "$java" $tuning --enable-native-access=ALL-UNNAMED \
     -XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=$root/$module/compiler.directives" \
-    -cp "$classpath" org.tallystick.examples.municipality.demo.TownCommand "$@"
+    -cp "$classpath" org.tallystick.examples.municipality.demo.cli.TownCommand "$@"

@@ -41,7 +41,7 @@ esac
 status=0
 # shellcheck disable=SC2086 # flags are split into words
 "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx512m $collector --enable-native-access=ALL-UNNAMED -Djava.io.tmpdir="$HOME" \
-    ${JAVA_OPTS:-} org.tallystick.benchmarks.Bench lab cluster --validators "$VALIDATORS" "$@" --hosts hosts --json result.json >&2 ||
+    ${JAVA_OPTS:-} org.tallystick.benchmarks.cli.Bench lab cluster --validators "$VALIDATORS" "$@" --hosts hosts --json result.json >&2 ||
     status=$?
 if [ $status != 0 ]; then
     tail -n 40 tallystick-cluster-*/*/node.log >&2 || true # they vanish with the pod

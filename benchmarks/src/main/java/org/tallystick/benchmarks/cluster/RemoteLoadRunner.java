@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.tallystick.benchmarks.Bench;
+import org.tallystick.benchmarks.CommandRunner;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.cluster.host.Host;
 import org.tallystick.benchmarks.cluster.host.HostSession;
@@ -92,7 +92,11 @@ final class RemoteLoadRunner {
         watcher.setDaemon(true);
         watcher.start();
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-        int status = Bench.execute(out, new PrintWriter(System.err, true, StandardCharsets.UTF_8), args);
+        int status = CommandRunner.execute(
+                CommandRunner.treeOf(ClusterCommand.class),
+                out,
+                new PrintWriter(System.err, true, StandardCharsets.UTF_8),
+                args);
         if (Files.exists(Path.of(RESULT_FILE))) {
             out.print(RESULT_FOLLOWS + "\n" + Files.readString(Path.of(RESULT_FILE)));
         }

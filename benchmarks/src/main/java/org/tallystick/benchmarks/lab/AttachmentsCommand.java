@@ -5,8 +5,8 @@ import static org.tallystick.benchmarks.Output.printLine;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import org.tallystick.benchmarks.ExitStatus;
-import org.tallystick.testkit.sim.AttachmentRun;
 import org.tallystick.testkit.sim.SimEngine;
+import org.tallystick.testkit.sim.scenario.AttachmentRun;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

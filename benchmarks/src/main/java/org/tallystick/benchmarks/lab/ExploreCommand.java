@@ -12,11 +12,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
-import org.tallystick.testkit.sim.ScenarioText;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.explore.Coverage;
 import org.tallystick.testkit.sim.explore.Explorer;
 import org.tallystick.testkit.sim.explore.Finding;
+import org.tallystick.testkit.sim.scenario.ScenarioText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -6,11 +6,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.tallystick.benchmarks.DurationParser;
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultType;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimFault;
-import org.tallystick.testkit.sim.fault.Fault;
 import org.tallystick.testkit.sim.fault.FaultCatalogue;
-import org.tallystick.testkit.sim.fault.FaultType;
 
 /**
  * The faults injected into one measured run.

@@ -5,11 +5,11 @@ import java.util.concurrent.TimeUnit;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Parameters;
-import org.tallystick.testkit.sim.Scenario;
-import org.tallystick.testkit.sim.ScenarioText;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimProfile;
+import org.tallystick.testkit.sim.scenario.Scenario;
+import org.tallystick.testkit.sim.scenario.ScenarioText;
 
 /**
  * The complete settings of a simulated or real run. Equal settings give the same text, whose hash identifies the run; faults

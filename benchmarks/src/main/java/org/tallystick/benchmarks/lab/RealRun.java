@@ -9,9 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.benchmarks.Bench;
 import org.tallystick.benchmarks.Checkout;
+import org.tallystick.benchmarks.CommandRunner;
 import org.tallystick.benchmarks.Json;
+import org.tallystick.benchmarks.cluster.ClusterCommand;
 
 /**
  * Translates a manifest into a cluster command. Without hosts, any network other than loopback is emulated with namespaces.
@@ -84,7 +85,8 @@ record RealRun(Manifest manifest, List<String> hostOptions, Optional<String> war
         words.addAll(options());
         words.addAll(List.of("--json", report.toString()));
         if (!withScript) {
-            return Bench.execute(out, err, words.toArray(String[]::new));
+            return CommandRunner.execute(
+                    CommandRunner.treeOf(ClusterCommand.class), out, err, words.toArray(String[]::new));
         }
         return new ProcessBuilder(words)
                 .directory(Checkout.root().toFile())

@@ -11,9 +11,9 @@ import java.util.stream.LongStream;
 import org.tallystick.benchmarks.lab.SimplexCase.Leaders;
 import org.tallystick.benchmarks.lab.SimplexTimeline.FinalBlock;
 import org.tallystick.model.Validator;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.SimCluster;
-import org.tallystick.testkit.sim.SimCrypto;
 
 /** Measures one {@link SimplexCase} on production nodes in the simulator. Not thread-safe. */
 final class SimplexRun {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tallystick.benchmarks.Bench;
+import org.tallystick.benchmarks.cli.Bench;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 

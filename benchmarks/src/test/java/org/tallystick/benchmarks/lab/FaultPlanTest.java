@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.tallystick.testkit.sim.ScenarioText;
+import org.tallystick.testkit.sim.scenario.ScenarioText;
 
 class FaultPlanTest {
     private static final int VALIDATORS = 4;

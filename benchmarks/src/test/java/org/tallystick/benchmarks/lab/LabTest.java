@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.benchmarks.Bench;
 import org.tallystick.benchmarks.DurationParser;
 import org.tallystick.benchmarks.Json;
+import org.tallystick.benchmarks.cli.Bench;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
-import org.tallystick.testkit.sim.Scenario;
-import org.tallystick.testkit.sim.ScenarioText;
+import org.tallystick.testkit.sim.scenario.Scenario;
+import org.tallystick.testkit.sim.scenario.ScenarioText;
 
 @Tag("slow")
 class LabTest {

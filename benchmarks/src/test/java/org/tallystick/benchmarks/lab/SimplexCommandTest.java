@@ -12,8 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.benchmarks.Bench;
 import org.tallystick.benchmarks.ExitStatus;
+import org.tallystick.benchmarks.cli.Bench;
 
 class SimplexCommandTest {
     private final StringWriter out = new StringWriter();

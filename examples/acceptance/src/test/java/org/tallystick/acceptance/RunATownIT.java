@@ -41,7 +41,7 @@ import org.tallystick.application.Orders.Summary;
 import org.tallystick.application.signin.DemoIdentityProvider;
 import org.tallystick.cli.Tallystick;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.examples.municipality.TownApplication.AboutTown;
+import org.tallystick.examples.municipality.app.TownApplication.AboutTown;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;

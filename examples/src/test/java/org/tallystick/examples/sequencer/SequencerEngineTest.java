@@ -9,15 +9,15 @@ import org.junit.jupiter.api.Timeout;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
+import org.tallystick.testkit.SimCrypto;
+import org.tallystick.testkit.sim.FaultType;
 import org.tallystick.testkit.sim.LedgerNodes;
-import org.tallystick.testkit.sim.Scenario;
 import org.tallystick.testkit.sim.SimCluster;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimFault;
-import org.tallystick.testkit.sim.SimRun;
 import org.tallystick.testkit.sim.fault.FaultCatalogue;
-import org.tallystick.testkit.sim.fault.FaultType;
+import org.tallystick.testkit.sim.scenario.Scenario;
+import org.tallystick.testkit.sim.scenario.SimRun;
 
 /** An engine from outside in the simulator of the test kit: whole clusters, random faults, every check that there is. */
 @Timeout(300)

@@ -2,7 +2,7 @@ package org.tallystick.contract.governance;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.contract.governance.Change.AddValidator;
@@ -135,7 +135,7 @@ public final class ConfigChanges {
 
     /** Returns the validators in {@code after} that are not in {@code before} with the same key and node. */
     public static List<Validator> newValidators(LedgerConfig before, LedgerConfig after) {
-        Map<PublicKey, NodeId> nodes = new HashMap<>();
+        Map<PublicKey, NodeId> nodes = new LinkedHashMap<>();
         before.validators().validators().forEach(old -> nodes.put(old.key(), old.node()));
         return after.validators().validators().stream()
                 .filter(validator -> !validator.node().equals(nodes.get(validator.key())))

@@ -24,7 +24,7 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
-import org.tallystick.testkit.store.ChainWorkload;
+import org.tallystick.testkit.node.ChainWorkload;
 
 /**
  * Tests real store files after a simulated crash during a write, and with single bit flips. The store must either open at a

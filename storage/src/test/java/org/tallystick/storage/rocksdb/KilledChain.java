@@ -9,7 +9,7 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.model.Genesis;
 import org.tallystick.spi.storage.LedgerStore;
-import org.tallystick.testkit.store.ChainWorkload;
+import org.tallystick.testkit.node.ChainWorkload;
 
 /** The process that {@link KilledChainTest} kills: extends a chain and says which heights are durable. */
 final class KilledChain {

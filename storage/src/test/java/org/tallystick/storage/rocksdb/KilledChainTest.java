@@ -16,7 +16,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
-import org.tallystick.testkit.store.ChainWorkload;
+import org.tallystick.testkit.node.ChainWorkload;
 
 /**
  * A process that extends a chain with its state is killed at random moments; each time the whole store must verify, and

@@ -29,8 +29,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
-import org.tallystick.testkit.sim.SimAgedLedger;
 import org.tallystick.testkit.sim.SimEngine;
+import org.tallystick.testkit.sim.scenario.SimAgedLedger;
 import picocli.CommandLine;
 
 /**

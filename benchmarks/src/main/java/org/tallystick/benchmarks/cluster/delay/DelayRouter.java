@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
-import org.tallystick.testkit.sim.ScenarioText;
+import org.tallystick.testkit.sim.scenario.ScenarioText;
 
 /**
  * The router process between {@link Namespaces}. It delays IP packets, so the latency also affects TCP's handshake, slow start

@@ -1,5 +1,7 @@
 package org.tallystick.benchmarks.cluster.load;
 
+import org.tallystick.benchmarks.cluster.control.LoadAccount;
+
 /** An account lane with at most one request in flight, so that no request waits behind a lost one. Not thread-safe. */
 public final class Slot {
     private final LoadAccount account;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.tallystick.benchmarks.cluster.load.LoadAccount;
+import org.tallystick.benchmarks.cluster.control.LoadAccount;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.contract.staking.StakingRecords.Register;

@@ -2,7 +2,7 @@ package org.tallystick.benchmarks.cluster.node;
 
 import java.util.List;
 import org.tallystick.benchmarks.cluster.host.Host;
-import org.tallystick.testkit.sim.ScenarioText;
+import org.tallystick.testkit.sim.scenario.ScenarioText;
 
 /** Where the nodes of a cluster run. */
 public sealed interface Placement {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.benchmarks.Bench;
+import org.tallystick.benchmarks.cli.Bench;
 import org.tallystick.benchmarks.cluster.host.HostShell;
 import org.tallystick.node.cluster.ChildJvm;
 import tools.jackson.databind.JsonNode;

@@ -13,7 +13,7 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.testkit.sim.SimCrypto;
+import org.tallystick.testkit.SimCrypto;
 
 /** Base class for protocol-aware Byzantine validators, which decode received messages and respond arbitrarily. */
 abstract class BftByzantineBehaviour implements ConsensusProtocol {

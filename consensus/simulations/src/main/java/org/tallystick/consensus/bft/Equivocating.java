@@ -7,7 +7,7 @@ import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.ProposedBlock;
-import org.tallystick.testkit.sim.SimCrypto;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
 
 /**

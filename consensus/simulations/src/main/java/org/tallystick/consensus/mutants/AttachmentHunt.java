@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.consensus.bft.BftSimEngine;
-import org.tallystick.testkit.sim.AttachmentRun;
+import org.tallystick.testkit.sim.scenario.AttachmentRun;
 
 /** Plays runs with attachments until one goes wrong. Loaded again for every mutant, so it speaks in the JDK's types only. */
 public final class AttachmentHunt {

@@ -3,13 +3,13 @@ package org.tallystick.consensus.poa;
 import java.util.List;
 import java.util.Set;
 import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultType;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimFault;
 import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
 import org.tallystick.testkit.sim.byzantine.Silent;
-import org.tallystick.testkit.sim.fault.Fault;
 import org.tallystick.testkit.sim.fault.FaultCatalogue;
-import org.tallystick.testkit.sim.fault.FaultType;
 
 /**
  * The engine {@code poa} in simulations, within what it assumes: the same few authorities stop and come back, are cut off

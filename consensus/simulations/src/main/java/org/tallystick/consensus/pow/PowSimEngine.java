@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Set;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.ConsensusEngine;
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultType;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimFault;
 import org.tallystick.testkit.sim.SimLatency;
@@ -11,9 +13,7 @@ import org.tallystick.testkit.sim.SimProfile;
 import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
 import org.tallystick.testkit.sim.byzantine.Silent;
 import org.tallystick.testkit.sim.byzantine.Withholding;
-import org.tallystick.testkit.sim.fault.Fault;
 import org.tallystick.testkit.sim.fault.FaultCatalogue;
-import org.tallystick.testkit.sim.fault.FaultType;
 
 /**
  * Simulates {@code pow} within its assumptions: real proofs of work at a tiny difficulty, 200 attempts per second per node, a

@@ -10,7 +10,7 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.testkit.sim.SimCrypto;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
 
 /**

@@ -23,11 +23,11 @@ import org.tallystick.model.Transaction;
 import org.tallystick.testkit.FaultyContract;
 import org.tallystick.testkit.FaultyContract.Fault;
 import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.SimClock;
 import org.tallystick.testkit.sim.SimCluster;
-import org.tallystick.testkit.sim.SimCrypto;
 
 /** Four validators and an observer, whose contract ends with Errors: on all of them, or on one. */
 @Tag("slow")

@@ -32,7 +32,7 @@ public record Business(
     public static final Index<Business> BY_TRADE =
             Index.of(Business.class, "trade", shop -> shop.successor().isEmpty() ? List.of(shop.trade()) : List.of());
 
-    static final Kind<Business> KIND = Kind.of(Business.class)
+    public static final Kind<Business> KIND = Kind.of(Business.class)
             .listed()
             .selfRegistered()
             .with(BY_CHAMBER_NUMBER)

@@ -59,7 +59,7 @@ public record Household(
             "letter",
             household -> household.parents().stream().map(Guardian::letter).toList());
 
-    static final Kind<Household> KIND = Kind.of(Household.class)
+    public static final Kind<Household> KIND = Kind.of(Household.class)
             .guarded()
             .with(BY_CLIENT_NUMBER)
             .with(BY_BSN)

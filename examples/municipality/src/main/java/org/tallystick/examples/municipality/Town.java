@@ -16,11 +16,13 @@ import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.contracts.entitlement.SchemeRecords;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.municipality.Households.Addressee;
-import org.tallystick.examples.municipality.letters.Printings;
 import org.tallystick.model.AccountId;
 
 /** Shared context for all parts of the application. Stateless and thread-safe; methods may block. */
 public final class Town {
+    /** Rate limit per key of a resident or shop, because each write uses the town's quota. */
+    public static final int WRITES_PER_MINUTE = 30;
+
     /** The town's time zone. */
     public static final ZoneId ZONE = ZoneId.of("Europe/Amsterdam");
 
@@ -43,7 +45,7 @@ public final class Town {
     private final TownSettings settings;
     private final Optional<Signer> pinKey;
 
-    Town(Kit kit, TownSettings settings, Optional<Signer> pinKey) {
+    public Town(Kit kit, TownSettings settings, Optional<Signer> pinKey) {
         this.kit = kit;
         this.settings = settings;
         this.pinKey = pinKey;

@@ -43,10 +43,11 @@ public record TownSettings(
     private static final Option IBAN = new Option("town.iban", "", "The account from which the town pays");
     private static final Option BIC = new Option("town.bic", "", "The BIC of that account, if the bank requires it");
 
-    static final List<Option> OPTIONS = List.of(OWN_NAME, NAME, ADDRESS, HELP, OBJECTIONS, REGULATION, IBAN, BIC);
+    public static final List<Option> OPTIONS =
+            List.of(OWN_NAME, NAME, ADDRESS, HELP, OBJECTIONS, REGULATION, IBAN, BIC);
 
     /** Reads and validates the settings. Errors name the invalid setting. */
-    static TownSettings read(Setup setup, boolean isOperator) {
+    public static TownSettings read(Setup setup, boolean isOperator) {
         Values values = setup.values();
         for (Option option : isOperator ? List.of(NAME, ADDRESS, HELP, IBAN) : List.of(NAME)) {
             if (values.text(option.key()).isEmpty()) {
@@ -66,7 +67,7 @@ public record TownSettings(
     }
 
     /** Settings for an organisation without benefits, where all are optional. The name defaults to its name on the ledger. */
-    static TownSettings withoutBenefits(Setup setup) {
+    public static TownSettings withoutBenefits(Setup setup) {
         Values values = setup.values();
         String name = given(values, OWN_NAME).orElse(values.text(Application.ORGANISATION));
         return new TownSettings(

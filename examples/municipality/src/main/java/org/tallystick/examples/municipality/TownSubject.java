@@ -22,11 +22,11 @@ public enum TownSubject {
     /** Local polls with a secret ballot. */
     POLLS;
 
-    static final Option OPTION =
+    public static final Option OPTION =
             new Option("subjects", "benefits", "Comma-separated list of benefits, agreements, care, papers and polls");
 
     /** Parses the subjects from a node's settings, failing with a descriptive error if they are invalid. */
-    static Set<TownSubject> read(Values values) {
+    public static Set<TownSubject> read(Values values) {
         Set<TownSubject> subjects = values.read(OPTION.key(), TownSubject::parse);
         if (!values.text(Application.AUDITS).isEmpty() && !subjects.equals(Set.of(BENEFITS))) {
             throw values.wrong(OPTION.key(), "a node that audits another organisation takes only benefits");

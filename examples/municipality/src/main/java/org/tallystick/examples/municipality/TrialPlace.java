@@ -10,10 +10,10 @@ import org.tallystick.node.NodeApplication.Option;
  * @param gateway its address, without a path
  */
 public record TrialPlace(String name, String gateway) {
-    static final Option OPTION = new Option(
+    public static final Option OPTION = new Option(
             "trial-region", "", "With demo staff: the organisations that the web UI links to, as NAME=URL; NAME=URL");
 
-    static List<TrialPlace> parse(String setting) {
+    public static List<TrialPlace> parse(String setting) {
         return setting.isEmpty()
                 ? List.of()
                 : Stream.of(setting.split(";")).map(TrialPlace::parseOne).toList();

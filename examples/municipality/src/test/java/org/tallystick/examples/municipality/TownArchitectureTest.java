@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.ContractRefs;
+import org.tallystick.examples.municipality.app.TownApplication;
 
 @Tag("architecture")
 class TownArchitectureTest {

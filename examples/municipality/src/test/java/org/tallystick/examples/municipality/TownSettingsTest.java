@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.api.bootstrap.LedgerBuilder;
+import org.tallystick.examples.municipality.app.TownApplication;
 import org.tallystick.node.NodeApplication.Setup;
 import org.tallystick.node.NodeApplication.Values;
 import org.tallystick.node.NodeSettings;

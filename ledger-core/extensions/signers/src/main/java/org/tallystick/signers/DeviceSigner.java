@@ -7,12 +7,6 @@ import java.util.regex.Pattern;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
-import org.tallystick.signers.internal.Device;
-import org.tallystick.signers.internal.DeviceWorker;
-import org.tallystick.signers.internal.Pkcs11Device;
-import org.tallystick.signers.internal.Pkcs11Uri;
-import org.tallystick.signers.internal.VaultAddress;
-import org.tallystick.signers.internal.VaultDevice;
 
 /**
  * Ed25519 signer backed by a PKCS #11 hardware security module (HSM) or Vault's transit engine. Thread-safe.

@@ -29,7 +29,7 @@ public final class SimBurst {
     }
 
     /** Runs a burst on a cluster without other faults, and returns the violation if it causes congestion collapse. */
-    static Optional<String> check(SimCluster cluster, int machine, double kilobits, long slackNanos) {
+    public static Optional<String> check(SimCluster cluster, int machine, double kilobits, long slackNanos) {
         // A node that is not a validator gets each call twice: by gossip, and in its block.
         int machines = cluster.machines().size();
         int validators = cluster.running().get(0).ledger().config().validators().size();

@@ -67,16 +67,16 @@ public final class SimChecks implements SimDisk.Observer {
     }
 
     /** Makes a fork end the run instead of counting as a violation, because the fault threshold is exceeded. */
-    void expectForks(SimForensics listener) {
+    public void expectForks(SimForensics listener) {
         forensics = listener;
     }
 
-    boolean expectsForks() {
+    public boolean expectsForks() {
         return forensics != null;
     }
 
     /** Whether an expected fork occurred: honest nodes have different blocks at the same height. */
-    boolean isForked() {
+    public boolean isForked() {
         return forked;
     }
 
@@ -100,7 +100,7 @@ public final class SimChecks implements SimDisk.Observer {
     }
 
     /** Nanoseconds since an honest node last committed a block. */
-    long quietFor() {
+    public long quietFor() {
         return scheduler.now() - lastBlockAt;
     }
 
@@ -115,23 +115,23 @@ public final class SimChecks implements SimDisk.Observer {
     }
 
     /** The transactions for which clients have a receipt, in order of acknowledgement. */
-    List<Hash> acknowledged() {
+    public List<Hash> acknowledged() {
         return acknowledgedInOrder;
     }
 
-    Receipt receiptOf(Hash transaction) {
+    public Receipt receiptOf(Hash transaction) {
         return acknowledged.get(transaction);
     }
 
-    boolean isHonest(int machine) {
+    public boolean isHonest(int machine) {
         return honest[machine];
     }
 
-    boolean hasLostDisk(int machine) {
+    public boolean hasLostDisk(int machine) {
         return hasLostDisk[machine];
     }
 
-    long persisted(int machine) {
+    public long persisted(int machine) {
         return persisted[machine];
     }
 
@@ -304,12 +304,12 @@ public final class SimChecks implements SimDisk.Observer {
      * Whether honest nodes have all blocks that were acknowledged to clients. A faulty authority may have finalized the last
      * one with a withheld seal, while the others wait until one of them is in-turn.
      */
-    boolean hasAllAcknowledgedBlocks() {
+    public boolean hasAllAcknowledgedBlocks() {
         return head >= acknowledgedHeight;
     }
 
     /** Records that a client received a receipt from a node. */
-    void acknowledged(int machine, Receipt receipt) {
+    public void acknowledged(int machine, Receipt receipt) {
         acknowledgedHeight = Math.max(acknowledgedHeight, receipt.height());
         if (!honest[machine] || forked) {
             return;

@@ -22,13 +22,13 @@ import org.tallystick.testkit.TokenCalls;
  * A simulated client for one lane of one account. It submits transactions sequentially to random nodes, retrying each until its
  * outcome is known. It survives node crashes.
  */
-final class SimClient {
+public final class SimClient {
     private static final long REQUEST_TIMEOUT = 2_500_000_000L;
     private static final long FAST_RETRY_PERIOD = 600_000_000_000L;
     private static final long START_BALANCE = 10_000;
 
     /** Enough resource units for any client call. */
-    static final long SUFFICIENT_UNITS = 100_000;
+    public static final long SUFFICIENT_UNITS = 100_000;
 
     private static final int INSUFFICIENT_UNITS = 120; // covers half a transfer; twice this is enough
 
@@ -65,16 +65,16 @@ final class SimClient {
         this.asset = TokenContract.assetId(account, "SIM");
     }
 
-    static AccountId accountId(Signer signer) {
+    public static AccountId accountId(Signer signer) {
         return AccountCodec.idOf(signer.publicKey());
     }
 
-    AccountId account() {
+    public AccountId account() {
         return account;
     }
 
     /** The transactions that the client knows to be in the ledger, in sequence order. */
-    List<Hash> settled() {
+    public List<Hash> settled() {
         return settled;
     }
 
@@ -262,7 +262,7 @@ final class SimClient {
         }
     }
 
-    int lane() {
+    public int lane() {
         return lane;
     }
 }

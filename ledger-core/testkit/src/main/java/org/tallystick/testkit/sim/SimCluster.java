@@ -17,6 +17,7 @@ import org.tallystick.model.Economy;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.UncheckedContract;
 import org.tallystick.testkit.store.InMemoryStorage;
 
@@ -51,7 +52,7 @@ public final class SimCluster {
             return twins + byzantine.size();
         }
 
-        int machines() {
+        public int machines() {
             return validators + observers + twins;
         }
     }
@@ -111,7 +112,7 @@ public final class SimCluster {
     }
 
     /** Creates a cluster from a genesis that has the validators and observers of the shape. */
-    SimCluster(Shape shape, SimCrypto crypto, SimNodes nodes, long seed, Genesis genesis) {
+    public SimCluster(Shape shape, SimCrypto crypto, SimNodes nodes, long seed, Genesis genesis) {
         this.shape = shape;
         this.crypto = crypto;
         this.nodes = nodes;
@@ -149,12 +150,12 @@ public final class SimCluster {
     }
 
     /** Whether all governance goals, if any, are in effect on every running honest node. */
-    boolean areGoalsReached() {
+    public boolean areGoalsReached() {
         return governors == null || governors.areDone();
     }
 
     /** The number of governance goals that are not in effect yet. */
-    int pendingGoals() {
+    public int pendingGoals() {
         return governors == null ? 0 : governors.pendingGoals();
     }
 
@@ -284,7 +285,7 @@ public final class SimCluster {
     }
 
     /** The probe, or null. */
-    SimProbe probe() {
+    public SimProbe probe() {
         return probe;
     }
 
@@ -426,7 +427,7 @@ public final class SimCluster {
     }
 
     /** Calls a running node as its application, and advances time until it responds. */
-    <T> T await(SimMachine machine, Function<Ledger, CompletableFuture<T>> request) {
+    public <T> T await(SimMachine machine, Function<Ledger, CompletableFuture<T>> request) {
         List<CompletableFuture<T>> response = new ArrayList<>();
         machine.asApplication(ledger -> response.add(request.apply(ledger)));
         if (!scheduler.runUntil(() -> !response.isEmpty() && response.get(0).isDone(), RESPONSE_TIMEOUT)) {
@@ -458,7 +459,7 @@ public final class SimCluster {
     }
 
     /** An honest node may fail only if its disk failed, or if forks are possible and it encountered another branch. */
-    void checkHealth() {
+    public void checkHealth() {
         for (SimMachine machine : running()) {
             if (!checks.expectsForks()
                     && machine.ledger().operations().forkEvidence().isPresent()) {
@@ -484,7 +485,7 @@ public final class SimCluster {
     }
 
     /** Runs a healed network for some time. If its honest nodes differ in a final block, each of them must then report a fork. */
-    void checkForkIsReported(long nanos) {
+    public void checkForkIsReported(long nanos) {
         List<SimMachine> connected = running().stream()
                 .filter(machine -> machine.ledger().health().isLive())
                 .toList();

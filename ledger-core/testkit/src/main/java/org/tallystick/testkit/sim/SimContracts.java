@@ -107,7 +107,7 @@ public final class SimContracts {
         return EncodedCall.of(CALLED.of(call.getClass()).codec(), call);
     }
 
-    static ContractCodec codec(ContractId contract) {
+    public static ContractCodec codec(ContractId contract) {
         return CALLED.find(contract).flatMap(Contract::asRecords).orElseThrow().codec();
     }
 }

@@ -20,11 +20,11 @@ public final class SimCounter extends RecordContract {
     public record Exhaust(Limit limit) implements Call<Void> {}
 
     /** Selects the contract version. */
-    record Settings(int version) {}
+    public record Settings(int version) {}
 
     private final StateValue<Long> sum = value("sum", Long.class);
 
-    SimCounter(Settings settings) {
+    public SimCounter(Settings settings) {
         super("counter", settings.version(), settings);
         int version = settings.version();
         call(Count.class, (count, context) -> {

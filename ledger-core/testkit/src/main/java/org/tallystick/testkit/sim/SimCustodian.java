@@ -73,7 +73,7 @@ public final class SimCustodian {
     }
 
     /** Whether its node is up and synchronized. */
-    boolean isRunning() {
+    public boolean isRunning() {
         SimMachine node = cluster.machine(machine);
         return node.isUp() && node.ledger().health().isRunning();
     }
@@ -121,12 +121,12 @@ public final class SimCustodian {
     }
 
     /** The scheduler step at which the host first deleted its derived data for an order; empty if it never did. */
-    Optional<Long> notifiedAt(long turn) {
+    public Optional<Long> notifiedAt(long turn) {
         return Optional.ofNullable(notifiedAt.get(turn));
     }
 
     /** The scheduler step at which the node first produced the given signature. */
-    long signedAt(Bytes signature) {
+    public long signedAt(Bytes signature) {
         return signedAt.get(signature);
     }
 
@@ -134,7 +134,7 @@ public final class SimCustodian {
      * The height up to which the node must honour orders in any request that it starts serving from now on. It covers the
      * node's own blocks and all blocks from before it started.
      */
-    long mustKnowHeight() {
+    public long mustKnowHeight() {
         SimMachine node = cluster.machine(machine);
         return node.isUp()
                 ? Math.max(heightAtStart, node.ledger().head().height())

@@ -28,6 +28,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.spi.attachments.CustodianSetup;
+import org.tallystick.testkit.SimCrypto;
 
 /**
  * A simulated cluster whose honest nodes store attachments, with one retention class and one account, the clerk. The clerk is
@@ -84,7 +85,7 @@ public final class SimCustodians {
     }
 
     /** Notifies a listener of each honest machine whose node is about to start. */
-    void onStart(IntConsumer listener) {
+    public void onStart(IntConsumer listener) {
         onStart = listener;
     }
 
@@ -99,7 +100,7 @@ public final class SimCustodians {
     }
 
     /** All honest machines, whether or not they are custodians of the class. */
-    List<SimCustodian> all() {
+    public List<SimCustodian> all() {
         return List.copyOf(honest.values());
     }
 

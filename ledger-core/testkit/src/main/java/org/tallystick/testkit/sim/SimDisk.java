@@ -144,7 +144,7 @@ public final class SimDisk implements Storage {
     }
 
     /** Heals all faults; lost data stays lost. */
-    void heal() {
+    public void heal() {
         slowness = 1;
         failing = false;
         corrupt = false;
@@ -160,7 +160,7 @@ public final class SimDisk implements Storage {
     }
 
     /** Whether a read or a write has failed in this incarnation of the node. */
-    boolean hasFailed() {
+    public boolean hasFailed() {
         return failed;
     }
 

@@ -12,7 +12,6 @@ import org.tallystick.testkit.sim.byzantine.KeyOnly;
 import org.tallystick.testkit.sim.byzantine.Lying;
 import org.tallystick.testkit.sim.byzantine.Silent;
 import org.tallystick.testkit.sim.byzantine.Withholding;
-import org.tallystick.testkit.sim.fault.FaultType;
 
 /** Adapts a consensus engine to the simulator: the production class, its Byzantine variants, and its fault model. */
 public interface SimEngine {

@@ -1,7 +1,5 @@
 package org.tallystick.testkit.sim;
 
-import org.tallystick.testkit.sim.fault.Fault;
-
 /**
  * A scheduled, temporary fault.
  *

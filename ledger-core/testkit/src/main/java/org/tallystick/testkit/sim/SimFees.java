@@ -9,6 +9,7 @@ import org.tallystick.model.Economy;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Transaction;
+import org.tallystick.testkit.SimCrypto;
 
 /** The fees of simulated accounts. */
 public final class SimFees {
@@ -27,7 +28,7 @@ public final class SimFees {
     }
 
     /** Adds the clients' default maximum fee, if the ledger charges fees and the call is not from the governors. */
-    static Transaction offering(Genesis genesis, long tip, Transaction.Builder builder) {
+    public static Transaction offering(Genesis genesis, long tip, Transaction.Builder builder) {
         Transaction body = builder.build();
         boolean isFeeExempt = body.contract().equals(Genesis.GOVERNANCE_CONTRACT)
                 || body.contract().equals(Genesis.REGISTRY_CONTRACT);

@@ -11,9 +11,10 @@ import org.tallystick.model.ContractRef;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
+import org.tallystick.testkit.SimCrypto;
 
 /** The genesis of a simulated cluster. */
-final class SimGenesis {
+public final class SimGenesis {
     private SimGenesis() {}
 
     static Genesis of(SimCluster.Shape shape, SimCrypto crypto, int members) {
@@ -21,7 +22,7 @@ final class SimGenesis {
     }
 
     /** If {@code members} is positive, the network is permissioned and admits that many client accounts. */
-    static Genesis.Builder builder(SimCluster.Shape shape, SimCrypto crypto, int members) {
+    public static Genesis.Builder builder(SimCluster.Shape shape, SimCrypto crypto, int members) {
         Genesis.Builder genesis = Genesis.builder(
                         "simulation", shape.engine(), Instant.ofEpochMilli(SimClock.EPOCH_MS - 1000))
                 .parameters(shape.parameters())

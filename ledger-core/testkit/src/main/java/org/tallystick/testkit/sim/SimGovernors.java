@@ -40,6 +40,7 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
+import org.tallystick.testkit.SimCrypto;
 
 /**
  * Simulated governors, one per genesis validator. They pursue one goal at a time through the governance contract, using any

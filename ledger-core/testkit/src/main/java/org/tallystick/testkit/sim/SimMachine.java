@@ -44,7 +44,7 @@ public final class SimMachine {
     }
 
     /** Makes later nodes use a store other than the simulated disk. Its writes are not checked, and take no simulated time. */
-    void setExternalStorage(Storage storage, Retention pruning) {
+    public void setExternalStorage(Storage storage, Retention pruning) {
         externalStorage = Optional.of(storage);
         retention = pruning;
     }

@@ -115,7 +115,7 @@ public final class SimNetwork {
     }
 
     /** The time in nanoseconds at which the last ban expires and the two peers reconnect. */
-    long lastBanEnds() {
+    public long lastBanEnds() {
         return lastBanEnds;
     }
 

@@ -11,6 +11,7 @@ import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.WatermarkStore;
 import org.tallystick.spi.transport.Transport;
+import org.tallystick.testkit.SimCrypto;
 
 /** The factory for the nodes of a simulated cluster. */
 @FunctionalInterface

@@ -21,10 +21,11 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
+import org.tallystick.testkit.SimCrypto;
 
 /**
  * Performs upgrades, membership changes and key rotations in a simulated closed network. Meanwhile a clerk calls the counter
- * with its old and new keys, whether or not it is admitted; {@link RulesAudit} checks which of these calls were included in
+ * with its old and new keys, whether or not it is admitted; {@link org.tallystick.testkit.sim.scenario.RulesAudit} checks which of these calls were included in
  * blocks.
  */
 public final class SimOperators {
@@ -193,7 +194,7 @@ public final class SimOperators {
     }
 
     /** Stops a node whose operator has not approved the code, and approves it for the next start. */
-    static void install(SimCluster cluster, SimMachine machine) {
+    public static void install(SimCluster cluster, SimMachine machine) {
         if (!machine.consents()) {
             cluster.crash(machine.number());
             machine.setConsent(true);

@@ -46,7 +46,7 @@ public record SimOutage(Kind kind, long number, long duration, List<Integer> dea
     }
 
     /** A random outage that leaves at most {@code maxDead} of the given validators down. */
-    static SimOutage random(SplittableRandom random, Parameters parameters, List<Integer> mayDie, int maxDead) {
+    public static SimOutage random(SplittableRandom random, Parameters parameters, List<Integer> mayDie, int maxDead) {
         Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
         double cap = parameters.maxViewTimeoutMs() * 1e6;
         long number = switch (kind) {
@@ -69,7 +69,7 @@ public record SimOutage(Kind kind, long number, long duration, List<Integer> dea
     }
 
     /** Returns the parameters with a transaction lifetime above the longest outage. */
-    static Parameters withLongLifetime(Parameters usual) {
+    public static Parameters withLongLifetime(Parameters usual) {
         return usual.toBuilder()
                 .maxTransactionLifetime(Duration.ofMillis(LIFETIME_MS))
                 .build();
@@ -91,7 +91,7 @@ public record SimOutage(Kind kind, long number, long duration, List<Integer> dea
     }
 
     /** As {@code kind=number~duration:dead,dead#seed}. */
-    String text() {
+    public String text() {
         String names = String.join(",", dead.stream().map(String::valueOf).toList());
         return kind.name().toLowerCase(Locale.ROOT) + "=" + number + "~" + duration + ":" + names + "#" + seed;
     }
@@ -102,7 +102,7 @@ public record SimOutage(Kind kind, long number, long duration, List<Integer> dea
      * @param validators the number of validators
      * @throws IllegalArgumentException if the text is malformed
      */
-    static SimOutage parse(String text, int validators) {
+    public static SimOutage parse(String text, int validators) {
         String[] parts = text.split("[=~:#]", -1);
         if (parts.length != 5) {
             throw new IllegalArgumentException("\"" + text + "\" is not kind=number~duration:dead,dead#seed");
@@ -124,7 +124,7 @@ public record SimOutage(Kind kind, long number, long duration, List<Integer> dea
     }
 
     /** Applies the outage and advances time to its end; {@code heal} restores the network. */
-    void inject(SimCluster cluster, Runnable heal) {
+    public void inject(SimCluster cluster, Runnable heal) {
         SplittableRandom outageRandom = new SplittableRandom(seed);
         for (int each : dead) {
             // half crash at the very end, since earlier crashes have been detected by then

@@ -2,7 +2,7 @@ package org.tallystick.testkit.sim;
 
 /** The latency and bandwidth of a fault-free network. Stateless; runs may share an instance. */
 public interface SimProfile {
-    /** The profile's name and parameters, in the format that {@link ScenarioText} parses. */
+    /** The profile's name and parameters, in the format that {@link org.tallystick.testkit.sim.scenario.ScenarioText} parses. */
     String text();
 
     /** Sets the delays of the one-way link between two machines. */

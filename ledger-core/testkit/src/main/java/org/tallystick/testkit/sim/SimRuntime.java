@@ -177,7 +177,7 @@ public final class SimRuntime implements NodeRuntime {
     }
 
     /** Runs a task of this node now, or after its pause; never after a crash. */
-    void enter(SimTrace.Kind kind, long what, Runnable task) {
+    public void enter(SimTrace.Kind kind, long what, Runnable task) {
         if (!alive) {
             return;
         }

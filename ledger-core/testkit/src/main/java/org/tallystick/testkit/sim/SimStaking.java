@@ -15,6 +15,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.StakingTerms;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
+import org.tallystick.testkit.SimCrypto;
 
 /**
  * Creates simulated proof-of-stake clusters, and their operators' calls. The shape's validators are the genesis validators, and
@@ -56,7 +57,7 @@ public final class SimStaking {
         return new SimCluster(shape, crypto, nodes, seed, genesis);
     }
 
-    static Economy economy(SimCluster.Shape shape, SimCrypto crypto, StakingTerms terms, List<Long> stakes) {
+    public static Economy economy(SimCluster.Shape shape, SimCrypto crypto, StakingTerms terms, List<Long> stakes) {
         Map<AccountId, Amount> balances = new HashMap<>();
         for (int i = 0; i < shape.validators() + shape.observers(); i++) {
             balances.put(operatorId(crypto, i), BALANCE);

@@ -71,13 +71,13 @@ public final class SimVolume {
     }
 
     /** Arms a crash during a future write, before or after it is durable. */
-    void crashDuring(int writesToSkip, Runnable onCrash) {
+    public void crashDuring(int writesToSkip, Runnable onCrash) {
         writesUntilCrash = writesToSkip;
         crash = onCrash;
     }
 
     /** Heals all faults; lost data stays lost. */
-    void heal() {
+    public void heal() {
         failing = false;
         mounted = true;
         writesUntilCrash = NEVER;

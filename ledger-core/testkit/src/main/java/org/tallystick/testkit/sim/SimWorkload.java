@@ -53,12 +53,12 @@ public final class SimWorkload {
     }
 
     /** Makes every client submit now. */
-    void submitNow() {
+    public void submitNow() {
         clients.forEach(SimClient::submitNow);
     }
 
     /** Stops the malicious clients. */
-    void stopMaliciousClients() {
+    public void stopMaliciousClients() {
         maliciousClients.forEach(SimMaliciousClient::stop);
     }
 
@@ -83,11 +83,11 @@ public final class SimWorkload {
         return clients.stream().mapToLong(client -> client.settled().size()).sum();
     }
 
-    List<AccountId> accounts() {
+    public List<AccountId> accounts() {
         return accounts;
     }
 
-    List<SimClient> clients() {
+    public List<SimClient> clients() {
         return clients;
     }
 }

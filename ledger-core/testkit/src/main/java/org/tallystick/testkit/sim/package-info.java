@@ -2,7 +2,7 @@
  * Deterministic simulation testing. An entire cluster of real nodes runs in one thread on simulated time, network and disks,
  * with fault injection and continuous safety and liveness checks. The same seed gives the same run, bit for bit.
  *
- * <p>Start with {@link org.tallystick.testkit.sim.Scenario} for random runs, and with
+ * <p>Start with {@link org.tallystick.testkit.sim.scenario.Scenario} for random runs, and with
  * {@link org.tallystick.testkit.sim.SimCluster} for scripted faults.
  */
 @Experimental

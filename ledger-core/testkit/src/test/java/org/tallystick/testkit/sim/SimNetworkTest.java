@@ -15,6 +15,7 @@ import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
+import org.tallystick.testkit.SimCrypto;
 
 class SimNetworkTest {
     private static final long SECOND = 1_000_000_000L;

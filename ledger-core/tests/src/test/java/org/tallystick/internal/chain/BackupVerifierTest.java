@@ -58,8 +58,8 @@ import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
 import org.tallystick.testkit.TokenCalls;
+import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.node.SoloLedger;
-import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** Backups that were edited by an attacker who can recompute every hash, but cannot certify a block. */

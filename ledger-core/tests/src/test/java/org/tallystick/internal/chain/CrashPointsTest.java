@@ -18,7 +18,7 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
-import org.tallystick.testkit.store.ChainWorkload;
+import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 import org.tallystick.testkit.store.StorageFaults;
 

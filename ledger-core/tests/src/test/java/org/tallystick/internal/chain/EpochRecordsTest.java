@@ -19,7 +19,7 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.Generators;
-import org.tallystick.testkit.store.ChainWorkload;
+import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** Tests corrupt configurations of past epochs, on a chain where every second block ends an epoch. */

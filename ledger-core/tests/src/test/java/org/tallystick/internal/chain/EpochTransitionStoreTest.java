@@ -21,7 +21,7 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.Generators;
-import org.tallystick.testkit.store.ChainWorkload;
+import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 class EpochTransitionStoreTest {

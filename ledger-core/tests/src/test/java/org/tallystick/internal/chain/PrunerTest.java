@@ -10,7 +10,7 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.model.Genesis;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
-import org.tallystick.testkit.store.ChainWorkload;
+import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** Tests pruning of a store in which some old blocks are corrupt. */

@@ -26,7 +26,7 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
-import org.tallystick.testkit.store.ChainWorkload;
+import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** Compares what a chain says of earlier states with all states there were, which the test keeps in full. */

@@ -22,12 +22,12 @@ import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.Topic;
 import org.tallystick.testkit.Generators;
 import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.node.SilentNetwork;
 import org.tallystick.testkit.sim.SimClock;
 import org.tallystick.testkit.sim.SimRuntime;
 import org.tallystick.testkit.sim.SimScheduler;
 import org.tallystick.testkit.sim.SimTrace;
-import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** A node beside a ledger's only validator. */

@@ -16,8 +16,8 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.testkit.Generators;
 import org.tallystick.testkit.MockVerifier;
+import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.node.SequencerEngine;
-import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** A chain of three epochs, each of one block. */

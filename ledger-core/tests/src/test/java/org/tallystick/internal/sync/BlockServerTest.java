@@ -20,7 +20,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.testkit.MockSigner;
-import org.tallystick.testkit.store.ChainWorkload;
+import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 class BlockServerTest {

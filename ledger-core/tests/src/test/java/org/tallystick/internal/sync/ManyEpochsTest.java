@@ -58,13 +58,13 @@ import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
+import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.node.SequencerEngine;
 import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.sim.SimClock;
 import org.tallystick.testkit.sim.SimRuntime;
 import org.tallystick.testkit.sim.SimScheduler;
 import org.tallystick.testkit.sim.SimTrace;
-import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** Sync and proofs over more epochs than one proof can span. Every block is synthetic, and ends an epoch. */

@@ -18,8 +18,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.WriteBatch;
+import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.node.SoloLedger;
-import org.tallystick.testkit.store.ChainWorkload;
 
 /** Old blocks that a node takes over from a store that was set aside. */
 @Timeout(60)

@@ -35,9 +35,9 @@ import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Transport;
 import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.node.SilentNetwork;
 import org.tallystick.testkit.node.SoloLedger;
-import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** Fixture: a running node whose records can be corrupted, and simulated peers. */

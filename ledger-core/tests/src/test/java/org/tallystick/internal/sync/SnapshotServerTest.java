@@ -19,11 +19,11 @@ import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.testkit.Generators;
 import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.node.ChainWorkload;
 import org.tallystick.testkit.sim.SimClock;
 import org.tallystick.testkit.sim.SimRuntime;
 import org.tallystick.testkit.sim.SimScheduler;
 import org.tallystick.testkit.sim.SimTrace;
-import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** Which snapshots a node keeps while its chain grows. In simulated time. */

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.proof.Checkpoint;
-import org.tallystick.testkit.sim.SimAgedLedger;
+import org.tallystick.testkit.sim.scenario.SimAgedLedger;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 class AgedLedgerTest {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
-import org.tallystick.testkit.sim.AttachmentRun;
+import org.tallystick.testkit.sim.scenario.AttachmentRun;
 
 /** Attachments under all faults of the simulator. {@code bench.sh lab attachments} runs thousands of these scenarios. */
 @Tag("slow")

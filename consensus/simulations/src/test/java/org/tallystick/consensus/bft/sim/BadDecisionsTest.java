@@ -27,14 +27,14 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
-import org.tallystick.testkit.sim.Scenario;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.SimCaller;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimContracts;
 import org.tallystick.testkit.sim.SimCounter;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimDisk;
 import org.tallystick.testkit.sim.SimGovernors;
+import org.tallystick.testkit.sim.scenario.Scenario;
 
 /** Governors, gatekeepers, validators and delegates try what they must not. Around each call a node crashes and links break. */
 @Tag("slow")

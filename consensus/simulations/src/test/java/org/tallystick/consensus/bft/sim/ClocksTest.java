@@ -22,10 +22,10 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Parameters;
 import org.tallystick.testkit.MockSigner;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.sim.SimClock;
 import org.tallystick.testkit.sim.SimCluster;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimMachine;
 
 /** A ledger whose hosts have wrong clocks: one of them, or all. */

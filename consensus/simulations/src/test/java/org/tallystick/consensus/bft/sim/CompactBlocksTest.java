@@ -9,15 +9,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.Effect;
-import org.tallystick.testkit.sim.Scenario;
+import org.tallystick.testkit.SimCrypto;
+import org.tallystick.testkit.sim.FaultType;
 import org.tallystick.testkit.sim.SimCluster;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimFault;
 import org.tallystick.testkit.sim.SimLatency;
 import org.tallystick.testkit.sim.SimProbe;
-import org.tallystick.testkit.sim.SimRun;
 import org.tallystick.testkit.sim.fault.FaultCatalogue;
-import org.tallystick.testkit.sim.fault.FaultType;
+import org.tallystick.testkit.sim.scenario.Scenario;
+import org.tallystick.testkit.sim.scenario.SimRun;
 
 /** Blocks travel as references when their transactions have waited for long, here since only a few fit into each. */
 @Tag("slow")

@@ -16,12 +16,12 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.MockVerifier;
 import org.tallystick.testkit.RunLength;
-import org.tallystick.testkit.sim.Scenario;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.SimCluster;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimLatency;
 import org.tallystick.testkit.sim.SimProbe;
-import org.tallystick.testkit.sim.SimRun;
+import org.tallystick.testkit.sim.scenario.Scenario;
+import org.tallystick.testkit.sim.scenario.SimRun;
 
 /**
  * What four nodes do for a transaction and for a block while nothing fails, counted and not timed, so that no noise can

@@ -13,17 +13,17 @@ import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.model.Parameters;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
-import org.tallystick.testkit.sim.Scenario;
-import org.tallystick.testkit.sim.ScenarioText;
+import org.tallystick.testkit.SimCrypto;
+import org.tallystick.testkit.sim.FaultType;
 import org.tallystick.testkit.sim.SimCluster;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimFault;
 import org.tallystick.testkit.sim.SimLatency;
 import org.tallystick.testkit.sim.SimOutage;
-import org.tallystick.testkit.sim.SimRun;
 import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
 import org.tallystick.testkit.sim.fault.FaultCatalogue;
-import org.tallystick.testkit.sim.fault.FaultType;
+import org.tallystick.testkit.sim.scenario.Scenario;
+import org.tallystick.testkit.sim.scenario.ScenarioText;
+import org.tallystick.testkit.sim.scenario.SimRun;
 
 class FaultsTest {
     private static final long SECOND = 1_000_000_000L;

@@ -25,9 +25,9 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Parameters;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.SimCluster;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimNodes;
 import org.tallystick.testkit.sim.SimWorkload;
 

@@ -34,15 +34,15 @@ import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.TokenCalls;
-import org.tallystick.testkit.sim.Scenario;
-import org.tallystick.testkit.sim.ScenarioText;
 import org.tallystick.testkit.sim.SimCaller;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimContracts;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimFlood;
 import org.tallystick.testkit.sim.SimGovernors;
+import org.tallystick.testkit.sim.scenario.Scenario;
+import org.tallystick.testkit.sim.scenario.ScenarioText;
 
 /** One of four organisations floods all nodes of a closed network. Times are simulated, so they hold on any machine. */
 @Tag("slow")

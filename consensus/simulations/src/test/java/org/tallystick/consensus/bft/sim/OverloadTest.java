@@ -9,13 +9,13 @@ import org.tallystick.api.Rejection;
 import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.consensus.pow.PowSimEngine;
 import org.tallystick.model.Parameters;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.LedgerNodes;
-import org.tallystick.testkit.sim.Scenario;
-import org.tallystick.testkit.sim.ScenarioText;
 import org.tallystick.testkit.sim.SimCluster;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimFlood;
+import org.tallystick.testkit.sim.scenario.Scenario;
+import org.tallystick.testkit.sim.scenario.ScenarioText;
 
 /** More is wanted of a ledger than it can do. */
 @Tag("slow")

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.model.Parameters;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimCluster.StoreCopy;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimWorkload;
 
 /** Stores are rolled back while the signing watermarks are intact. The simulator reports any fork or equivocation. */

@@ -4,11 +4,11 @@ import java.util.List;
 import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.consensus.poa.PoaSimEngine;
 import org.tallystick.consensus.pow.PowSimEngine;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.LedgerNodes;
-import org.tallystick.testkit.sim.Scenario;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimEngine;
-import org.tallystick.testkit.sim.SimRun;
+import org.tallystick.testkit.sim.scenario.Scenario;
+import org.tallystick.testkit.sim.scenario.SimRun;
 
 /** Runs random scenarios for the tests of this package. {@code bench.sh lab explore} runs thousands of them. */
 final class SimRuns {

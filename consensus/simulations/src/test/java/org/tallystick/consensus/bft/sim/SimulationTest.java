@@ -19,12 +19,12 @@ import org.tallystick.consensus.poa.PoaSimEngine;
 import org.tallystick.consensus.pow.PowSimEngine;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
-import org.tallystick.testkit.sim.Scenario;
-import org.tallystick.testkit.sim.ScenarioText;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.SimCluster;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimEngine;
-import org.tallystick.testkit.sim.SimRun;
+import org.tallystick.testkit.sim.scenario.Scenario;
+import org.tallystick.testkit.sim.scenario.ScenarioText;
+import org.tallystick.testkit.sim.scenario.SimRun;
 
 @Timeout(600)
 class SimulationTest {

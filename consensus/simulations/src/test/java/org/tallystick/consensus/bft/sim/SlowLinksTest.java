@@ -14,10 +14,10 @@ import org.tallystick.consensus.bft.BftSimEngine;
 import org.tallystick.consensus.poa.PoaSimEngine;
 import org.tallystick.consensus.pow.PowSimEngine;
 import org.tallystick.model.Parameters;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.SimBurst;
 import org.tallystick.testkit.sim.SimCluster;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimFlood;
 

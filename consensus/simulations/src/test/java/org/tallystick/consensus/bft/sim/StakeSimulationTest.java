@@ -12,10 +12,10 @@ import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimNodes;
-import org.tallystick.testkit.sim.StakeRun;
-import org.tallystick.testkit.sim.StakeScenario;
-import org.tallystick.testkit.sim.StakeScenario.Kind;
-import org.tallystick.testkit.sim.StakeScenario.Move;
+import org.tallystick.testkit.sim.scenario.StakeRun;
+import org.tallystick.testkit.sim.scenario.StakeScenario;
+import org.tallystick.testkit.sim.scenario.StakeScenario.Kind;
+import org.tallystick.testkit.sim.scenario.StakeScenario.Move;
 
 /** Uneven and changing stake. {@code bench.sh lab explore --stake} runs thousands of such scenarios. */
 class StakeSimulationTest {

@@ -40,12 +40,12 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.ValidatorSet;
-import org.tallystick.testkit.sim.Scenario;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.SimCaller;
 import org.tallystick.testkit.sim.SimCluster;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimStaking;
 import org.tallystick.testkit.sim.byzantine.KeyOnly;
+import org.tallystick.testkit.sim.scenario.Scenario;
 
 /** Whole clusters whose validators are elected by stake. Tests make only the calls of people; the nodes do the rest. */
 @Tag("slow")

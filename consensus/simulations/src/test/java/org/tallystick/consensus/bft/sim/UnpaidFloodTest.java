@@ -27,14 +27,14 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.TokenCalls;
-import org.tallystick.testkit.sim.Scenario;
-import org.tallystick.testkit.sim.ScenarioText;
 import org.tallystick.testkit.sim.SimCaller;
 import org.tallystick.testkit.sim.SimCluster;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimFees;
 import org.tallystick.testkit.sim.SimFlood;
+import org.tallystick.testkit.sim.scenario.Scenario;
+import org.tallystick.testkit.sim.scenario.ScenarioText;
 
 /** Floods on an open network with fees. Times are simulated, so they hold on any machine. */
 @Tag("slow")

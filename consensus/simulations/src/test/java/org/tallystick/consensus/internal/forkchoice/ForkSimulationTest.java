@@ -13,11 +13,11 @@ import org.tallystick.consensus.poa.PoaSimEngine;
 import org.tallystick.consensus.pow.PowSimEngine;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.LedgerNodes;
-import org.tallystick.testkit.sim.Scenario;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimEngine;
-import org.tallystick.testkit.sim.SimRun;
+import org.tallystick.testkit.sim.scenario.Scenario;
+import org.tallystick.testkit.sim.scenario.SimRun;
 
 /** Whole clusters of the engines that choose among forks, under all faults that each says it bears. */
 @Timeout(600)

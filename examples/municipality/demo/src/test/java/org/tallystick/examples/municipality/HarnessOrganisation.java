@@ -21,6 +21,8 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.approvals.ApprovalsContract.Office;
+import org.tallystick.examples.municipality.app.TownApplication;
+import org.tallystick.examples.municipality.app.TownMandate;
 import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.examples.municipality.harness.HarnessKit;
 import org.tallystick.examples.municipality.harness.HarnessService;

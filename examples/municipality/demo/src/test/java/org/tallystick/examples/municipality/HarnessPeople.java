@@ -33,7 +33,6 @@ import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm
 import org.tallystick.examples.municipality.families.FamilyOperations.PreparedFamily;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
-import org.tallystick.examples.municipality.letters.Printings;
 import org.tallystick.examples.municipality.paper.PaperOperations;
 import org.tallystick.examples.municipality.paper.PaperOperations.IssueCoupons;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;

@@ -25,6 +25,8 @@ import org.tallystick.contract.Statement;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.entitlement.Entitlement;
+import org.tallystick.examples.municipality.app.TownApplication;
+import org.tallystick.examples.municipality.app.TownMandate;
 import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.harness.HarnessKit;
 import org.tallystick.examples.municipality.harness.HarnessRace;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.KitOperations.AboutKit;
-import org.tallystick.examples.municipality.TownApplication.AboutTown;
+import org.tallystick.examples.municipality.app.TownApplication.AboutTown;
 import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.DemoTown;
 

@@ -23,6 +23,7 @@ import org.tallystick.examples.municipality.Handset;
 import org.tallystick.examples.municipality.Handset.Passkey;
 import org.tallystick.examples.municipality.Handset.Tenure;
 import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.Printings;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.CodeStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
@@ -30,7 +31,6 @@ import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.Mo
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.RelayDeeds;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.SetPasskey;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.UseLetter;
-import org.tallystick.examples.municipality.letters.Printings;
 import org.tallystick.examples.municipality.requests.Complaints;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;

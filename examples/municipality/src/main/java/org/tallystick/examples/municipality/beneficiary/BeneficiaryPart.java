@@ -22,9 +22,6 @@ import org.tallystick.model.Hash;
 
 /** Installs activation, recovery and the parent's views. */
 public final class BeneficiaryPart {
-    /** Rate limit per key, because each write uses the town's quota. */
-    public static final int WRITES_PER_MINUTE = 30;
-
     /** Global rate limit for codes that match no letter. Valid codes are not counted, so guessing cannot lock anyone out. */
     private static final int WRONG_CODES_PER_MINUTE = 120;
 
@@ -43,9 +40,9 @@ public final class BeneficiaryPart {
         Activation activation = new Activation(town, handsets);
         Access known = Access.of(key -> handsets.byAnyCode(key).isPresent());
         application.reserveCapacityFor(town.beneficiaries().or(known));
-        Access codes = known.or(Access.anyone(WRONG_CODES_PER_MINUTE)).rateLimitPerKey(WRITES_PER_MINUTE);
+        Access codes = known.or(Access.anyone(WRONG_CODES_PER_MINUTE)).rateLimitPerKey(Town.WRITES_PER_MINUTE);
         Access phones =
-                Access.of(key -> town.households().byHandset(key).isPresent()).rateLimitPerKey(WRITES_PER_MINUTE);
+                Access.of(key -> town.households().byHandset(key).isPresent()).rateLimitPerKey(Town.WRITES_PER_MINUTE);
         application.act(UseLetter.class, codes, activation::useLetter);
         application.act(MovePhone.class, codes, activation::move);
         application.act(ReportTakeover.class, codes, (report, request) -> activation.reportTakeover(request));

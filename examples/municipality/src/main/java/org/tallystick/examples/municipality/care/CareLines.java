@@ -13,9 +13,9 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.care.RefusedCases.RefusedCase;
-import org.tallystick.examples.municipality.statements.LineFault;
-import org.tallystick.examples.municipality.statements.LineKind;
-import org.tallystick.examples.municipality.statements.Timesheet;
+import org.tallystick.examples.municipality.lines.LineFault;
+import org.tallystick.examples.municipality.lines.LineKind;
+import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.model.Hash;
 
 /** The line type for care work statements, whose screens show only the total. Not thread-safe. */

@@ -14,7 +14,7 @@ import org.tallystick.examples.municipality.care.CareCase.CareTeam;
 import org.tallystick.examples.municipality.care.CareCase.Phase;
 import org.tallystick.examples.municipality.care.Indication.Assessment;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
-import org.tallystick.examples.municipality.statements.LineFault;
+import org.tallystick.examples.municipality.lines.LineFault;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;

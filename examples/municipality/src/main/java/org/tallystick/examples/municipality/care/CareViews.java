@@ -23,7 +23,7 @@ import org.tallystick.examples.municipality.care.Indication.HospitalDay;
 import org.tallystick.examples.municipality.care.MotherKeys.MoveWish;
 import org.tallystick.examples.municipality.care.MotherKeys.PrintedLetter;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
-import org.tallystick.examples.municipality.statements.LineFault;
+import org.tallystick.examples.municipality.lines.LineFault;
 import org.tallystick.model.Hash;
 
 /** Builds the view of a case for each role. */

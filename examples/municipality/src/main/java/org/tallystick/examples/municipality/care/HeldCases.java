@@ -12,7 +12,7 @@ import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.examples.municipality.care.CareBill.CareLine;
 import org.tallystick.examples.municipality.care.RefusedCases.RefusedCase;
-import org.tallystick.examples.municipality.statements.LineFault;
+import org.tallystick.examples.municipality.lines.LineFault;
 import org.tallystick.model.Hash;
 
 /**

@@ -3,7 +3,7 @@ package org.tallystick.examples.municipality.care;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Dossiers.Kind;
-import org.tallystick.examples.municipality.statements.LineFault;
+import org.tallystick.examples.municipality.lines.LineFault;
 import org.tallystick.model.Hash;
 
 /**

@@ -3,6 +3,7 @@ package org.tallystick.examples.municipality.families;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.tallystick.application.Clerk;
+import org.tallystick.examples.municipality.Annex;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryPart;
 import org.tallystick.examples.municipality.payouts.PayoutsPart;
@@ -11,14 +12,6 @@ import org.tallystick.model.Hash;
 
 /** The dossiers that other modules store about a family, which are erased along with it. */
 public final class Annexes {
-    /**
-     * One module's dossiers about a family.
-     *
-     * @param isOpen whether they include a request, question or complaint awaiting the town's response
-     * @param isCommon whether they also refer to other families, so another order may erase them first
-     */
-    public record Annex(List<Hash> dossiers, boolean isOpen, boolean isCommon) {}
-
     /** Each function takes a household id. */
     private static final List<BiFunction<Town, Hash, Annex>> ALL = List.of(
             (town, id) -> new Annex(

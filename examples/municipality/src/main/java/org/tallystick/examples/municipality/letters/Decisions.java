@@ -18,12 +18,12 @@ import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.PrintRun.Envelope;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.beneficiary.Handsets;
 import org.tallystick.examples.municipality.letters.LetterOperations.AnnouncedRight;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
-import org.tallystick.examples.municipality.letters.PrintRun.Envelope;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 

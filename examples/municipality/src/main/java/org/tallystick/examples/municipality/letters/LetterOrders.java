@@ -28,6 +28,9 @@ import org.tallystick.contracts.entitlement.RightRecords.RightOf;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Households.Addressee;
+import org.tallystick.examples.municipality.PrintRun;
+import org.tallystick.examples.municipality.PrintRun.Envelope;
+import org.tallystick.examples.municipality.Printings;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.beneficiary.Handsets;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
@@ -37,7 +40,6 @@ import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.PreparedLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
-import org.tallystick.examples.municipality.letters.PrintRun.Envelope;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 

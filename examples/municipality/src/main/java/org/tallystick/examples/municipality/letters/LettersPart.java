@@ -2,6 +2,10 @@ package org.tallystick.examples.municipality.letters;
 
 import org.tallystick.application.Application;
 import org.tallystick.application.Dossiers.Kind;
+import org.tallystick.examples.municipality.PrintRun;
+import org.tallystick.examples.municipality.PrintRun.LetterUse;
+import org.tallystick.examples.municipality.PrintRun.Notices;
+import org.tallystick.examples.municipality.Printings;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.beneficiary.Handsets;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
@@ -11,8 +15,6 @@ import org.tallystick.examples.municipality.letters.LetterOperations.ListPrintRu
 import org.tallystick.examples.municipality.letters.LetterOperations.OpenNotices;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLetter;
-import org.tallystick.examples.municipality.letters.PrintRun.LetterUse;
-import org.tallystick.examples.municipality.letters.PrintRun.Notices;
 
 /** Letters: their content, print permissions and print history. */
 public final class LettersPart {
@@ -27,7 +29,10 @@ public final class LettersPart {
         Decisions decisions = new Decisions(town);
         LetterOrders orders = new LetterOrders(town, decisions, printings);
         orders.kinds().forEach(application::order);
-        application.read(ListPrintRuns.class, Town.STAFF, (list, request) -> printings.page(list.before(), request));
+        application.read(
+                ListPrintRuns.class,
+                Town.STAFF,
+                (list, request) -> new PrintRunViews(printings).page(list.before(), request));
         if (!town.isOperator()) {
             return;
         }

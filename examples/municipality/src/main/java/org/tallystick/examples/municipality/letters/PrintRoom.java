@@ -7,12 +7,14 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.examples.municipality.Handset;
 import org.tallystick.examples.municipality.Household;
+import org.tallystick.examples.municipality.PrintRun;
+import org.tallystick.examples.municipality.PrintRun.Notices;
+import org.tallystick.examples.municipality.Printings;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.beneficiary.Handsets;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.OpenNotices;
 import org.tallystick.examples.municipality.letters.LetterOperations.ParentLetter;
-import org.tallystick.examples.municipality.letters.PrintRun.Notices;
 import org.tallystick.model.Hash;
 
 /** Serves notices and letter status. The officer who sends the notices is recorded first. */

@@ -3,6 +3,7 @@ package org.tallystick.examples.municipality.parties;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
@@ -12,7 +13,6 @@ import org.tallystick.contracts.agreement.TermsRecords.ProfileOf;
 import org.tallystick.contracts.agreement.TermsRecords.ProfileRow;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.shops.LookAlikes.PlainName;
-import org.tallystick.examples.municipality.suppliers.OutsideSuppliers;
 
 /**
  * Looks up parties' particulars: members' on the ledger, and this node's outside suppliers' in its dossiers. Thread-safe;
@@ -29,7 +29,7 @@ public final class PartyDirectory {
     /** Returns one version, or empty if it does not exist, was erased, or belongs to another organisation's external supplier. */
     public Optional<Particulars> find(Party party, int version) {
         if (party.isOutside()) {
-            return new OutsideSuppliers(organisation).particulars(party, version);
+            return ofOutsideSupplier(party, version);
         }
         return profile(party, version).flatMap(ProfileRow::particulars);
     }
@@ -106,5 +106,19 @@ public final class PartyDirectory {
 
     private Optional<ProfileRow> profile(Party party, int version) {
         return organisation.kit().query(new ProfileOf(party, version));
+    }
+
+    /** The details that a supplier profile version commits to. Empty if they were erased or are stored by another host. */
+    private Optional<Particulars> ofOutsideSupplier(Party party, int version) {
+        return profile(party, version)
+                .flatMap(profile -> history(party).stream()
+                        .map(Version::value)
+                        .filter(dossier -> dossier.commitment().equals(profile.commitment()))
+                        .map(SupplierDossier::particulars)
+                        .findFirst());
+    }
+
+    private List<Version<SupplierDossier>> history(Party party) {
+        return organisation.dossiers().history(SupplierDossier.idOf(party), SupplierDossier.class);
     }
 }

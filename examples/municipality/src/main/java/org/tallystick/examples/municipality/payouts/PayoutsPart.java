@@ -7,10 +7,9 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.SqlTables;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
+import org.tallystick.examples.municipality.Annex;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryPart;
-import org.tallystick.examples.municipality.families.Annexes.Annex;
 import org.tallystick.examples.municipality.payouts.BankOperations.CheckStatement;
 import org.tallystick.examples.municipality.payouts.BankOperations.DismissBankTask;
 import org.tallystick.examples.municipality.payouts.BankOperations.DownloadBankFile;
@@ -84,7 +83,7 @@ public final class PayoutsPart {
                 OwnPayouts.class, town.shops().or(town.beneficiaries()), (own, request) -> accounts.own(request));
         application.act(
                 ReportNotReceived.class,
-                town.shops().or(town.beneficiaries()).rateLimitPerKey(BeneficiaryPart.WRITES_PER_MINUTE),
+                town.shops().or(town.beneficiaries()).rateLimitPerKey(Town.WRITES_PER_MINUTE),
                 accounts::report);
     }
 

@@ -13,7 +13,6 @@ import org.tallystick.application.Request;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.beneficiary.BeneficiaryPart;
 import org.tallystick.examples.municipality.requests.Complaint.ComplaintFinding;
 import org.tallystick.examples.municipality.requests.RequestOperations.AnswerQuestion;
 import org.tallystick.examples.municipality.requests.RequestOperations.ApproveClaims;
@@ -57,7 +56,7 @@ public final class RequestsPart {
             return;
         }
         requirePhotoDecoder(ModuleLayer.boot());
-        Access parents = town.beneficiaries().rateLimitPerKey(BeneficiaryPart.WRITES_PER_MINUTE);
+        Access parents = town.beneficiaries().rateLimitPerKey(Town.WRITES_PER_MINUTE);
         Access senders = town.shops().or(town.beneficiaries());
         Questions questions = new Questions(town);
         application.write(ClaimCosts.class, parents, new ClaimIntake(town, claims)::receive);
@@ -65,7 +64,7 @@ public final class RequestsPart {
         application.write(ApproveClaims.class, Town.OFFICERS, orders::approve);
         application.act(DeclineClaim.class, Town.OFFICERS, orders::decline);
         application.read(ShowBill.class, Town.OFFICERS, (show, request) -> claims.photo(show.id()));
-        application.act(AskQuestion.class, senders.rateLimitPerKey(BeneficiaryPart.WRITES_PER_MINUTE), questions::ask);
+        application.act(AskQuestion.class, senders.rateLimitPerKey(Town.WRITES_PER_MINUTE), questions::ask);
         application.act(AnswerQuestion.class, Town.OFFICERS, questions::answer);
         application.act(Complain.class, parents, complaints::complain);
         application.act(EnterComplaint.class, Town.OFFICERS, complaints::enter);

@@ -20,6 +20,7 @@ import org.tallystick.contracts.agreement.WorkRecords.RejectLines;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.lines.LineFault;
 import org.tallystick.examples.municipality.statements.WorkRows.StatedWork;
 import org.tallystick.model.Hash;
 import org.tallystick.support.Backoff;

@@ -14,6 +14,9 @@ import org.tallystick.contract.Call;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.care.CareLines;
+import org.tallystick.examples.municipality.lines.LineFault;
+import org.tallystick.examples.municipality.lines.LineKind;
+import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
 /** Dispatches to the {@link LineKind} of each work statement, for one request or task round. Not thread-safe. */

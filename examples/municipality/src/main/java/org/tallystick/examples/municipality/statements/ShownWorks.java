@@ -18,6 +18,8 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.contracts.agreement.WorkRecords.WorkTrail;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.lines.LineFault;
+import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.examples.municipality.statements.WorkRows.StatedWork;
 import org.tallystick.examples.municipality.statements.WorkViews.ShownWork;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkRemark;

@@ -5,6 +5,8 @@ import java.util.Optional;
 import org.tallystick.contracts.agreement.WorkRecords.ItemKind;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.examples.municipality.lines.LineFault;
+import org.tallystick.examples.municipality.lines.Timesheet;
 
 /** Validates lines against their work statement. Runs on both parties' nodes, and treats both inputs as untrusted. */
 final class TimesheetCheck {

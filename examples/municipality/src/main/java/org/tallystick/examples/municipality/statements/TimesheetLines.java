@@ -12,6 +12,9 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
+import org.tallystick.examples.municipality.lines.LineFault;
+import org.tallystick.examples.municipality.lines.LineKind;
+import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.model.Hash;
 
 /** The line kind for {@link Timesheet}s. */

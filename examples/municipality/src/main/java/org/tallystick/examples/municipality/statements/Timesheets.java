@@ -7,6 +7,7 @@ import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contracts.agreement.Agreement;
 import org.tallystick.crypto.Sha256;
+import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 

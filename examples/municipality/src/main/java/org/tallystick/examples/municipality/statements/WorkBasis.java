@@ -12,6 +12,7 @@ import org.tallystick.contracts.agreement.WorkRecords.PricedItem;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
 import org.tallystick.examples.municipality.agreements.Wording;
+import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.examples.municipality.statements.WorkViews.ShownItem;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkBatch;
 import org.tallystick.model.Hash;

@@ -21,6 +21,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.agreements.Wording;
+import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.examples.municipality.statements.HoursFiles.FileRows;
 import org.tallystick.examples.municipality.statements.WorkOperations.DraftCredit;
 import org.tallystick.examples.municipality.statements.WorkOperations.DraftMilestone;

@@ -19,6 +19,8 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkVerdict;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.TypedText;
+import org.tallystick.examples.municipality.lines.LineFault;
+import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.examples.municipality.statements.WorkOperations.DecideStatements;
 import org.tallystick.examples.municipality.statements.WorkOperations.PrepareStatements;
 import org.tallystick.model.Hash;

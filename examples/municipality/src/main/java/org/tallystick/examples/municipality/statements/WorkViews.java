@@ -13,6 +13,8 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.agreements.Wording;
 import org.tallystick.examples.municipality.agreements.Wording.Codes;
+import org.tallystick.examples.municipality.lines.LineFault;
+import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.model.Hash;
 
 /** Response types of {@link WorkOperations}. Amounts are in cents, excluding VAT. */

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.tallystick.examples.municipality.agreements.Wording;
-import org.tallystick.examples.municipality.statements.Timesheet.TimeLine;
+import org.tallystick.examples.municipality.lines.Timesheet;
+import org.tallystick.examples.municipality.lines.Timesheet.TimeLine;
 
 /**
  * The calendar time that a worker's lines account for, in seconds. Hours and days count at their full length; pieces and

@@ -26,6 +26,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.Organisation;
+import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.examples.municipality.statements.WorkOperations.EraseWorker;
 import org.tallystick.examples.municipality.statements.WorkRows.StatedWork;
 import org.tallystick.model.Hash;

@@ -9,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.tallystick.examples.municipality.agreements.Wording;
+import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkRemark;
 import org.tallystick.examples.municipality.statements.WorkerNames.ComparedName;
 

@@ -5,13 +5,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Version;
-import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
 import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
-import org.tallystick.contracts.agreement.TermsRecords.ProfileOf;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Versions;
+import org.tallystick.examples.municipality.parties.SupplierDossier;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.AwaitedDetails;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.SupplierStanding;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.SupplierView;
@@ -24,18 +23,6 @@ public final class OutsideSuppliers {
     /** Holds no state. */
     public OutsideSuppliers(Organisation organisation) {
         this.organisation = organisation;
-    }
-
-    /** The details that a supplier profile version commits to. Empty if they were erased or are stored by another host. */
-    public Optional<Particulars> particulars(Party party, int version) {
-        return organisation
-                .kit()
-                .query(new ProfileOf(party, version))
-                .flatMap(profile -> history(party).stream()
-                        .map(Version::value)
-                        .filter(dossier -> dossier.commitment().equals(profile.commitment()))
-                        .map(SupplierDossier::particulars)
-                        .findFirst());
     }
 
     /** All admitted suppliers, including suspended ones. */
@@ -67,10 +54,6 @@ public final class OutsideSuppliers {
 
     Optional<Version<SupplierDossier>> draft(Party party) {
         return organisation.dossiers().draftOf(SupplierDossier.idOf(party), SupplierDossier.class);
-    }
-
-    private List<Version<SupplierDossier>> history(Party party) {
-        return organisation.dossiers().history(SupplierDossier.idOf(party), SupplierDossier.class);
     }
 
     /** Looks up an admitted supplier or a pending registration. */

@@ -13,6 +13,7 @@ import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.PendingDraftLimiter;
 import org.tallystick.examples.municipality.parties.ParticularsInput;
+import org.tallystick.examples.municipality.parties.SupplierDossier;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.ChangeSupplier;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.RegisterSupplier;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.TurnDownSuppliers;

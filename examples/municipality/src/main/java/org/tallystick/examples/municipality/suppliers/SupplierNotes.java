@@ -13,6 +13,7 @@ import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.ReinstateSupplier;
 import org.tallystick.examples.municipality.parties.PartyDirectory;
+import org.tallystick.examples.municipality.parties.SupplierDossier;
 import org.tallystick.examples.municipality.shops.LookAlikes.PlainName;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.SupplierFile;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.SupplierView;

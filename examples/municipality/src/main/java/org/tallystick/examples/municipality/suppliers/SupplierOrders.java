@@ -18,6 +18,7 @@ import org.tallystick.contracts.agreement.TermsRecords.ReinstateSupplier;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Versions;
 import org.tallystick.examples.municipality.parties.PartyDirectory;
+import org.tallystick.examples.municipality.parties.SupplierDossier;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.AdmitOutsider;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.ReinstateOutsider;
 

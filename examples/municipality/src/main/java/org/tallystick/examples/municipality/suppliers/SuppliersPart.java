@@ -9,6 +9,7 @@ import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
 import org.tallystick.contracts.agreement.TermsRecords.SuspendSupplier;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.parties.PartyDirectory;
+import org.tallystick.examples.municipality.parties.SupplierDossier;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.AdmitOutsider;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.ChangeSupplier;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.ListSuppliers;

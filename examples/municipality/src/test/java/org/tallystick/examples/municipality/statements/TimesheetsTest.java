@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Secrets;
-import org.tallystick.examples.municipality.statements.Timesheet.TimeLine;
+import org.tallystick.examples.municipality.lines.Timesheet;
+import org.tallystick.examples.municipality.lines.Timesheet.TimeLine;
 
 class TimesheetsTest {
     private static List<Timesheet> sheets(int workers, int lines) {

@@ -3,7 +3,7 @@ package org.tallystick.testkit.sim.byzantine;
 import java.util.random.RandomGenerator;
 import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.EngineContext;
-import org.tallystick.testkit.sim.SimCrypto;
+import org.tallystick.testkit.SimCrypto;
 
 /** A Byzantine strategy. Stateless: runs may share an instance, and each incarnation of a node gets its own protocol. */
 public interface ByzantineBehaviour {

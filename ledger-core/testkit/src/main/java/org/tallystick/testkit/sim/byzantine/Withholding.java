@@ -8,7 +8,7 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
-import org.tallystick.testkit.sim.SimCrypto;
+import org.tallystick.testkit.SimCrypto;
 
 /** Sends each message to a random subset of peers only. */
 public record Withholding() implements ByzantineBehaviour {

@@ -5,10 +5,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.tallystick.testkit.sim.Scenario;
 import org.tallystick.testkit.sim.SimFault;
-import org.tallystick.testkit.sim.StakeRun;
-import org.tallystick.testkit.sim.StakeScenario;
+import org.tallystick.testkit.sim.scenario.Scenario;
+import org.tallystick.testkit.sim.scenario.StakeRun;
+import org.tallystick.testkit.sim.scenario.StakeScenario;
 
 /** Counts the features that an exploration's scenarios covered. Not thread-safe. */
 public final class Coverage {

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.tallystick.model.Evidence;
+import org.tallystick.testkit.SimCrypto;
 import org.tallystick.testkit.sim.LedgerNodes;
-import org.tallystick.testkit.sim.Scenario;
-import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimNodes;
-import org.tallystick.testkit.sim.SimRun;
-import org.tallystick.testkit.sim.StakeRun;
-import org.tallystick.testkit.sim.StakeScenario;
+import org.tallystick.testkit.sim.scenario.Scenario;
+import org.tallystick.testkit.sim.scenario.SimRun;
+import org.tallystick.testkit.sim.scenario.StakeRun;
+import org.tallystick.testkit.sim.scenario.StakeScenario;
 
 /** Runs random scenarios in parallel, and shrinks those that fail. */
 public final class Explorer {

@@ -1,6 +1,6 @@
 package org.tallystick.testkit.sim.explore;
 
-import org.tallystick.testkit.sim.Scenario;
+import org.tallystick.testkit.sim.scenario.Scenario;
 
 /**
  * A failing scenario.

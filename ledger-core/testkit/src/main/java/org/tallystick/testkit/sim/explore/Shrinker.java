@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.tallystick.testkit.sim.Scenario;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimFault;
 import org.tallystick.testkit.sim.SimOutage;
+import org.tallystick.testkit.sim.scenario.Scenario;
 
 /**
  * Shrinks a failing scenario step by step for as long as it fails in the same way (after Zeller and Hildebrandt, "Simplifying

@@ -3,6 +3,8 @@ package org.tallystick.testkit.sim.fault;
 import java.util.List;
 import org.tallystick.contract.governance.Change;
 import org.tallystick.model.LedgerConfig;
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
 
 /**
  * Many epochs in quick succession, more than a joining node's first request covers. At the end of the run, a node joins across

@@ -1,5 +1,8 @@
 package org.tallystick.testkit.sim.fault;
 
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
+
 /** A disk that ignores fsync: a crash loses the newest vote journal records. The signing watermark is intact. */
 record Amnesia() implements Fault {
     @Override

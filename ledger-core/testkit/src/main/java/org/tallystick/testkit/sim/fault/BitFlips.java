@@ -1,5 +1,8 @@
 package org.tallystick.testkit.sim.fault;
 
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
+
 /** Bit rot: a read detects corruption, the node stops, and its disk is replaced. The validator loses its votes. */
 record BitFlips() implements Fault {
     @Override

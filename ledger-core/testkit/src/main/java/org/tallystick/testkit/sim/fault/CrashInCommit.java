@@ -1,5 +1,7 @@
 package org.tallystick.testkit.sim.fault;
 
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
 import org.tallystick.testkit.sim.SimDisk;
 
 /** A node crashes while committing a block; the batch is applied entirely or not at all. */

@@ -1,5 +1,7 @@
 package org.tallystick.testkit.sim.fault;
 
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
 import org.tallystick.testkit.sim.SimDisk;
 
 /** A node crashes while writing its vote journal: before, during or after the sync of a vote. */

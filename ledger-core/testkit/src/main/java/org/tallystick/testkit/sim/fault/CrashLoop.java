@@ -1,6 +1,8 @@
 package org.tallystick.testkit.sim.fault;
 
 import java.util.SplittableRandom;
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
 import org.tallystick.testkit.sim.SimDisk;
 
 /** A node crashes during one of its first writes after every start. */

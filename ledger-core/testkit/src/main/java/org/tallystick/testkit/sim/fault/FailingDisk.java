@@ -1,5 +1,8 @@
 package org.tallystick.testkit.sim.fault;
 
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
+
 /** All writes to a disk fail for a time. Its node restarts when the disk works again. */
 record FailingDisk() implements Fault {
     @Override

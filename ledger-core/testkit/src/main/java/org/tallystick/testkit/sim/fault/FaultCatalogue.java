@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultType;
+import org.tallystick.testkit.sim.FaultType.Scope;
 import org.tallystick.testkit.sim.SimOperators;
-import org.tallystick.testkit.sim.fault.FaultType.Scope;
 import org.tallystick.testkit.sim.fault.MembershipChange.Kind;
 
 /** The registry of all fault types, by name. */

@@ -1,5 +1,8 @@
 package org.tallystick.testkit.sim.fault;
 
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
+
 /** A disk fills up after a few more writes. When the fault ends, space is freed and the node is restarted. */
 record FullDisk() implements Fault {
     @Override

@@ -1,5 +1,8 @@
 package org.tallystick.testkit.sim.fault;
 
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
+
 /** A disk is replaced by an empty one. The validator loses its votes and its signing watermark. */
 record LostDisk() implements Fault {
     @Override

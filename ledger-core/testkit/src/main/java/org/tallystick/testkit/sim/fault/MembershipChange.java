@@ -9,6 +9,8 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Validator;
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimGovernors;
 import org.tallystick.testkit.sim.SimMachine;

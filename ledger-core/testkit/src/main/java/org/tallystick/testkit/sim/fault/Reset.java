@@ -1,6 +1,8 @@
 package org.tallystick.testkit.sim.fault;
 
 import java.util.SplittableRandom;
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
 
 /** Connections are reset and then re-established. */
 record Reset() implements Fault {

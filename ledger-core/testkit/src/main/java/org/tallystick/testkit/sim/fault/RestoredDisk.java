@@ -1,5 +1,8 @@
 package org.tallystick.testkit.sim.fault;
 
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
+
 /** A whole machine is rolled back to the start of the fault, including its signing watermark. It counts towards f. */
 record RestoredDisk() implements Fault {
     @Override

@@ -1,6 +1,8 @@
 package org.tallystick.testkit.sim.fault;
 
 import java.util.SplittableRandom;
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimCluster.StoreCopy;
 import org.tallystick.testkit.sim.SimMachine;

@@ -1,5 +1,8 @@
 package org.tallystick.testkit.sim.fault;
 
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
+
 /**
  * Slows down every write to a disk.
  *

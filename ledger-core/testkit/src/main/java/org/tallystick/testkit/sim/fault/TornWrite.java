@@ -1,5 +1,8 @@
 package org.tallystick.testkit.sim.fault;
 
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
+
 /** A vote journal write is torn and reported as failed; the node is restarted. */
 record TornWrite() implements Fault {
     @Override

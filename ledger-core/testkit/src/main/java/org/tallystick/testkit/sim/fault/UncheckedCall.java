@@ -10,6 +10,8 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Transaction;
 import org.tallystick.testkit.UncheckedContract;
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultInjection;
 import org.tallystick.testkit.sim.SimClock;
 import org.tallystick.testkit.sim.SimCluster;
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.tallystick.testkit.sim.Fault;
+import org.tallystick.testkit.sim.FaultType;
 
 class FaultCatalogueTest {
     @Test

@@ -27,7 +27,7 @@ import org.tallystick.examples.municipality.suppliers.SupplierOperations;
 import org.tallystick.model.Hash;
 
 /** Seeds a new region with a few agreements and their history, so that each role has data and tasks. Safe to rerun after a crash. */
-final class AgreementDemoData {
+public final class AgreementDemoData {
     /** Marker file in the town's directory, written once seeding is complete. */
     private static final String SEEDED_MARKER = "traded";
 
@@ -44,7 +44,7 @@ final class AgreementDemoData {
     private final YearMonth first;
 
     /** The region must be open, with {@link DemoTopology#ALL_SUBJECTS}, and its clock must be in the present. */
-    AgreementDemoData(DemoTown region) {
+    public AgreementDemoData(DemoTown region) {
         this.region = region;
         this.town = region.organisation(DemoTown.TOWN);
         this.neighbour = region.organisation(DemoTown.NEIGHBOUR);
@@ -56,10 +56,10 @@ final class AgreementDemoData {
     }
 
     /** A role's URL, with a hint on what to try. */
-    record RoleLink(String role, String address, String hint) {}
+    public record RoleLink(String role, String address, String hint) {}
 
     /** Generates any missing history, and returns a URL for each role. */
-    List<RoleLink> seed() throws IOException {
+    public List<RoleLink> seed() throws IOException {
         Path mark = region.directory().resolve(SEEDED_MARKER);
         if (!Files.exists(mark)) {
             trade();

@@ -42,7 +42,7 @@ import org.tallystick.examples.municipality.shops.ShopOperations.ShopView;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
 /** Seeds a new town with a few weeks of history, so that each role has data and tasks. Safe to rerun after a crash. */
-final class BenefitsDemoData {
+public final class BenefitsDemoData {
     static final int WEEKS = 5;
     private static final int FAMILIES = 12;
     private static final int SHOPS = 5;
@@ -55,7 +55,7 @@ final class BenefitsDemoData {
     private final Map<Integer, Phone> phones = new ConcurrentHashMap<>();
 
     /** The town must be open. */
-    BenefitsDemoData(DemoTown town) {
+    public BenefitsDemoData(DemoTown town) {
         this.town = town;
         LocalDate firstDay =
                 Town.day(Instant.ofEpochMilli(town.ledger().genesis().timestamp()));
@@ -65,14 +65,14 @@ final class BenefitsDemoData {
     }
 
     /** Sets the clock back for a town that does not exist yet. {@link #seed} advances it to the present. */
-    static void startInThePast(Path directory) throws IOException {
+    public static void startInThePast(Path directory) throws IOException {
         if (!SharedClock.existsIn(directory)) {
             new SharedClock(directory).advance(Duration.ofDays(-7L * WEEKS));
         }
     }
 
     /** Generates any missing history, and returns a URL for each role. */
-    Map<String, String> seed() throws IOException {
+    public Map<String, String> seed() throws IOException {
         Path mark = town.directory().resolve(SEEDED_MARKER);
         if (!Files.exists(mark)) {
             generateHistory();

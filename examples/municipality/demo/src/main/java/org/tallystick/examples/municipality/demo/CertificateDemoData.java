@@ -7,11 +7,11 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.F
 import org.tallystick.examples.municipality.demo.AgreementDemoData.RoleLink;
 
 /** Seeds a new town with a certificate kind, a key and some certificates. Safe to rerun after a crash. */
-final class CertificateDemoData {
+public final class CertificateDemoData {
     private CertificateDemoData() {}
 
     /** Seeds the data and returns a URL for each role. The town must be running. */
-    static List<RoleLink> seed(DemoTown town) {
+    public static List<RoleLink> seed(DemoTown town) {
         CertificateDesk desk = new CertificateDesk(town).open();
         if (town.officer(0).call(new FindCertificates("")).isEmpty()) {
             List<CertificateView> issued = desk.onPaper(List.of(

@@ -23,7 +23,7 @@ public final class DemoAnchoring {
     public static final String AUTHORITY = "Made-up time-stamp authority";
 
     /** The authority's root certificate file, in the town's directory. */
-    static final String ROOT_FILE = "authority.pem";
+    public static final String ROOT_FILE = "authority.pem";
 
     /** Time-stamps are renewed when this percentage of a certificate's lifetime remains. Its successor is available from 50%. */
     private static final int RENEWAL_PERCENT = 45;

@@ -13,18 +13,18 @@ import org.tallystick.ballot.contract.PollRecords.Unfinished;
 import org.tallystick.ballot.contract.TrusteeRecords.SeatsOf;
 
 /** Automatically consents to each poll proposed in the demo, one organisation at a time. Real governors review a poll first. */
-final class DemoGovernors {
+public final class DemoGovernors {
     private static final Logger LOG = LoggerFactory.getLogger(DemoGovernors.class);
     private static final long INTERVAL_SECONDS = 3;
 
     private final DemoTown town;
 
-    DemoGovernors(DemoTown town) {
+    public DemoGovernors(DemoTown town) {
         this.town = town;
     }
 
     /** Runs until the JVM exits. */
-    void start() {
+    public void start() {
         Thread thread = new Thread(this::run, "demo-governors");
         thread.setDaemon(true);
         thread.start();

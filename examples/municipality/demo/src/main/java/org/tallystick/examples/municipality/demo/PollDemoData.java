@@ -24,7 +24,7 @@ import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
  * Seeds a new town with a tallied poll, and an open poll with unused letters. Safe to rerun after a crash. The demo residents'
  * letters are stored in files in the town's directory; the application itself erases the codes at the close.
  */
-final class PollDemoData {
+public final class PollDemoData {
     private static final String EARLIER_LETTERS = "letters-of-the-earlier-poll";
     private static final String PRESENT_LETTERS = "letters-of-the-open-poll";
 
@@ -59,13 +59,13 @@ final class PollDemoData {
     private final PollDesk desk;
 
     /** The town must be open. */
-    PollDemoData(DemoTown town) {
+    public PollDemoData(DemoTown town) {
         this.town = town;
         this.desk = new PollDesk(town);
     }
 
     /** Lets the residents vote in the earlier poll, if the town's clock is still far enough in the past. */
-    void voteInThePast() throws IOException {
+    public void voteInThePast() throws IOException {
         if (town.now().plus(EARLIER_POLL).plus(Duration.ofDays(7)).isAfter(Instant.now())) {
             return;
         }
@@ -93,7 +93,7 @@ final class PollDemoData {
     }
 
     /** Opens a poll if none is open, and returns a URL for each role. */
-    List<RoleLink> seed() throws IOException {
+    public List<RoleLink> seed() throws IOException {
         Optional<OpenPoll> kept = letters(PRESENT_LETTERS).filter(this::isOpen);
         OpenPoll poll = kept.isPresent()
                 ? kept.get()

@@ -29,7 +29,7 @@ public final class SharedClock implements InstantSource {
     }
 
     /** Whether the directory already contains a clock file. */
-    static boolean existsIn(Path directory) {
+    public static boolean existsIn(Path directory) {
         return Files.exists(directory.resolve(FILE));
     }
 

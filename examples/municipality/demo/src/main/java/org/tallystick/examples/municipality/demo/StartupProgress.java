@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Prints each startup step, with a progress message every few seconds. Thread-safe. */
-final class StartupProgress implements Consumer<String>, AutoCloseable {
+public final class StartupProgress implements Consumer<String>, AutoCloseable {
     private static final long INTERVAL_SECONDS = 5;
 
     private final long startNanos = System.nanoTime();

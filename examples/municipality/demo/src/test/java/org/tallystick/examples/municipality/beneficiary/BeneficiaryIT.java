@@ -32,6 +32,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.SharedTown;
+import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LetterStanding;
 import org.tallystick.examples.municipality.beneficiary.BeneficiaryOperations.LinkRights;
@@ -334,6 +335,6 @@ class BeneficiaryIT {
                 && http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200) {
             served++;
         }
-        assertThat(served).isBetween(BeneficiaryPart.WRITES_PER_MINUTE, 2 * BeneficiaryPart.WRITES_PER_MINUTE);
+        assertThat(served).isBetween(Town.WRITES_PER_MINUTE, 2 * Town.WRITES_PER_MINUTE);
     }
 }

@@ -25,7 +25,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.care.CareBill.CareLine;
 import org.tallystick.examples.municipality.care.CareBill.SaltedQuarters;
 import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
-import org.tallystick.examples.municipality.statements.LineFault;
+import org.tallystick.examples.municipality.lines.LineFault;
 import org.tallystick.model.Hash;
 
 /** The care organisation's node lies, and its staff sign along. The insurer's node finds out by itself. */

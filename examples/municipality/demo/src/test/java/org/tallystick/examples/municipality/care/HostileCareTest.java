@@ -24,7 +24,7 @@ import org.tallystick.examples.municipality.care.CareStep.HandCaseOver;
 import org.tallystick.examples.municipality.care.CareStep.PrintCareLetter;
 import org.tallystick.examples.municipality.care.CareStep.RemindMother;
 import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
-import org.tallystick.examples.municipality.statements.LineFault;
+import org.tallystick.examples.municipality.lines.LineFault;
 import org.tallystick.model.Hash;
 
 /** One party tries to override another, or to stall the billing of all. */

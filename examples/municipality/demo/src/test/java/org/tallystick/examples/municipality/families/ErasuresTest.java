@@ -14,6 +14,7 @@ import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.examples.municipality.Annex;
 import org.tallystick.examples.municipality.HarnessPeople;
 import org.tallystick.examples.municipality.HarnessPeople.Family;
 import org.tallystick.examples.municipality.HarnessTown;
@@ -150,7 +151,7 @@ class ErasuresTest {
         town.advance(CANCELLATION_PERIOD);
         town.auditor(new ListErasures(Optional.empty())).forEach(pending -> town.enforceErasure());
         assertThat(Annexes.of(town.town(), neighbours.id()))
-                .flatMap(Annexes.Annex::dossiers)
+                .flatMap(Annex::dossiers)
                 .isEmpty();
     }
 

@@ -29,7 +29,7 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
-import org.tallystick.examples.municipality.TownApplication;
+import org.tallystick.examples.municipality.app.TownApplication;
 import org.tallystick.examples.municipality.harness.HarnessDossiers.Filed;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;

@@ -20,6 +20,8 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.lines.LineFault;
+import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.examples.municipality.statements.WorkOperations.EraseWorker;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkBatch;
 import org.tallystick.model.Hash;

@@ -12,7 +12,9 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
 import org.tallystick.examples.municipality.agreements.Wording;
 import org.tallystick.examples.municipality.agreements.Wording.RateName;
-import org.tallystick.examples.municipality.statements.Timesheet.TimeLine;
+import org.tallystick.examples.municipality.lines.LineFault;
+import org.tallystick.examples.municipality.lines.Timesheet;
+import org.tallystick.examples.municipality.lines.Timesheet.TimeLine;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 

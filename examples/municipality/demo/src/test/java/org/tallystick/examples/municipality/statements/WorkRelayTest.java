@@ -18,6 +18,7 @@ import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
+import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.examples.municipality.statements.WorkOperations.DecideStatements;
 import org.tallystick.examples.municipality.statements.WorkOperations.DraftTyped;
 import org.tallystick.examples.municipality.statements.WorkOperations.ListWork;

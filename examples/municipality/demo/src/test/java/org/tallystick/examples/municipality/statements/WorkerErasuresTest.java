@@ -10,6 +10,7 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
 import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
 import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.examples.municipality.statements.WorkOperations.EraseWorker;
 import org.tallystick.model.Hash;
 

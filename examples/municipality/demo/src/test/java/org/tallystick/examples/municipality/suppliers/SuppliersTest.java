@@ -19,6 +19,7 @@ import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.demo.SupplierDesk;
 import org.tallystick.examples.municipality.demo.TermsDesk;
+import org.tallystick.examples.municipality.parties.PartyDirectory;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.AdmitOutsider;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.AwaitedDetails;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.ChangeSupplier;
@@ -75,7 +76,8 @@ class SuppliersTest {
         assertThat(gardener.view().standing()).isEqualTo(SupplierStanding.ADMITTED);
         assertThat(isServed(gardener.key())).isTrue();
         assertThat(suppliers.admitted()).containsExactly(gardener.party());
-        assertThat(suppliers.particulars(gardener.party(), 1)).contains(FIRST);
+        assertThat(new PartyDirectory(town.organisation()).find(gardener.party(), 1))
+                .contains(FIRST);
         assertThat(region.query(new ProfileOf(gardener.party(), 1))
                         .orElseThrow()
                         .particulars())
@@ -88,7 +90,7 @@ class SuppliersTest {
         HarnessOrganisation village = region.organisation("village");
 
         assertThat(village.call(gardener.key(), new MySupplier())).isEmpty();
-        assertThat(new OutsideSuppliers(village.organisation()).particulars(gardener.party(), 1))
+        assertThat(new PartyDirectory(village.organisation()).find(gardener.party(), 1))
                 .isEmpty();
         village.rejects("NotFound", village.manager(), new ShowSupplier(gardener.party()));
         village.rejects("MissingRole", village.manager(), new SuspendOutsider(gardener.party()));
@@ -169,8 +171,10 @@ class SuppliersTest {
         assertThat(warningsOf(order)).containsExactly("suppliers.otherIban");
         town.approve(order);
 
-        assertThat(suppliers.particulars(gardener.party(), 1)).contains(FIRST);
-        assertThat(suppliers.particulars(gardener.party(), 2)).contains(withIban(OTHER_IBAN));
+        assertThat(new PartyDirectory(town.organisation()).find(gardener.party(), 1))
+                .contains(FIRST);
+        assertThat(new PartyDirectory(town.organisation()).find(gardener.party(), 2))
+                .contains(withIban(OTHER_IBAN));
     }
 
     @Test

@@ -1,0 +1,2 @@
+/** The entry point of the benchmark CLI. */
+package org.tallystick.benchmarks.cli;

@@ -1,0 +1,2 @@
+/** The command that starts the demos and stories. */
+package org.tallystick.examples.municipality.demo.cli;

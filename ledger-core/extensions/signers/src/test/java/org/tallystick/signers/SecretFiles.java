@@ -1,0 +1,16 @@
+package org.tallystick.signers;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.tallystick.internal.crypto.OwnerOnlyFile;
+
+/** Writes PINs and tokens as an operator should. */
+final class SecretFiles {
+    private SecretFiles() {}
+
+    static Path write(Path file, String content) throws IOException {
+        OwnerOnlyFile.restrict(Files.writeString(file, content));
+        return file;
+    }
+}
