@@ -110,6 +110,7 @@ module org.tallystick.core {
             org.tallystick.testkit;
     exports org.tallystick.internal.merkle to
             org.tallystick.anchor,
+            org.tallystick.attachments,
             org.tallystick.testkit;
     exports org.tallystick.internal.node to
             org.tallystick.testkit;

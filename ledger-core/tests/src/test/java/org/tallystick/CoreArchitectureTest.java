@@ -59,7 +59,8 @@ class CoreArchitectureTest extends ArchitectureContract {
         "schema,   model codec internal.limiter",
         "contract, model codec crypto schema",
         "internal.binding, model codec schema contract",
-        "spi,      model codec crypto spi",
+        "spi.consensus spi.runtime spi.storage spi.transport internal.runtime, model codec crypto",
+        "spi.attachments, model codec crypto contract spi api", // the service that it opens is part of the API
         "proof,    model codec crypto schema contract spi.consensus internal.runtime",
         "bridge,   model codec crypto schema contract proof spi",
         "api,      model codec internal.files crypto spi schema contract proof internal.node internal.sync internal.lifecycle"

@@ -7,4 +7,7 @@
  * <p>Nothing here takes part in execution. The {@code attachments} contract is in the core, so nodes with and without the module
  * compute the same receipts.
  */
+@Experimental
 package org.tallystick.spi.attachments;
+
+import org.tallystick.support.Experimental;
