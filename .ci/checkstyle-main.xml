@@ -9,6 +9,17 @@
     <property name="fileNamePattern" value="module-info\.java$" />
   </module>
   <module name="JavadocPackage" />
+  <!-- Unlike ArchitectureContract, this also covers the node, the CLI, the starter and the examples. -->
+  <module name="RegexpSingleline">
+    <property name="id" value="recurringSchedule" />
+    <property name="format" value="(\.|::)(scheduleAtFixedRate|scheduleWithFixedDelay)\b" />
+    <property name="message" value="One exception silently ends this schedule: use BackgroundTask." />
+  </module>
+  <!-- Measurements sample at a fixed rate. -->
+  <module name="SuppressionSingleFilter">
+    <property name="id" value="recurringSchedule" />
+    <property name="files" value="tallystick[\\/]benchmarks[\\/]" />
+  </module>
   <module name="TreeWalker">
     <module name="MethodLength">
       <property name="max" value="70" />

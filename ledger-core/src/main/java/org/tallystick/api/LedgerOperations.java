@@ -8,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import org.tallystick.proof.ForkEvidence;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.PeerInfo;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.TaskWarnings;
 
 /** Metrics, peers, backup and repair for a running node. For offline stores, see {@link org.tallystick.api.bootstrap.LedgerStores}. */
 public interface LedgerOperations {
@@ -37,8 +39,8 @@ public interface LedgerOperations {
 
     /**
      * Creates a runtime with threads and timers for a {@link LedgerService}, within this ledger's share of its
-     * {@link org.tallystick.api.bootstrap.LedgerHost}. Idle executors use no threads. The runtime uses the system clock, and logs exceptions from tasks. The
-     * service must close it.
+     * {@link org.tallystick.api.bootstrap.LedgerHost}. Idle executors use no threads. The runtime uses the system clock. An
+     * exception that escapes a task is logged, and reported to {@link #taskWarnings()}. The service must close the runtime.
      *
      * @param name the thread name prefix
      * @param drain how long closing waits for accepted tasks before interrupting them
@@ -49,6 +51,12 @@ public interface LedgerOperations {
     default NodeRuntime newRuntime(String name) {
         return newRuntime(name, Duration.ofSeconds(10));
     }
+
+    /**
+     * Returns the collector whose warnings appear in this node's {@link Health.Running health}. Pass it to
+     * {@link BackgroundTask.Builder#reportTo}, unless a {@link LedgerService#warnings() service} reports the task itself.
+     */
+    TaskWarnings taskWarnings();
 
     /** Returns the evidence of the {@linkplain Health.Forked fork} that this node reports. It survives a restart. Does not block. */
     Optional<ForkEvidence> forkEvidence();

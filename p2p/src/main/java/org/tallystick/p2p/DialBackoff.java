@@ -2,6 +2,7 @@ package org.tallystick.p2p;
 
 import java.time.Duration;
 import java.util.random.RandomGenerator;
+import org.tallystick.support.Backoff;
 
 /** Exponential backoff between connection attempts, with up to 50% jitter so that nodes do not retry in lockstep. */
 final class DialBackoff {
@@ -9,18 +10,19 @@ final class DialBackoff {
 
     private final TransportTimings timings;
     private final RandomGenerator random;
+ private final Backoff exponential;
+ private final Backoff mappingTtl;
 
     DialBackoff(TransportTimings timings, RandomGenerator random) {
         this.timings = timings;
         this.random = random;
+ this.exponential = new Backoff(timings.firstRetry(), timings.lastRetry());
+ this.mappingTtl = Backoff.fixed(timings.refusedRetry().multipliedBy(MAPPING_TTL_ROUNDS));
     }
 
     /** The delay after a number of consecutive failures; it doubles up to a cap. */
     Duration backoff(int failures) {
-        long first = timings.firstRetry().toNanos();
-        long last = timings.lastRetry().toNanos();
-        int doublings = Math.max(0, Math.min(failures - 1, 30));
-        return Duration.ofNanos(jitter(first > last >> doublings ? last : first << doublings));
+        return exponential.jitteredDelay(Math.max(1, failures), random);
     }
 
     /** The delay after a persistent failure. */
@@ -30,10 +32,6 @@ final class DialBackoff {
 
     /** The lifetime of an address-to-node mapping, in nanoseconds. */
     long mappingTtlNanos() {
-        return jitter(timings.refusedRetry().multipliedBy(MAPPING_TTL_ROUNDS).toNanos());
-    }
-
-    private long jitter(long nanos) {
-        return (long) (nanos * (0.5 + 0.5 * random.nextDouble()));
-    }
+        return mappingTtl.jitteredDelay(1, random).toNanos();
+ }
 }

@@ -77,9 +77,8 @@ public final class DueCallKeeper implements LedgerService {
     @Override
     public void start(Ledger node) {
         ledger = (LedgerNode) node;
-        polling = new PollingKeeper(
-                        this::send, MAX_CALLS_PER_ROUND, interval, this::dueCalls, this::count, ledger.retryDelays())
-                .start();
+        polling = PollingKeeper.start(
+                        this::send, MAX_CALLS_PER_ROUND, interval, this::dueCalls, this::count, ledger.keeperEnvironment());
     }
 
     private synchronized AccountClient account() {

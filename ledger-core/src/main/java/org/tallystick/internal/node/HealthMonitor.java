@@ -35,11 +35,13 @@ import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.spi.consensus.EngineStatus.Role;
 import org.tallystick.spi.transport.MessageKind;
+import org.tallystick.support.TaskWarnings;
 
 /**
  * Derives a node's health from its components, and sends its status to peers. Thread-safe; never blocks.
  *
  * @param stakeWarnings the latest warnings from {@link StakingMaintenanceTask}
+ * @param taskWarnings the warnings of background tasks that end with this node, not with its supervisor
  * @param lastSentStatus the last status sent to peers
  */
 record HealthMonitor(
@@ -59,7 +61,7 @@ record HealthMonitor(
         ReleaseWatch releases,
         ChainProgress blocks,
         AtomicReference<List<Health.Warning>> stakeWarnings,
-        AtomicReference<byte[]> lastSentStatus) {
+        TaskWarnings taskWarnings, AtomicReference<byte[]> lastSentStatus) {
     private static final long ROUND_MS = 500;
 
     /** Clock skew is rounded to this step, so that jitter does not change the health status. */
@@ -298,6 +300,7 @@ record HealthMonitor(
         warnings.addAll(releases.pendingReleases());
         warnings.addAll(stakeWarnings.get());
         warnings.addAll(processor.warnings());
+ taskWarnings.list().forEach(text -> warnings.add(new Health.Notice(text)));
         recoveries
                 .pending(chain.head())
                 .ifPresent(recovery -> warnings.add(new Health.Notice("A quorum is active, but a peer has followed the "

@@ -3,6 +3,7 @@ package org.tallystick.internal.node;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -13,29 +14,41 @@ import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.Throwables;
+import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.TaskWarnings;
 
 /** Polls a node's health on behalf of the application, until the runtime is closed. */
-record HealthWatch(NodeRuntime runtime, Executor callbacks, RetryDelays retryDelays, Supplier<Health> health) {
+record HealthWatch(NodeRuntime runtime, Executor callbacks, RetryDelays retryDelays, TaskWarnings warnings, Supplier<Health> health) {
     private static final Logger LOG = LoggerFactory.getLogger(HealthWatch.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     /** Notifies a listener of changes, one at a time. The listener may block. */
     void subscribe(Consumer<Health> listener) {
-        callbacks.execute(() -> poll(listener, null));
+        AtomicReference<Health> lastReported = new AtomicReference<>();
+        RetryPolicy policy = RetryPolicy.of(Backoff.fixed(POLL_INTERVAL), "notifies a health listener")
+                .withSanitizer(SafeText::thrown);
+        BackgroundTask.builder(policy, runtime::scheduleRoutine, callbacks)
+                .reportTo(warnings)
+                .build(() -> {
+                    Health now = health.get();
+                    if (!now.equals(lastReported.getAndSet(now))) {
+                        notifyListener(listener, now);
+                    }
+                    return POLL_INTERVAL;
+                })
+                .wake();
     }
 
-    private void poll(Consumer<Health> listener, Health lastReported) {
-        Health now = lastReported;
+    /** A listener's exception is not a warning, which would change the health and call the listener again. */
+    private static void notifyListener(Consumer<Health> listener, Health now) {
         try {
-            now = health.get();
-            if (!now.equals(lastReported)) {
-                listener.accept(now);
-            }
-        } catch (RuntimeException | Error e) { // an application's listener must not fail the node
+            listener.accept(now);
+        } catch (RuntimeException | Error e) {
             LOG.error("the health listener threw an exception", SafeText.thrown(e));
         }
-        Health seen = now;
-        runtime.scheduleRoutine(POLL_INTERVAL, () -> callbacks.execute(() -> poll(listener, seen)));
     }
 
     /** See {@code Ledger.ready}. Each caller gets a separate future. */
@@ -54,7 +67,10 @@ record HealthWatch(NodeRuntime runtime, Executor callbacks, RetryDelays retryDel
         } else if (now instanceof Health.Closed) {
             ready.completeExceptionally(new LedgerClosedException());
         } else if (!ready.isDone()) { // otherwise the caller has cancelled it
-            retryDelays.afterRoutine(POLL_INTERVAL).thenRun(() -> completeWhenReady(ready));
+            retryDelays.afterRoutine(POLL_INTERVAL).thenRun(() -> completeWhenReady(ready)).exceptionally(failure -> {
+                ready.completeExceptionally(Throwables.unwrap(failure));
+                return null;
+            });
         }
     }
 }

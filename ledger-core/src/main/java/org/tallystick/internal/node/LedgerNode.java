@@ -65,6 +65,7 @@ import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.ForkEvidence;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.PeerInfo;
+import org.tallystick.support.TaskWarnings;
 
 /** The application-facing {@code Ledger} implementation. Delegates to the currently running node. */
 final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
@@ -336,16 +337,14 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     public Keeper keeper(
             AccountClient account, Duration every, Keeper.DueQueryFactory agenda, Consumer<CallResult<?>> report) {
         state.codec(agenda.dueAt(now()).getClass()); // fail early on an unknown query, rather than in every round
-        return new PollingKeeper(
+        return PollingKeeper.start(
                         account::call,
                         MAX_CALLS_PER_KEEPER,
                         every,
                         () -> health().isRunning()
                                 ? query(agenda.dueAt(now())).thenApply(List::<Call<?>>copyOf)
                                 : CompletableFuture.completedFuture(List.of()),
-                        report,
-                        supervisor.retryDelays())
-                .start();
+                        report, keeperEnvironment());
     }
 
     @Override
@@ -445,7 +444,16 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     public NodeRuntime newRuntime(String name, Duration drain) {
         return supervisor
                 .runtimes()
-                .forService(Objects.requireNonNull(name, "name"), Objects.requireNonNull(drain, "drain"));
+                .forService(Objects.requireNonNull(name, "name"), Objects.requireNonNull(drain, "drain"), taskWarnings());
+    }
+
+    PollingKeeper.Environment keeperEnvironment() {
+        return supervisor.keeperEnvironment();
+    }
+
+    @Override
+    public TaskWarnings taskWarnings() {
+        return supervisor.taskWarnings();
     }
 
     @Override

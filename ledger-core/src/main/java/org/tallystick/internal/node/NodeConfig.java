@@ -142,9 +142,9 @@ public record NodeConfig(
         default void release() {}
 
         /** See {@code LedgerOperations.newRuntime}. */
-        default NodeRuntime forService(String name, Duration drain) {
-            return tenant().map(shared -> shared.serviceRuntime(name, drain))
-                    .orElseGet(() -> new SystemRuntime(name, (thread, thrown) -> {}, SystemRuntime.CLOCK, drain));
+        default NodeRuntime forService(String name, Duration drain, Thread.UncaughtExceptionHandler uncaught) {
+            return tenant().map(shared -> shared.serviceRuntime(name, drain, uncaught))
+                    .orElseGet(() -> new SystemRuntime(name, uncaught, SystemRuntime.CLOCK, drain));
         }
     }
 

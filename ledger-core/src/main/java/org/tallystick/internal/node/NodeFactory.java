@@ -82,6 +82,7 @@ import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.NetworkContext;
+import org.tallystick.support.TaskWarnings;
 
 /** Creates and starts a node. On failure, closes all resources opened so far. */
 public final class NodeFactory {
@@ -426,7 +427,7 @@ public final class NodeFactory {
                 new ReleaseWatch(
                         contracts, chain, clock, config.validatorKeys(), admission, runtime.callbacks("releases")),
                 new ChainProgress(chain.head().height()),
-                new AtomicReference<>(List.of()),
+                new AtomicReference<>(List.of()), new TaskWarnings(),
                 new AtomicReference<>(new byte[0]));
         router = new PeerMessageRouter(
                 lifecycle,

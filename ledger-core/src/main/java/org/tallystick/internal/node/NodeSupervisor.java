@@ -27,6 +27,7 @@ import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.query.CallbackDispatcher;
+import org.tallystick.internal.query.PollingKeeper;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.repair.StoreCorruptionTracker;
 import org.tallystick.internal.runtime.NodeResumingException;
@@ -40,6 +41,8 @@ import org.tallystick.spi.attachments.CustodianService;
 import org.tallystick.spi.attachments.CustodianSetup;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.TaskWarnings;
 
 /**
  * Supervises a node, and restarts it after a transient disk, key or out-of-memory failure. The effects of the failed step are
@@ -51,8 +54,7 @@ import org.tallystick.spi.storage.StorageException;
  */
 public final class NodeSupervisor {
     private static final Logger LOG = LoggerFactory.getLogger(NodeSupervisor.class);
-    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
+    private static final Backoff RESTART_BACKOFF = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(10));
     /** The health check reports a projection that has lagged for this long. */
     private static final Duration TOLERATED_LAG = Duration.ofSeconds(5);
     /** If a node fails again within this time, the backoff continues to grow. */
@@ -73,7 +75,8 @@ public final class NodeSupervisor {
     private final NodeMeters meters;
     private final RecentChanges recent;
     private final Deque<LedgerService> services = new ConcurrentLinkedDeque<>();
-    private final Object closing = new Object();
+    private final TaskWarnings taskWarnings = new TaskWarnings();
+ private final Object closing = new Object();
     private volatile NodeParts node;
     private final EarlyRequestBuffer attachmentRequests = new EarlyRequestBuffer();
     private volatile Optional<CustodianService> attachments = Optional.empty();
@@ -82,7 +85,7 @@ public final class NodeSupervisor {
     private volatile boolean restarting; // no node is open
     private volatile TransientFailure transientFailure = new TransientFailure("");
     private volatile Optional<Failure> permanentFailure = Optional.empty();
-    private Duration backoff = INITIAL_BACKOFF; // on the supervisor thread
+    private int restartAttempts; // on the supervisor thread
     private volatile boolean quarantineFailed;
     private boolean restartScheduled; // on the supervisor thread
     private long restartedAt; // on the supervisor thread
@@ -98,7 +101,7 @@ public final class NodeSupervisor {
         this.code = new NodeCode(config);
         String name = NodeFactory.threadPrefix(new NodeId(config.nodeKey().publicKey())) + "-supervisor";
         this.runtime = config.runtime()
-                .create(name, (thread, thrown) -> LOG.error("uncaught exception on {}", thread.getName(), thrown));
+                .create(name, taskWarnings);
         this.supervisorThread = runtime.serial("revival");
         this.restartedAt = runtime.nanoTime() - BACKOFF_RESET_NANOS;
         this.autoRestart = autoRestart;
@@ -108,7 +111,7 @@ public final class NodeSupervisor {
         this.delayDispatcher = new CallbackDispatcher(callbacks);
         this.subscriptions = new BlockSubscriptions(this, runtime);
         this.knownCorruption = new StoreCorruptionTracker(new CorruptionListeners(corruptionListeners, callbacks));
-        this.watch = new HealthWatch(runtime, callbacks, retryDelays(), this::health);
+        this.watch = new HealthWatch(runtime, callbacks, retryDelays(), taskWarnings, this::health);
     }
 
     /**
@@ -160,7 +163,7 @@ public final class NodeSupervisor {
     }
 
     private void limitMemory(Tenant tenant) {
-        new TenantMemory(tenant, runtime, this::node, recent).rebalancePeriodically();
+        new TenantMemory(tenant, runtime, this::node, recent).rebalancePeriodically(taskWarnings);
     }
 
     /** Attachments start last and close first, so the projection is available for as long as they confirm erasures. */
@@ -320,7 +323,7 @@ public final class NodeSupervisor {
 
     private void restartIfFailed() {
         if (!restarting && isRestartPending()) {
-            backoff = runtime.nanoTime() - restartedAt > BACKOFF_RESET_NANOS ? INITIAL_BACKOFF : backoff;
+            restartAttempts = runtime.nanoTime() - restartedAt > BACKOFF_RESET_NANOS ? 0 : restartAttempts;
             scheduleRestart();
         }
     }
@@ -330,8 +333,7 @@ public final class NodeSupervisor {
             return;
         }
         restartScheduled = true;
-        runtime.schedule(backoff, () -> supervisorThread.execute(this::tryRestart));
-        backoff = backoff.multipliedBy(2).compareTo(MAX_BACKOFF) < 0 ? backoff.multipliedBy(2) : MAX_BACKOFF;
+        runtime.schedule(RESTART_BACKOFF.delay(++restartAttempts), () -> supervisorThread.execute(this::tryRestart));
     }
 
     private synchronized void tryRestart() {
@@ -410,6 +412,7 @@ public final class NodeSupervisor {
         warnings.addAll(running.warningsOf(Health.Notice.class));
         services.forEach(service -> warnings.addAll(notices(service.warnings())));
         warnings.addAll(notices(subscriptions.warnings()));
+ warnings.addAll(notices(taskWarnings.list()));
         return new Health.Running(running.role(), warnings);
     }
 
@@ -464,6 +467,15 @@ public final class NodeSupervisor {
 
     BlockSubscriptions subscriptions() {
         return subscriptions;
+    }
+
+    TaskWarnings taskWarnings() {
+        return taskWarnings;
+    }
+
+    /** Returns what a keeper needs from this node. */
+    PollingKeeper.Environment keeperEnvironment() {
+        return new PollingKeeper.Environment(runtime, callbacks, taskWarnings);
     }
 
     RetryDelays retryDelays() {

@@ -8,6 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.Health.UnreproducedBlock;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.Backoff;
 
 /** Records the final blocks that a validator could not reproduce, and spaces out its snapshot downloads. Thread-safe. */
 final class RejoinTracker {
@@ -15,7 +16,7 @@ final class RejoinTracker {
     private static final int MAX_WARNINGS = 4;
 
     /** Short, because the ledger may have no quorum until this validator has rejoined. */
-    private static final long MAX_DELAY_SECONDS = 32;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(32));
 
     private static final long DELAY_RESET_NANOS = 600_000_000_000L;
 
@@ -23,7 +24,7 @@ final class RejoinTracker {
     private final List<UnreproducedBlock> warnings = new ArrayList<>();
     private long count;
     private long recordedAt;
-    private long delaySeconds;
+    private int repetitions;
 
     RejoinTracker(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -39,10 +40,10 @@ final class RejoinTracker {
         }
         long now = nanoTime.getAsLong();
         boolean isRepeated = count > 0 && now - recordedAt < DELAY_RESET_NANOS;
-        delaySeconds = isRepeated ? Math.min(MAX_DELAY_SECONDS, Math.max(1, 2 * delaySeconds)) : 0;
+        repetitions = isRepeated ? repetitions + 1 : 0;
         recordedAt = now;
         count++;
-        return Duration.ofSeconds(delaySeconds);
+        return BACKOFF.delay(repetitions);
     }
 
     synchronized void withdraw(long height) {

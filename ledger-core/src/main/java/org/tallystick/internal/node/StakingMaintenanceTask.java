@@ -5,11 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Call;
@@ -19,8 +16,14 @@ import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.node.StakingCallPlanner.Situation;
 import org.tallystick.model.Bytes;
+import org.tallystick.model.SafeText;
 import org.tallystick.model.Transaction;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.Scheduler;
+import org.tallystick.support.TaskWarnings;
 
 /**
  * Background task that sends the calls chosen by {@link StakingCallPlanner}. It announces readiness and, on a validator,
@@ -28,54 +31,34 @@ import org.tallystick.spi.runtime.NodeRuntime;
  */
 final class StakingMaintenanceTask {
     static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-    static final Duration FAILURE_BACKOFF = Duration.ofSeconds(1);
+    
+    /** A call usually fails because it was late, and the next one is already due. The first failure therefore adds no delay. */
+    private static final Backoff BACKOFF = new Backoff(POLL_INTERVAL, Duration.ofSeconds(1));
 
-    private static final Logger LOG = LoggerFactory.getLogger(StakingMaintenanceTask.class);
+    /** Validators race to send the same calls, so only about ten seconds of failures are reported. */
+    private static final int TOLERATED_FAILURES = 12;
 
-    private final NodeRuntime runtime;
-    private final BooleanSupplier isAlive;
-    private final Supplier<CompletableFuture<Bytes>> sendNext;
-    private final Executor thread;
-    private boolean hasFailed; // accessed by one poll at a time
-
-    /** @param sendNext sends the due call, if any; may block, since signing may */
-    StakingMaintenanceTask(NodeRuntime runtime, BooleanSupplier isAlive, Supplier<CompletableFuture<Bytes>> sendNext) {
-        this.runtime = runtime;
-        this.isAlive = isAlive;
-        this.sendNext = sendNext;
-        this.thread = runtime.callbacks("staking");
-    }
+    private StakingMaintenanceTask() {}
 
     /** Starts the task, which runs while the node is alive. Does nothing without staking or a voting key. */
     static void start(NodeParts node) {
         if (node.genesis().staking().isPresent() && !node.signers().isEmpty()) {
             StakingCallPlanner planner = new StakingCallPlanner(node.self(), node.evidence()::config);
-            new StakingMaintenanceTask(node.runtime(), node.lifecycle()::isAlive, () -> sendNext(node, planner))
-                    .schedulePoll(POLL_INTERVAL);
+            start(node.runtime(), node.lifecycle()::isAlive, node.health().taskWarnings(), () -> sendNext(node, planner));
         }
     }
 
-    void schedulePoll(Duration delay) {
-        if (isAlive.getAsBoolean()) {
-            runtime.scheduleRoutine(delay, this::poll);
-        }
-    }
-
-    /**
-     * A call usually fails because it was late, and the next one is already due. Backoff therefore starts only at the second
-     * failure.
-     */
-    private void poll() {
-        CompletableFuture.supplyAsync(sendNext, thread)
-                .thenCompose(sent -> sent)
-                .whenComplete((result, error) -> {
-                    boolean failsAgain = hasFailed && error != null;
-                    hasFailed = error != null;
-                    if (hasFailed) {
-                        LOG.debug("a staking call failed; it will be retried if it is still due", error);
-                    }
-                    schedulePoll(failsAgain ? FAILURE_BACKOFF : POLL_INTERVAL);
-                });
+    /** Starts the polls. {@code sendNext} sends the due call, if any; it may block, since signing may. */
+    static void start(
+            NodeRuntime runtime, BooleanSupplier isAlive, TaskWarnings warnings, Supplier<CompletableFuture<Bytes>> sendNext) {
+        RetryPolicy policy = RetryPolicy.of(BACKOFF, "sends this validator's staking calls")
+                .withTolerance(failure -> TOLERATED_FAILURES)
+                .withSanitizer(SafeText::thrown);
+        Scheduler whileAlive = (delay, poll) -> isAlive.getAsBoolean() ? runtime.scheduleRoutine(delay, poll) : () -> {};
+        BackgroundTask.builder(policy, whileAlive, runtime.callbacks("staking"))
+                .reportTo(warnings)
+                .buildAsync(() -> sendNext.get().thenApply(result -> POLL_INTERVAL))
+                .start(POLL_INTERVAL);
     }
 
     private record Unsigned(Transaction body, Signer key) {}

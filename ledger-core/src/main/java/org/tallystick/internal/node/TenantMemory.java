@@ -7,7 +7,12 @@ import java.util.function.Supplier;
 import org.tallystick.api.Metrics;
 import org.tallystick.internal.runtime.Tenant;
 import org.tallystick.model.Parameters;
+import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.TaskWarnings;
 
 /**
  * Limits a tenant's pending transactions and caches to its fair share of the host's memory, which changes as other tenants
@@ -28,9 +33,13 @@ record TenantMemory(Tenant tenant, NodeRuntime runtime, Supplier<NodeParts> node
     private static final long RECENT_BYTES_WHILE_IDLE = 32 << 10;
 
     /** Applies the limits now, and periodically until the runtime is closed. */
-    void rebalancePeriodically() {
+    void rebalancePeriodically(TaskWarnings warnings) {
         rebalance();
-        runtime.scheduleRoutine(REBALANCE_INTERVAL, this::rebalancePeriodically);
+        RetryPolicy policy = RetryPolicy.of(Backoff.fixed(REBALANCE_INTERVAL), "limits this tenant's memory")
+                .withSanitizer(SafeText::thrown);
+        BackgroundTask.builder(policy, runtime::scheduleRoutine, Runnable::run)
+                .reportTo(warnings)
+                .startPeriodic(REBALANCE_INTERVAL, this::rebalance);
     }
 
     private void rebalance() {

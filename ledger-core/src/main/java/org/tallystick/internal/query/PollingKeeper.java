@@ -8,36 +8,50 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Keeper;
 import org.tallystick.contract.Call;
 import org.tallystick.model.SafeText;
+import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.TaskWarnings;
 
 /** Periodically queries the due calls and submits them. One round runs at a time, on the callback threads. */
 public final class PollingKeeper implements Keeper {
     private static final Logger LOG = LoggerFactory.getLogger(PollingKeeper.class);
+
+    /** A round fails while the node restarts, so this many consecutive failures are not reported. */
+    private static final int TOLERATED_FAILURES = 2;
 
     private final Function<Call<?>, CompletableFuture<? extends CallResult<?>>> send;
     private final int maxConcurrent;
     private final long intervalMillis;
     private final Supplier<CompletableFuture<List<Call<?>>>> due;
     private final Consumer<CallResult<?>> report;
-    private final RetryDelays retryDelays;
+    private final RandomGenerator random;
+ private final BackgroundTask task;
     private final Map<Call<?>, Long> roundsDue = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    public PollingKeeper(
+    /** The timers and callback threads of a node, and the collector of its health warnings. */
+    public record Environment(NodeRuntime runtime, Executor callbacks, TaskWarnings warnings) {}
+
+    private PollingKeeper(
             Function<Call<?>, CompletableFuture<? extends CallResult<?>>> send,
             int maxConcurrent,
             Duration every,
             Supplier<CompletableFuture<List<Call<?>>>> due,
             Consumer<CallResult<?>> report,
-            RetryDelays retryDelays) {
+            Environment environment) {
         if (every.toMillis() < 10) {
             throw new IllegalArgumentException("the keeper interval must be at least 10 ms, not " + every);
         }
@@ -46,35 +60,35 @@ public final class PollingKeeper implements Keeper {
         this.intervalMillis = every.toMillis();
         this.due = due;
         this.report = Objects.requireNonNull(report, "report");
-        this.retryDelays = retryDelays;
+        this.random = environment.runtime().random();
+        RetryPolicy policy = RetryPolicy.of(Backoff.fixed(every), "submits a keeper's due calls")
+                .withTolerance(failure -> TOLERATED_FAILURES)
+                .withSanitizer(SafeText::thrown);
+        this.task = BackgroundTask.builder(policy, environment.runtime()::scheduleRoutine, environment.callbacks())
+                .reportTo(environment.warnings())
+                .buildAsync(this::round);
     }
 
-    public Keeper start() {
-        scheduleNextRound();
-        return this;
+    /** Starts a keeper, which runs until it or the ledger is closed. */
+    public static Keeper start(
+            Function<Call<?>, CompletableFuture<? extends CallResult<?>>> send,
+            int maxConcurrent,
+            Duration every,
+            Supplier<CompletableFuture<List<Call<?>>>> due,
+            Consumer<CallResult<?>> report,
+            Environment environment) {
+        PollingKeeper keeper = new PollingKeeper(send, maxConcurrent, every, due, report, environment);
+        keeper.task.start(keeper.nextDelay());
+        return keeper;
     }
 
     /** The interval is jittered, so that the keepers of several nodes rarely submit the same call. */
-    private void scheduleNextRound() {
-        retryDelays
-                .afterRoutine(Duration.ofMillis(
-                        intervalMillis / 2 + retryDelays.runtime().random().nextLong(intervalMillis)))
-                .thenCompose(open -> {
-                    if (!open) {
-                        close();
-                    }
-                    return closed
-                            ? CompletableFuture.completedFuture(null)
-                            : due.get().thenCompose(this::submitAll);
-                })
-                .whenComplete((done, error) -> {
-                    if (error != null) {
-                        LOG.warn("a keeper round failed; continuing", SafeText.thrown(error));
-                    }
-                    if (!closed) {
-                        scheduleNextRound();
-                    }
-                });
+    private Duration nextDelay() {
+        return Duration.ofMillis(intervalMillis / 2 + random.nextLong(intervalMillis));
+    }
+
+    private CompletableFuture<Duration> round() {
+        return due.get().thenCompose(this::submitAll).thenApply(submitted -> nextDelay());
     }
 
     private CompletableFuture<Void> submitAll(List<Call<?>> calls) {
@@ -106,5 +120,6 @@ public final class PollingKeeper implements Keeper {
     @Override
     public void close() {
         closed = true;
+ task.close();
     }
 }

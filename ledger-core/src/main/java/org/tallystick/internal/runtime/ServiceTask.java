@@ -5,26 +5,25 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.FailureTracker;
+import org.tallystick.support.RetryPolicy;
 
 /**
- * A service's background task, made of idempotent steps. A failed step is retried indefinitely with exponential backoff. One
- * thread runs the steps; the other methods may be called from any thread.
+ * A service's work, made of idempotent steps, whose backoff is measured in ledger time. {@link ServiceThreads} polls it. One
+ * thread at a time runs the steps; the other methods may be called from any thread.
  */
 public abstract class ServiceTask {
     public static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(ServiceTask.class);
-    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), MAX_BACKOFF);
     private static final int MAX_PROBLEM_LENGTH = 300;
 
     private final InstantSource clock;
+    private final FailureTracker failures = new FailureTracker(
+            RetryPolicy.of(BACKOFF, failure -> describe(problemOf(failure))));
     private volatile WallClockDelay retry = WallClockDelay.NONE;
-    private volatile Optional<String> problem = Optional.empty();
-    private volatile long failures;
 
     protected ServiceTask(InstantSource clock) {
         this.clock = clock;
@@ -42,18 +41,9 @@ public abstract class ServiceTask {
         if (!retry.hasElapsed(startedAt)) {
             return false;
         }
-        try {
-            boolean hasMoved = step();
-            retry = WallClockDelay.NONE;
-            problem = Optional.empty();
-            return hasMoved;
-        } catch (IOException | RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
-            fail(e, startedAt);
-            return false;
-        }
+        boolean hasMoved = failures.attempt(this::step).orElse(false);
+        retry = new WallClockDelay(startedAt, failures.retryDelay());
+        return hasMoved;
     }
 
     /** Cancels the backoff, so that the next attempt runs immediately. */
@@ -63,28 +53,19 @@ public abstract class ServiceTask {
 
     /** Returns the warnings that need an operator's attention. */
     public List<String> warnings(Instant now) {
-        return problem.map(this::describe).stream().toList();
+        return failures.warning().stream().toList();
     }
 
     public final boolean isFailing() {
-        return problem.isPresent();
+        return failures.isFailing();
     }
 
     public final long failures() {
-        return failures;
+        return failures.totalFailures();
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // single writer
-    private void fail(Throwable cause, Instant startedAt) {
+    private static String problemOf(Throwable cause) {
         String message = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
-        String shown = SafeText.line(message.substring(0, Math.min(message.length(), MAX_PROBLEM_LENGTH)));
-        if (problem.isEmpty()) {
-            LOG.warn("{}", describe(shown));
-        }
-        Duration doubled =
-                retry.length().isZero() ? INITIAL_BACKOFF : retry.length().multipliedBy(2);
-        retry = new WallClockDelay(startedAt, doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF);
-        failures++;
-        problem = Optional.of(shown);
+        return SafeText.line(message.substring(0, Math.min(message.length(), MAX_PROBLEM_LENGTH)));
     }
 }

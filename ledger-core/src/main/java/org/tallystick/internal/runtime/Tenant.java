@@ -39,10 +39,10 @@ public final class Tenant implements AutoCloseable {
                 this, nodeThreads, callbackThreads, name, uncaught, clock, SystemRuntime.DRAIN_TIMEOUT));
     }
 
-    /** Creates a runtime for a service, whose tasks may wait for the node. Their exceptions are logged. */
-    public NodeRuntime serviceRuntime(String name, Duration drain) {
+    /** Creates a runtime for a service, whose tasks may wait for the node. Their exceptions are logged, and passed to the handler. */
+    public NodeRuntime serviceRuntime(String name, Duration drain, Thread.UncaughtExceptionHandler uncaught) {
         return opened(new SystemRuntime(
-                this, serviceThreads, serviceThreads, name, (thread, e) -> {}, SystemRuntime.CLOCK, drain));
+                this, serviceThreads, serviceThreads, name, uncaught, SystemRuntime.CLOCK, drain));
     }
 
     /** Creates a service runtime that, when closed, also closes this tenant and then runs an action. */
@@ -51,7 +51,7 @@ public final class Tenant implements AutoCloseable {
             close();
             onClose.run();
         };
-        return serviceRuntime(name, SystemRuntime.DRAIN_TIMEOUT);
+        return serviceRuntime(name, SystemRuntime.DRAIN_TIMEOUT, (thread, e) -> {});
     }
 
     private NodeRuntime opened(SystemRuntime runtime) {

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.ValidatorSet;
+import org.tallystick.support.Backoff;
 
 /**
  * Tracks the heights that connected peers claim, and selects the next peer to query. Selection is round-robin regardless of the
@@ -17,8 +18,7 @@ import org.tallystick.model.ValidatorSet;
  * are requested from the peer that has gone longest without a fault. Not thread-safe.
  */
 final class PeerHeights {
-    private static final long INITIAL_BACKOFF_MS = 2_000;
-    private static final int MAX_DOUBLINGS = 5;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(64));
     private static final int TOLERATED_FAILURES = 3;
     private static final long NONE = -1;
     private static final long SMALL_RESPONSE_BYTES = 1 << 20;
@@ -196,8 +196,7 @@ final class PeerHeights {
         }
         recordFault(peer);
         claim.inBackoff = true;
-        int doublings = Math.min(claim.failures++, MAX_DOUBLINGS);
-        return Optional.of(Duration.ofMillis(INITIAL_BACKOFF_MS << doublings));
+        return Optional.of(BACKOFF.delay(++claim.failures));
     }
 
     /** Ends a peer's backoff. */

@@ -30,6 +30,7 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult.Verified;
+import org.tallystick.support.Backoff;
 
 /**
  * Snapshot sync: downloads the state at a recent final block, for a node that is new or was offline too long. The block is
@@ -45,11 +46,10 @@ final class SnapshotDownloader {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotDownloader.class);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
     private static final Duration ROUND = Duration.ofSeconds(1);
-    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(2);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(32));
     private static final int ROUNDS_WITHOUT_OFFER = 20;
     private static final int ROUNDS_PER_OFFER = 10;
     private static final int MAX_ROUNDS_WITH_TRANSFER = 80;
-    private static final int MAX_DOUBLINGS = 4;
     /** Maximum number of peers queried concurrently. Bounds the memory for responses, even maximum-size ones from attackers. */
     private static final int MAX_CONCURRENT_PEERS = 4;
 
@@ -399,8 +399,7 @@ final class SnapshotDownloader {
 
     private void backOff(Server server) {
         server.paused = true;
-        int doublings = Math.min(server.failures++, MAX_DOUBLINGS);
-        port.later(INITIAL_BACKOFF.multipliedBy(1L << doublings), () -> {
+        port.later(BACKOFF.delay(++server.failures), () -> {
             server.paused = false;
             assign();
         });

@@ -22,6 +22,7 @@ import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.RetryDelays;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
+import org.tallystick.support.TaskWarnings;
 
 @Timeout(30)
 class HealthWatchTest {
@@ -40,7 +41,7 @@ class HealthWatchTest {
     }
 
     private HealthWatch watch(Consumer<Health> listener) {
-        HealthWatch watch = new HealthWatch(runtime, callbacks, new RetryDelays(runtime, dispatcher), () -> health);
+        HealthWatch watch = new HealthWatch(runtime, callbacks, new RetryDelays(runtime, dispatcher), new TaskWarnings(), () -> health);
         watch.subscribe(listener);
         return watch;
     }

@@ -124,7 +124,7 @@ class TenantTest {
             responses.add(CompletableFuture.supplyAsync(
                     () -> released.thenApplyAsync(none -> runOn(queries).join(), callbacks)
                             .join(),
-                    tenant.serviceRuntime("service", SystemRuntime.DRAIN_TIMEOUT)
+                    tenant.serviceRuntime("service", SystemRuntime.DRAIN_TIMEOUT, (thread, thrown) -> {})
                             .serial("s")));
         }
         released.complete(null);
@@ -165,7 +165,7 @@ class TenantTest {
     @Test
     void closingOneTenantInterruptsAndCancelsOnlyItsOwnTasks() {
         Tenant closing = budget.newTenant();
-        NodeRuntime impatient = closing.serviceRuntime("impatient", Duration.ZERO);
+        NodeRuntime impatient = closing.serviceRuntime("impatient", Duration.ZERO, (thread, thrown) -> {});
         AtomicBoolean ranLate = new AtomicBoolean();
         CompletableFuture<Boolean> own = waitForInterrupt(impatient);
         NodeRuntime other = node("other");

@@ -67,7 +67,7 @@ public final class FailureTracker {
     /** Counts, reports and logs a failure. If the policy's functions throw, the warning names the class of the failure. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // single writer
     public void recordFailure(Throwable failure) {
-        Throwable cause = Failures.unwrap(failure);
+        Throwable cause = Throwables.unwrap(failure);
         consecutiveFailures = Math.min(consecutiveFailures, Integer.MAX_VALUE - 2) + 1;
         totalFailures++;
         try {
@@ -75,7 +75,7 @@ public final class FailureTracker {
         } catch (RuntimeException | Error e) {
             warning = Optional.of(
                     "A background task fails with " + cause.getClass().getName() + ". It is retried.");
-            LOG.warn("a failure of a background task cannot be reported", Failures.withoutMessages(e));
+            LOG.warn("a failure of a background task cannot be reported", Throwables.withoutMessages(e));
         }
     }
 

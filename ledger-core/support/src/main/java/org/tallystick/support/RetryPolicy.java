@@ -28,9 +28,9 @@ public record RetryPolicy(
         Objects.requireNonNull(sanitizer, "sanitizer");
     }
 
-    /** Returns a policy that reports the first failure, and logs its stack trace {@linkplain Failures#withoutMessages without messages}. */
+    /** Returns a policy that reports the first failure, and logs its stack trace {@linkplain Throwables#withoutMessages without messages}. */
     public static RetryPolicy of(Backoff backoff, Function<Throwable, String> warning) {
-        return new RetryPolicy(backoff, warning, failure -> 0, Failures::withoutMessages);
+        return new RetryPolicy(backoff, warning, failure -> 0, Throwables::withoutMessages);
     }
 
     /**

@@ -87,7 +87,7 @@ class FailureTrackerTest {
         Exception outer = new IllegalStateException("secret", inner);
         inner.initCause(outer);
 
-        Throwable copy = Failures.withoutMessages(outer);
+        Throwable copy = Throwables.withoutMessages(outer);
 
         assertThat(copy.getStackTrace()).isEqualTo(outer.getStackTrace());
         for (Throwable link = copy; link != null; link = link.getCause()) {

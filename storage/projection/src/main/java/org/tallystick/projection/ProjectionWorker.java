@@ -151,7 +151,7 @@ final class ProjectionWorker {
             if (end == SliceEnd.IDLE) {
                 wakeup = ledger.chain().subscribe(status.verified().events() + 1, block -> wake());
             }
-        } catch (Exception | OutOfMemoryError | LinkageError e) {
+        } catch (Exception | Error e) {
             end = SliceEnd.FAILED;
             created = false;
             report(e, watchdog.isPreempted());

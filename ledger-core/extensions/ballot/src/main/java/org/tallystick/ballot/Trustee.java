@@ -69,7 +69,7 @@ public final class Trustee implements LedgerService {
         }
         TrusteeScheduler scheduler = new TrusteeScheduler(new NodeTrusteeLedger(node, account.apply(node)), seeds);
         ServiceThreads thread =
-                new ServiceThreads(node.operations()::newRuntime, "trustee", List.of(scheduler), interval);
+                new ServiceThreads(node.operations()::newRuntime, node.operations().taskWarnings(), "trustee", List.of(scheduler), interval);
         running = Optional.of(new Running(node, scheduler, thread));
         thread.start();
     }

@@ -95,7 +95,8 @@ public abstract class Application implements NodeApplication {
 
         /**
          * Schedules a background task with a fixed delay before each run. It runs on a kit thread while the node is in sync,
-         * and may throw. A run that fails with {@code Overtaken} is retried once immediately.
+         * and may throw. A run that fails with {@code Overtaken} is retried once immediately. Any other failure, including an
+         * {@link Error}, is a warning in the node's health until a run succeeds, and doubles a short delay, up to 30 seconds.
          */
         void every(Duration delay, Consumer<Clerk> task);
 

@@ -3,12 +3,12 @@ package org.tallystick.cli;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.ServerSocketChannel;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -24,13 +24,17 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.internal.ReadinessAnnouncer;
 import org.tallystick.projection.SqlProjection;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.Scheduler;
 import picocli.CommandLine.Command;
 
 /** Opens the node and serves CLI commands until a signal or a fatal error stops it. */
 @Command(name = "run", description = "Run the node until it gets SIGTERM or Ctrl-C.")
 final class RunCommand implements Local {
-    private static final long FIRST_CHECK_SECONDS = 1;
-    private static final long CHECK_INTERVAL_SECONDS = 2;
+    private static final Duration FIRST_CHECK_DELAY = Duration.ofSeconds(1);
+ private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
     @Override
     public Reply run(Tallystick program) throws Exception {
@@ -43,24 +47,36 @@ final class RunCommand implements Local {
         }
         StartProgress progress = new StartProgress(line -> log.info("{}", line));
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-        long interval = StartProgress.INTERVAL.toMillis();
-        timer.scheduleAtFixedRate(progress::report, interval, interval, TimeUnit.MILLISECONDS);
+        BackgroundTask reporter = taskOn(timer, "logs the startup progress", StartProgress.INTERVAL)
+                .startPeriodic(StartProgress.INTERVAL, progress::report);
         log.info("Starting the node in {}.", settings.path(Setting.DIRECTORY));
         try (Ledger ledger = open(settings, progress, healthListener(log, end));
-                ServerSocketChannel control = ControlSocket.listen(settings)) {
+                ServerSocketChannel control = ControlSocket.listen(settings);
+ BackgroundTask announcer = newAnnouncer(timer, ledger, settings)) {
             end.whenComplete((reply, failure) -> close(control, log));
             RunningNode node = new RunningNode(ledger, settings);
-            timer.scheduleWithFixedDelay(
-                    new ReadinessAnnouncer(ledger, settings)::check,
-                    FIRST_CHECK_SECONDS,
-                    CHECK_INTERVAL_SECONDS,
-                    TimeUnit.SECONDS);
+            announcer.start(FIRST_CHECK_DELAY);
             program.printReply(startedReply(ledger));
             ControlSocket.serve(control, node);
             return end.join();
         } finally {
+            reporter.close();
             timer.shutdownNow();
         }
+    }
+
+    private static BackgroundTask newAnnouncer(ScheduledExecutorService timer, Ledger ledger, NodeSettings settings) {
+        ReadinessAnnouncer announcer = new ReadinessAnnouncer(ledger, settings);
+        return taskOn(timer, "announces this validator's readiness", CHECK_INTERVAL)
+                .reportTo(ledger.operations().taskWarnings())
+                .build(() -> {
+                    announcer.check();
+                    return CHECK_INTERVAL;
+                });
+    }
+
+    private static BackgroundTask.Builder taskOn(ScheduledExecutorService timer, String task, Duration retryDelay) {
+        return BackgroundTask.builder(RetryPolicy.of(Backoff.fixed(retryDelay), task), Scheduler.of(timer), timer);
     }
 
     private static Reply runHost(Tallystick program, NodeSettings settings, CompletableFuture<Reply> end, Logger log)

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,7 @@ import org.tallystick.node.internal.tenant.TenantNames;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 import org.tallystick.node.internal.tenant.TenantRegistry;
+import org.tallystick.support.TaskWarnings;
 
 /**
  * Multi-tenant host: runs many ledgers of one organisation, its <i>tenants</i>, in one process.
@@ -432,10 +434,17 @@ public final class NodeHost implements AutoCloseable {
 
     /** Returns host-level operator warnings, in English. Does not block. */
     public List<String> warnings() {
-        return Stream.concat(
+        return Stream.of(
                         reconciler.warnings().stream(),
+                        taskWarnings().list().stream(),
                         resources.http().stream().flatMap(port -> port.warnings().stream()))
+                .flatMap(Function.identity())
                 .toList();
+    }
+
+    /** Returns the collector for background tasks that serve the whole host. Its warnings are among the {@link #warnings()}. */
+    public TaskWarnings taskWarnings() {
+        return threads.warnings();
     }
 
     /** Returns gauges of the tenants in each state and of those that need attention. Each ledger has its own metrics. */

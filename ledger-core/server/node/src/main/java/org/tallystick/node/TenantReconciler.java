@@ -17,6 +17,8 @@ import org.tallystick.node.internal.tenant.HostExecutors;
 import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
 
 /**
  * Reconciliation loop that runs every second: opens and reopens tenants, resumes interrupted operations, and migrates each
@@ -89,7 +91,11 @@ final class TenantReconciler {
         }
         warnings = refreshPodsAndWarnings();
         hasStarted = true;
-        threads.repeat(INTERVAL, () -> round(System.nanoTime()));
+        threads.newTask("maintenance", RetryPolicy.of(Backoff.fixed(INTERVAL), "reconciles the tenants"), () -> {
+                    round(System.nanoTime());
+                    return INTERVAL;
+                })
+                .start(INTERVAL);
     }
 
     /** Runs one reconciliation pass at the given {@link System#nanoTime}. Failures are isolated per tenant. */

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,12 +13,12 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.internal.ReadinessAnnouncer;
+import org.tallystick.support.Backoff;
 
 /** Runtime state of a tenant: its ledger, its last failure, and the lock that serialises changes. */
 final class TenantSlot {
     private static final Logger LOG = LoggerFactory.getLogger(TenantSlot.class);
-    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     /** An open ledger with its settings. */
     record Open(Ledger ledger, NodeSettings settings, ReadinessAnnouncer announcer) {}
@@ -36,7 +37,7 @@ final class TenantSlot {
     private volatile Optional<Open> open = Optional.empty();
     private volatile Optional<String> problem = Optional.empty();
     private volatile long retryAt = System.nanoTime();
-    private volatile Duration backoff = INITIAL_BACKOFF;
+    private final AtomicInteger failures = new AtomicInteger(); // consecutive
 
     TenantSlot(String name) {
         this.name = name;
@@ -86,7 +87,7 @@ final class TenantSlot {
     /** Records a restart after a failure, so that a crash loop cannot keep the host busy. */
     void recordRestart(String why) {
         LOG.warn("reopening tenant {}: {}", name, why);
-        retryAt = System.nanoTime() + MAX_BACKOFF.toNanos();
+        retryAt = System.nanoTime() + BACKOFF.max().toNanos();
     }
 
     void retryNow() {
@@ -95,7 +96,7 @@ final class TenantSlot {
 
     void succeeded() {
         problem = Optional.empty();
-        backoff = INITIAL_BACKOFF;
+        failures.set(0);
     }
 
     /** Records a failure, logs it unless it repeats the previous one, and doubles the backoff. */
@@ -106,7 +107,6 @@ final class TenantSlot {
             LOG.debug("tenant failure details", SafeText.thrown(failure));
         }
         problem = Optional.of(text);
-        retryAt = System.nanoTime() + backoff.toNanos();
-        backoff = backoff.compareTo(MAX_BACKOFF.dividedBy(2)) < 0 ? backoff.multipliedBy(2) : MAX_BACKOFF;
+        retryAt = System.nanoTime() + BACKOFF.delay(failures.incrementAndGet()).toNanos();
     }
 }

@@ -7,8 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.SmartLifecycle;
@@ -29,6 +27,11 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.Throwables;
+import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.TaskWarnings;
 
 /**
  * Releases new versions of contract beans on-chain.
@@ -41,7 +44,6 @@ import org.tallystick.spi.runtime.NodeRuntime;
 final class ContractReleases implements SmartLifecycle {
     static final String PROPERTY = "tallystick.propose-releases";
 
-    private static final Logger LOG = LoggerFactory.getLogger(ContractReleases.class);
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofSeconds(30);
     private static final Duration ACTIVATION_TIMEOUT = Duration.ofSeconds(60);
@@ -58,7 +60,7 @@ final class ContractReleases implements SmartLifecycle {
     private volatile Optional<Run> run = Optional.empty();
 
     /** The proposer thread for one start/stop cycle. */
-    private record Run(CountDownLatch stopping, NodeRuntime threads) {}
+    private record Run(BackgroundTask task, NodeRuntime threads) {}
 
     ContractReleases(
             Ledger ledger,
@@ -82,9 +84,7 @@ final class ContractReleases implements SmartLifecycle {
                 throw new SettingException("remove " + PROPERTY + ": this ledger has no governors");
             }
             ReleaseProposer proposer = new ReleaseProposer(ledger, account.getObject(), codes());
-            Run started = new Run(new CountDownLatch(1), new SystemRuntime("tallystick", (thread, thrown) -> {}));
-            run = Optional.of(started);
-            started.threads().serial("releases").execute(() -> stepUntilDecided(proposer, started.stopping()));
+            run = Optional.of(stepUntilDecided(proposer));
         }
     }
 
@@ -159,19 +159,17 @@ final class ContractReleases implements SmartLifecycle {
         }
     }
 
-    private void stepUntilDecided(ReleaseProposer proposer, CountDownLatch stopping) {
-        Duration wait;
-        do {
-            try {
-                if (ledger.health().isRunning() && proposer.step()) {
-                    return;
-                }
-                wait = INTERVAL;
-            } catch (RuntimeException e) {
-                LOG.warn("the release of this application's contracts is delayed: {}", SafeText.line(reasonOf(e)));
-                wait = INTERVAL_AFTER_FAILURE;
-            }
-        } while (pause(stopping, wait));
+    private Run stepUntilDecided(ReleaseProposer proposer) {
+        TaskWarnings warnings = ledger.operations().taskWarnings();
+        NodeRuntime threads = new SystemRuntime("tallystick", warnings);
+        RetryPolicy policy = RetryPolicy.of(
+                Backoff.fixed(INTERVAL_AFTER_FAILURE),
+                failure -> "The release of this application's contracts is delayed: " + SafeText.line(reasonOf(failure)));
+        BackgroundTask task = BackgroundTask.builder(policy, threads, threads.serial("releases"))
+                .reportTo(warnings)
+                .build(() -> ledger.health().isRunning() && proposer.step() ? BackgroundTask.UNTIL_WOKEN : INTERVAL);
+        task.wake();
+        return new Run(task, threads);
     }
 
     /** Waits, and returns whether to continue. */
@@ -184,15 +182,15 @@ final class ContractReleases implements SmartLifecycle {
         }
     }
 
-    private static String reasonOf(RuntimeException failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    private static String reasonOf(Throwable failure) {
+ Throwable cause = Throwables.unwrap(failure);
         return cause.getMessage() == null ? cause.toString() : cause.getMessage();
     }
 
     @Override
     public void stop() {
         run.ifPresent(last -> {
-            last.stopping().countDown();
+            last.task().close();
             last.threads().close();
         });
         run = Optional.empty();

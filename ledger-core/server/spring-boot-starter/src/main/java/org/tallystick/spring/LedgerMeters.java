@@ -24,6 +24,10 @@ import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.node.NodeHost;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.TaskWarnings;
 
 /**
  * Publishes metrics to Micrometer, refreshed every five seconds. Meters are added and removed with validators and tenants, and
@@ -33,9 +37,11 @@ abstract class LedgerMeters implements SmartLifecycle {
     private static final Duration READ_INTERVAL = Duration.ofSeconds(5);
 
     private final ObjectProvider<MeterRegistry> registries;
+ private final TaskWarnings warnings;
     private final Map<SeriesKey, Meter> meters = new HashMap<>();
     private volatile Map<SeriesKey, Metrics.Series> snapshot = Map.of();
     private volatile NodeRuntime timer;
+ private volatile BackgroundTask reader;
     private MeterRegistry registry;
 
     /** The identity of a series. */
@@ -52,7 +58,7 @@ abstract class LedgerMeters implements SmartLifecycle {
         private final LedgerListeners listeners;
 
         OfLedger(Ledger ledger, LedgerListeners listeners, ObjectProvider<MeterRegistry> registries) {
-            super(registries);
+            super(registries, ledger.operations().taskWarnings());
             this.ledger = ledger;
             this.listeners = listeners;
         }
@@ -76,7 +82,7 @@ abstract class LedgerMeters implements SmartLifecycle {
         private final NodeHost host;
 
         OfHost(NodeHost host, ObjectProvider<MeterRegistry> registries) {
-            super(registries);
+            super(registries, host.taskWarnings());
             this.host = host;
         }
 
@@ -96,7 +102,8 @@ abstract class LedgerMeters implements SmartLifecycle {
         }
     }
 
-    private LedgerMeters(ObjectProvider<MeterRegistry> registries) {
+    private LedgerMeters(ObjectProvider<MeterRegistry> registries, TaskWarnings warnings) {
+ this.warnings = warnings;
         this.registries = registries;
     }
 
@@ -111,7 +118,10 @@ abstract class LedgerMeters implements SmartLifecycle {
     public void start() {
         registry = registries.getIfUnique();
         if (registry != null) {
-            timer = new SystemRuntime("tallystick-meters", (thread, thrown) -> {});
+            timer = new SystemRuntime("tallystick-meters", warnings);
+            RetryPolicy policy = RetryPolicy.of(Backoff.fixed(READ_INTERVAL), "updates the Micrometer meters")
+                    .withTolerance(failure -> 1); // the node may be restarting
+            reader = BackgroundTask.builder(policy, timer, Runnable::run).reportTo(warnings).startPeriodic(READ_INTERVAL, this::read);
             // A thread that has read the store keeps RocksDB loaded, and the deployment thread outlives the
             // application.
             DedicatedThread.call("meters", () -> {
@@ -122,7 +132,6 @@ abstract class LedgerMeters implements SmartLifecycle {
     }
 
     private void read() {
-        timer.schedule(READ_INTERVAL, this::read);
         publish(series());
     }
 
@@ -159,7 +168,8 @@ abstract class LedgerMeters implements SmartLifecycle {
 
     @Override
     public void stop() {
-        timer.close();
+        reader.close();
+ timer.close();
         timer = null;
         publish(List.of());
     }

@@ -2,6 +2,7 @@ package org.tallystick.spring;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +26,7 @@ import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.SettingException;
 import org.tallystick.spring.ListenerPositions.Cursor;
+import org.tallystick.support.Backoff;
 
 /**
  * Delivers events to one {@link LedgerEventListener} on a dedicated thread.
@@ -39,7 +41,7 @@ final class ListenerRunner implements Runnable {
     private static final long POLL_MS = 20;
     private static final int POLLS_WHILE_AHEAD = 100; // another instance may legitimately be this far ahead
     private static final int POLLS_BETWEEN_CHECKS = 250;
-    private static final long MAX_BACKOFF_SECONDS = 30;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     private final String name;
     private final ListenerContext context;
@@ -50,7 +52,7 @@ final class ListenerRunner implements Runnable {
     private final Class<?> type;
     private final boolean wantsFinalEvent;
     private final ContractCodec codec;
-    private long backoffSeconds = 1;
+    private int failures; // consecutive
     private Cursor cursor;
 
     /** State shared by all listeners of an application. */
@@ -100,9 +102,9 @@ final class ListenerRunner implements Runnable {
                 }
             } catch (Exception | Error e) { // a transaction callback can throw undeclared checked exceptions
                 context.warnings().report(name, describe(e));
-                LOG.warn("the listener {} failed; retrying in {} s", name, backoffSeconds, SafeText.thrown(e));
-                pause(TimeUnit.SECONDS.toMillis(backoffSeconds));
-                backoffSeconds = Math.min(MAX_BACKOFF_SECONDS, 2 * backoffSeconds);
+                Duration delay = BACKOFF.delay(++failures);
+                LOG.warn("the listener {} failed; retrying in {} s", name, delay.toSeconds(), SafeText.thrown(e));
+                pause(delay.toMillis());
             }
         }
     }
@@ -293,6 +295,6 @@ final class ListenerRunner implements Runnable {
 
     private void recovered() {
         context.warnings().clear(name);
-        backoffSeconds = 1;
+        failures = 0;
     }
 }

@@ -31,6 +31,8 @@ import java.util.Timer;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -260,6 +262,14 @@ final class Offender {
 
     Object turnsParallel(Stream<String> stream) {
         return stream.parallel();
+    }
+
+    Object repeatsAtFixedRate(ScheduledExecutorService timer, Runnable task) {
+        return timer.scheduleAtFixedRate(task, 1, 1, TimeUnit.SECONDS);
+    }
+
+    Object repeatsWithFixedDelay(ScheduledThreadPoolExecutor timer, Runnable task) {
+        return timer.scheduleWithFixedDelay(task, 1, 1, TimeUnit.SECONDS);
     }
 
     Object loadsServices() {

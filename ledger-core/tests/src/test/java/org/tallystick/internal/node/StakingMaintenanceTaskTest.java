@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Bytes;
+import org.tallystick.support.TaskWarnings;
 import org.tallystick.testkit.sim.SimClock;
 import org.tallystick.testkit.sim.SimRuntime;
 import org.tallystick.testkit.sim.SimScheduler;
@@ -23,16 +24,17 @@ class StakingMaintenanceTaskTest {
                 throw new AssertionError(thrown);
             });
     private Supplier<CompletableFuture<Bytes>> outcome = () -> CompletableFuture.completedFuture(Bytes.EMPTY);
-    private boolean isAlive = true;
+    private final TaskWarnings warnings = new TaskWarnings();
+ private boolean isAlive = true;
     private int looks;
 
     @BeforeEach
     void start() {
-        new StakingMaintenanceTask(runtime, () -> isAlive, () -> {
+        StakingMaintenanceTask.start(runtime, () -> isAlive, warnings, () -> {
                     looks++;
                     return outcome.get();
                 })
-                .schedulePoll(StakingMaintenanceTask.POLL_INTERVAL);
+                ;
     }
 
     private int looksInTenSeconds() {
@@ -66,6 +68,16 @@ class StakingMaintenanceTaskTest {
                 ? CompletableFuture.failedFuture(new IllegalStateException("not due"))
                 : CompletableFuture.completedFuture(Bytes.EMPTY);
         assertThat(looksInTenSeconds()).isBetween(35, 40);
+    }
+
+    @Test
+    void onlyLastingFailuresAreAWarning() {
+        outcome = () -> CompletableFuture.failedFuture(new IllegalStateException("not due"));
+        looksInTenSeconds();
+        assertThat(warnings.list()).isEmpty();
+
+        looksInTenSeconds();
+        assertThat(warnings.list()).singleElement().asString().contains("staking calls");
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,6 +36,9 @@ import org.tallystick.model.Hash;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.node.Setting;
 import org.tallystick.projection.SqlProjection;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Throwables;
+import org.tallystick.support.Scheduler;
 
 /** Connects an application to a ledger, a projection and a gateway, and owns its threads. Thread-safe. */
 public final class ApplicationService implements LedgerService, WebApplication {
@@ -50,14 +54,16 @@ public final class ApplicationService implements LedgerService, WebApplication {
     private final RunningKit kit;
     private final ApplicationDefinition definition;
     private final OperationDispatcher dispatcher;
-    private final List<ApplicationTask> periodicTasks = new ArrayList<>();
+    private final List<BackgroundTask> backgroundTasks = new ArrayList<>();
+    private final List<Runnable> taskStarts = new ArrayList<>();
+    private final ScheduledThreadPoolExecutor taskThreads = new ScheduledThreadPoolExecutor(1, this::thread);
     private final KeyedTaskScheduler<Hash> orderTasks;
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final ThreadPoolExecutor workers;
     private final PerCallerExecutor callerExecutor;
     private final PerCallerExecutor documentExecutor;
-    private long erasuresSeen = -1; // confined to the cleanup thread; negative before its first run
+    private long erasuresSeen = -1; // confined to the erasure task; negative before its first run
 
     private ApplicationService(RunningKit kit, ApplicationDefinition definition) {
         this.kit = kit;
@@ -65,6 +71,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
         this.workers = new ThreadPoolExecutor(
                 WORKERS, WORKERS, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_QUEUED), this::thread);
         workers.allowCoreThreadTimeOut(true);
+ taskThreads.setRemoveOnCancelPolicy(true);
         this.dispatcher = new OperationDispatcher(kit, definition::hasStaffRole, definition::isKnownCaller, workers);
         this.callerExecutor = new PerCallerExecutor(workers, MAX_WORKERS_PER_KEY);
         this.documentExecutor = new PerCallerExecutor(workers, DOCUMENT_WORKERS);
@@ -102,28 +109,27 @@ public final class ApplicationService implements LedgerService, WebApplication {
     }
 
     private void scheduleTasks() {
-        ApplicationTask runner = addTask(
+        BackgroundTask runner = addTask(
                 "execute orders",
                 POLL_INTERVAL,
                 () -> orderTasks.runRound(kit.ordersOf(kit.organisation()).tracked()));
-        new BuiltInOperations(kit, definition, runner::wake).register();
+        new BuiltInOperations(kit, definition, runner::retryNow).register();
         definition.seal();
-        periodicTasks.add(new ApplicationTask("follow erasures", POLL_INTERVAL, () -> {
+        add(new ApplicationTask("follow erasures", POLL_INTERVAL, () -> {
             kit.lists().database().closeIdle(); // regardless of the node's health
             return kit.ledger().health().isRunning() && purgeErased();
         }));
-        kit.indexes()
-                .forEach(index -> addTask("index dossiers", POLL_INTERVAL, () -> {
-                            long wanted = kit.link()
-                                    .counters(index.terms().organisation())
-                                    .changes();
-                            boolean isBehind = !index.hasReached(wanted) && index.advance(wanted) < wanted;
-                            if (!isBehind) {
-                                index.review();
-                            }
-                            return isBehind;
-                        })
-                        .wake());
+        kit.indexes().forEach(index -> {
+            BackgroundTask indexer = addTask("index dossiers", POLL_INTERVAL, () -> {
+                long wanted = kit.link().counters(index.terms().organisation()).changes();
+                boolean isBehind = !index.hasReached(wanted) && index.advance(wanted) < wanted;
+                if (!isBehind) {
+                    index.review();
+                }
+                return isBehind;
+            });
+            taskStarts.add(indexer::wake);
+        });
         for (ApplicationDefinition.TaskDefinition repeated : definition.tasks()) {
             addTask("run one of its tasks", repeated.delay(), () -> {
                 repeated.task().accept(ServiceClerk.ofTask(kit));
@@ -132,11 +138,16 @@ public final class ApplicationService implements LedgerService, WebApplication {
         }
     }
 
-    private ApplicationTask addTask(String name, Duration interval, BooleanSupplier work) {
-        ApplicationTask periodicTask =
-                new ApplicationTask(name, interval, () -> kit.ledger().health().isRunning() && work.getAsBoolean());
-        periodicTasks.add(periodicTask);
-        return periodicTask;
+    /** Adds a task that runs only while the node is in sync. */
+    private BackgroundTask addTask(String name, Duration interval, BooleanSupplier work) {
+        return add(new ApplicationTask(name, interval, () -> kit.ledger().health().isRunning() && work.getAsBoolean()));
+    }
+
+    private BackgroundTask add(ApplicationTask work) {
+        BackgroundTask task = work.toBackgroundTask(Scheduler.of(taskThreads), taskThreads);
+        backgroundTasks.add(task);
+        taskStarts.add(() -> task.start(work.interval()));
+        return task;
     }
 
     /** Only custodians are notified of erasures. A read-only node, such as an auditor's, polls for them here. */
@@ -166,7 +177,8 @@ public final class ApplicationService implements LedgerService, WebApplication {
     @Override
     public void start(Ledger ledger) {
         kit.link().start(ledger);
-        periodicTasks.forEach(periodicTask -> thread(periodicTask).start());
+        taskThreads.setCorePoolSize(backgroundTasks.size()); // so that a blocked task delays no other
+        taskStarts.forEach(Runnable::run);
     }
 
     @Override
@@ -215,7 +227,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
                 .filter(index -> index.lag() > 0)
                 .map(index -> "The index of dossiers is being built; " + index.lag() + " changes are left.");
         Stream<String> failing = Stream.concat(
-                periodicTasks.stream().flatMap(periodicTask -> periodicTask.warning().stream()),
+                backgroundTasks.stream().flatMap(task -> task.warning().stream()),
                 orderTasks.warnings().stream());
         Stream<String> waiting = kit.indexes().stream().flatMap(index -> index.warnings().stream());
         return Stream.of(
@@ -233,7 +245,9 @@ public final class ApplicationService implements LedgerService, WebApplication {
         if (isClosed.getAndSet(true)) {
             return;
         }
-        workers.shutdownNow();
+        backgroundTasks.forEach(BackgroundTask::close);
+ taskThreads.shutdownNow();
+ workers.shutdownNow();
         threads.forEach(Thread::interrupt);
         if (!SystemRuntime.joinAll(List.copyOf(threads), CLOSE_TIMEOUT)) {
             LOG.warn("an application handler did not terminate");
@@ -242,7 +256,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
             try {
                 resource.close();
             } catch (Exception e) {
-                LOG.warn("failed to close an application resource", HandlerExceptionMapper.withoutMessages(e));
+                LOG.warn("failed to close an application resource", Throwables.withoutMessages(e));
             }
         }
         kit.lists().database().close();

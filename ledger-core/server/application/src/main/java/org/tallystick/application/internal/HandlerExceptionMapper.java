@@ -17,6 +17,7 @@ import org.tallystick.internal.runtime.ThrottledErrorLog;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
+import org.tallystick.support.Throwables;
 
 /**
  * Maps handler exceptions to responses and log entries. Messages of unknown exceptions may contain personal data, so both omit
@@ -25,7 +26,6 @@ import org.tallystick.model.LedgerException;
 final class HandlerExceptionMapper {
     static final List<String> LANGUAGES = List.of("en", "nl");
 
-    private static final int MAX_CAUSES = 8;
 
     /** Revert codes that indicate an incomplete or revoked mandate; these are logged for the operator. */
     private static final Set<String> MANDATE_REVERTS = Set.of("MissingRole", "UnknownClass", "MayNotRead", "NoCustody");
@@ -47,10 +47,10 @@ final class HandlerExceptionMapper {
         } else if (failure instanceof Amount.OutOfRangeException) {
             return Operation.rejection("OutOfRange");
         } else if (failure instanceof LedgerException) {
-            log.add("the ledger cannot serve " + operation + " now", withoutMessages(failure));
+            log.add("the ledger cannot serve " + operation + " now", Throwables.withoutMessages(failure));
             return new LedgerBusyException("the ledger is temporarily unavailable");
         }
-        return new IllegalStateException(operation + " has failed", withoutMessages(failure)); // the gateway logs it
+        return new IllegalStateException(operation + " has failed", Throwables.withoutMessages(failure)); // the gateway logs it
     }
 
     private RuntimeException ofRevert(String operation, RevertedException reverted, boolean isStaff) {
@@ -74,28 +74,15 @@ final class HandlerExceptionMapper {
 
     /** Logs a failure of an order's notes, which recurs each time the order is viewed. */
     void logNotesFailure(Hash order, RuntimeException failure) {
-        log.add("the notes of an order failed", new LedgerException("the order " + order, withoutMessages(failure)));
+        log.add("the notes of an order failed", new LedgerException("the order " + order, Throwables.withoutMessages(failure)));
     }
 
     /** Describes an exception for operators: the message if it contains only on-chain data, otherwise the class. */
-    static String describe(RuntimeException failure) {
+    static String describe(Throwable failure) {
         boolean isPublic = failure instanceof RevertedException
                 || failure instanceof LedgerBusyException
                 || failure instanceof SubmitException
                 || failure instanceof OperationRejectedException;
         return isPublic ? failure.getMessage() : failure.getClass().getName();
-    }
-
-    /** Returns a copy of an exception and its causes with only class names and stack traces. */
-    static Throwable withoutMessages(Throwable failure) {
-        return withoutMessages(failure, MAX_CAUSES);
-    }
-
-    private static Throwable withoutMessages(Throwable failure, int causes) {
-        Throwable cause =
-                failure.getCause() == null || causes == 0 ? null : withoutMessages(failure.getCause(), causes - 1);
-        Throwable copy = new LedgerException(failure.getClass().getName(), cause);
-        copy.setStackTrace(failure.getStackTrace());
-        return copy;
     }
 }

@@ -1,6 +1,5 @@
 package org.tallystick.application.internal;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -9,6 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.tallystick.internal.runtime.WallClockDelay;
+import org.tallystick.model.LedgerException;
+import org.tallystick.support.FailureTracker;
 
 /**
  * Runs one task per key, round-robin on a single thread. A failing task has its own backoff and warning, so it neither delays
@@ -24,12 +26,7 @@ final class KeyedTaskScheduler<K> {
     private final Map<K, Retry> failing = new LinkedHashMap<>();
     private volatile List<String> warnings = List.of();
 
-    private record Retry(ApplicationTask task, Instant failedAt) {
-        /** Also true if the clock has been set back. */
-        boolean isDueAt(Instant now) {
-            return Duration.between(failedAt, now).abs().compareTo(task.nextDelay()) >= 0;
-        }
-    }
+    private record Retry(FailureTracker failures, WallClockDelay delay) {}
 
     KeyedTaskScheduler(Function<K, ApplicationTask> taskFactory, Supplier<Instant> clock) {
         this.taskFactory = taskFactory;
@@ -40,13 +37,16 @@ final class KeyedTaskScheduler<K> {
     boolean runRound(List<K> keys) {
         failing.keySet().retainAll(new HashSet<>(keys));
         boolean hasMore = false;
-        for (K key : keys) {
-            Retry retry = failing.get(key);
-            if (retry == null) {
-                hasMore |= attempt(key, taskFactory.apply(key));
-            } else if (retry.isDueAt(clock.get())) {
-                hasMore |= attempt(key, retry.task());
+        try {
+            for (K key : keys) {
+                Retry retry = failing.get(key);
+                if (retry == null || retry.delay().hasElapsed(clock.get())) {
+                    hasMore |= attempt(key);
+                }
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new LedgerException("interrupted", e);
         }
         warnings = describeFailures();
         return hasMore;
@@ -57,10 +57,12 @@ final class KeyedTaskScheduler<K> {
         return warnings;
     }
 
-    private boolean attempt(K key, ApplicationTask task) {
-        boolean hasMore = task.attempt();
-        if (task.warning().isPresent()) {
-            failing.put(key, new Retry(task, clock.get()));
+    private boolean attempt(K key) throws InterruptedException {
+        ApplicationTask task = taskFactory.apply(key);
+        FailureTracker failures = failing.containsKey(key) ? failing.get(key).failures() : new FailureTracker(task.retryPolicy());
+        boolean hasMore = failures.attempt(task::run).orElse(false);
+        if (failures.isFailing()) {
+            failing.put(key, new Retry(failures, new WallClockDelay(clock.get(), failures.retryDelay())));
         } else {
             failing.remove(key);
         }
@@ -71,7 +73,7 @@ final class KeyedTaskScheduler<K> {
         List<String> lines = new ArrayList<>();
         failing.values().stream()
                 .limit(MAX_WARNINGS)
-                .forEach(retry -> retry.task().warning().ifPresent(lines::add));
+                .forEach(retry -> retry.failures().warning().ifPresent(lines::add));
         if (failing.size() > MAX_WARNINGS) {
             lines.add("See the log for " + (failing.size() - MAX_WARNINGS) + " more failures of this kind.");
         }

@@ -30,11 +30,11 @@ import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.Backoff;
 
 /** Posts operations to a gateway with an access token, retrying with backoff until it gets a response. Thread-safe. */
 public final class OperationSender {
-    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(10);
-    private static final Duration MAX_BACKOFF = Duration.ofMillis(250);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(10), Duration.ofMillis(250));
     private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration BEHIND_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(70);
@@ -78,7 +78,7 @@ public final class OperationSender {
     }
 
     private static <T> T until(Supplier<String> what, Duration retryTimeout, Supplier<Optional<T>> attempt) {
-        long backoff = INITIAL_BACKOFF.toNanos();
+        int failures = 0;
         long startedAt = SystemRuntime.CLOCK.millis();
         while (SystemRuntime.CLOCK.millis() - startedAt < retryTimeout.toMillis()
                 && !Thread.currentThread().isInterrupted()) {
@@ -86,8 +86,7 @@ public final class OperationSender {
             if (value.isPresent()) {
                 return value.get();
             }
-            LockSupport.parkNanos(backoff);
-            backoff = Math.min(2 * backoff, MAX_BACKOFF.toNanos());
+            LockSupport.parkNanos(BACKOFF.delay(++failures).toNanos());
         }
         throw new LedgerBusyException("timed out waiting for " + what.get());
     }

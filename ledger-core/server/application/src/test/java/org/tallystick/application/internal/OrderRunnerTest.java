@@ -35,6 +35,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.node.NodeApplication;
+import org.tallystick.support.FailureTracker;
 import org.tallystick.testkit.MockSigner;
 
 /** The execution rounds of one approved order, on a scripted ledger. */
@@ -142,12 +143,14 @@ class OrderRunnerTest {
     }
 
     @Test
-    void healthNamesAnApprovedOrderWhoseStepsAreMissing() {
+    void healthNamesAnApprovedOrderWhoseStepsAreMissing() throws InterruptedException {
         ApplicationTask task = new OrderRunner(kit, orders).taskOf(ID, Duration.ZERO);
 
-        assertThat(task.attempt()).isFalse();
+        FailureTracker failures = new FailureTracker(task.retryPolicy());
 
-        assertThat(task.warning().orElse("no warning")).contains(ID + ": StepsMissing");
+ assertThat(failures.attempt(task::run).orElse(false)).isFalse();
+
+        assertThat(failures.warning().orElse("no warning")).contains(ID + ": StepsMissing");
         assertThat(sent).isEmpty();
     }
 

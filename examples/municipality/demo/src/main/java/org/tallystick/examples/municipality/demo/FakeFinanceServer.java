@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +24,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.tallystick.examples.municipality.TownSubject;
 import org.tallystick.examples.municipality.demo.FakeBookkeeper.Booking;
 import org.tallystick.examples.municipality.demo.FakeBookkeeper.FailureMode;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.Scheduler;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -37,6 +42,7 @@ public final class FakeFinanceServer implements AutoCloseable {
     private final Map<String, FakeBookkeeper> bookkeepers = new ConcurrentHashMap<>();
     private final HttpServer server;
     private final ScheduledExecutorService threads;
+ private final List<BackgroundTask> pollers = new CopyOnWriteArrayList<>();
 
     /** Starts the server on the given port; 0 picks a free port. */
     public FakeFinanceServer(int port) throws IOException {
@@ -64,7 +70,10 @@ public final class FakeFinanceServer implements AutoCloseable {
     /** Creates a folder for {@code application.books.folder} and starts polling it for the organisation. */
     public void watch(String organisation, Path folder) throws IOException {
         FakeFolderPoller clerk = FakeFolderPoller.in(folder, of(organisation));
-        threads.scheduleWithFixedDelay(clerk::poll, 0, FOLDER_POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        RetryPolicy policy = RetryPolicy.of(Backoff.fixed(FOLDER_POLL_INTERVAL), "polls the fake finance system's folder");
+ BackgroundTask poller = BackgroundTask.builder(policy, Scheduler.of(threads), threads).startPeriodic(FOLDER_POLL_INTERVAL, clerk::poll);
+ pollers.add(poller);
+ poller.wake();
     }
 
     /** Configures every node with agreements. The foundation uses a folder; the others use a URL. */
@@ -163,7 +172,8 @@ public final class FakeFinanceServer implements AutoCloseable {
 
     @Override
     public void close() {
-        threads.shutdown();
+        pollers.forEach(BackgroundTask::close);
+ threads.shutdown();
         try {
             threads.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {

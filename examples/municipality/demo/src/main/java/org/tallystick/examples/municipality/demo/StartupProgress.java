@@ -1,27 +1,31 @@
 package org.tallystick.examples.municipality.demo;
 
+import java.time.Duration;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.Scheduler;
 
 /** Prints each startup step, with a progress message every few seconds. Thread-safe. */
 public final class StartupProgress implements Consumer<String>, AutoCloseable {
-    private static final long INTERVAL_SECONDS = 5;
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+ private static final RetryPolicy POLICY = RetryPolicy.of(Backoff.fixed(INTERVAL), "prints the startup progress");
 
     private final long startNanos = System.nanoTime();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    private Future<?> reminder = CompletableFuture.completedFuture(null); // guarded by this
+    private Optional<BackgroundTask> reminder = Optional.empty(); // guarded by this
 
     @Override
     public synchronized void accept(String step) {
-        reminder.cancel(false);
+        reminder.ifPresent(BackgroundTask::close);
         print(step);
-        reminder = timer.scheduleAtFixedRate(
-                () -> print("  still working"), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        reminder = Optional.of(BackgroundTask.builder(POLICY, Scheduler.of(timer), timer).startPeriodic(INTERVAL, () -> print("  still working")));
     }
 
     private void print(String line) {
@@ -30,7 +34,8 @@ public final class StartupProgress implements Consumer<String>, AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+ reminder.ifPresent(BackgroundTask::close);
         timer.shutdownNow();
     }
 }

@@ -26,6 +26,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.Scheduler;
 
 /**
  * One I/O event loop of a gateway, and the connections that it has accepted. It never blocks on the node.
@@ -57,6 +61,7 @@ final class ConnectionLoop {
     }
 
     private final EventLoop loop;
+ private final BackgroundTask ticker;
     /** Used only on the loop's thread. */
     private final Set<LoopConnection> connections = new LinkedHashSet<>();
 
@@ -70,6 +75,12 @@ final class ConnectionLoop {
             thread = Optional.of(created);
             return created;
         });
+        this.ticker = BackgroundTask.builder(
+                        RetryPolicy.of(Backoff.fixed(TICK_INTERVAL), "enforces the gateway's timeouts"), Scheduler.of(loop), Runnable::run)
+                .build(() -> {
+                    forEachConnection(ConnectionLoop::tickOrAbort);
+                    return TICK_INTERVAL;
+                });
     }
 
     /** The host may have Netty 4.2 or 4.1 on its class path. */
@@ -103,9 +114,22 @@ final class ConnectionLoop {
                     }
                 });
         acceptor = Optional.of(bootstrap.register().syncUninterruptibly().channel());
-        long tickMillis = TICK_INTERVAL.toMillis();
-        loop.scheduleWithFixedDelay(
-                () -> forEachConnection(LoopConnection::tick), tickMillis, tickMillis, TimeUnit.MILLISECONDS);
+        ticker.start(TICK_INTERVAL);
+    }
+
+    /** Aborts a connection whose check fails, so that it cannot prevent the checks of later connections again. */
+    private static void tickOrAbort(LoopConnection connection) {
+        try {
+            connection.tick();
+        } catch (RuntimeException | Error e) {
+            connection.abort();
+            throw e;
+        }
+    }
+
+    /** Returns a health warning while the checks of the deadlines fail. */
+    Optional<String> warning() {
+        return ticker.warning();
     }
 
     private void trackUntilClosed(LoopConnection connection, Channel channel) {
@@ -143,7 +167,8 @@ final class ConnectionLoop {
 
     /** Closes the socket and this loop's connections. Returns the terminating thread; empty if it never started. */
     Optional<Thread> close() {
-        long timeoutMillis = CLOSE_TIMEOUT.toMillis();
+        ticker.close();
+ long timeoutMillis = CLOSE_TIMEOUT.toMillis();
         if (!hasStopped()) { // Netty 4.2 can terminate a loop without closing its channels
             loop.submit(this::closeChannels).awaitUninterruptibly(timeoutMillis);
         }

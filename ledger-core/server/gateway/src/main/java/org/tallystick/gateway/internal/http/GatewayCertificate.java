@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -43,6 +42,10 @@ import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.TaskWarnings;
 
 /**
  * The gateway's TLS certificate, hot-reloaded from a PKCS #12 file that a renewal job replaces.
@@ -220,22 +223,14 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
     }
 
     /** Checks the file every second on a dedicated thread, until closed. */
-    public synchronized void watch(String threadName) {
+    public synchronized void watch(String threadName, TaskWarnings warnings) {
         NodeRuntime runtime =
-                new SystemRuntime(threadName, (thread, thrown) -> {}, SystemRuntime.CLOCK, CHECK_INTERVAL);
+                new SystemRuntime(threadName, warnings, SystemRuntime.CLOCK, CHECK_INTERVAL);
         watcher = Optional.of(runtime);
-        scheduleCheck(runtime, runtime.serial("certificate"));
-    }
-
-    private void scheduleCheck(NodeRuntime timers, Executor thread) {
-        Runnable check = () -> {
-            try {
-                refresh();
-            } finally {
-                scheduleCheck(timers, thread);
-            }
-        };
-        timers.schedule(CHECK_INTERVAL, () -> thread.execute(check));
+        RetryPolicy policy = RetryPolicy.of(Backoff.fixed(CHECK_INTERVAL), "reloads the gateway's certificate");
+        BackgroundTask.builder(policy, runtime, runtime.serial("certificate"))
+                .reportTo(warnings)
+                .startPeriodic(CHECK_INTERVAL, this::refresh);
     }
 
     /** Reloads the certificate if the file has changed and is valid. */

@@ -64,6 +64,11 @@ final class ListeningSocket {
         loops.forEach(loop -> loop.abortRequestsAt(site));
     }
 
+    /** Returns the health warnings of the I/O threads. */
+    List<String> warnings() {
+        return loops.stream().flatMap(loop -> loop.warning().stream()).distinct().toList();
+    }
+
     /** Whether any I/O thread has terminated. */
     boolean hasStopped() {
         return loops.stream().anyMatch(ConnectionLoop::hasStopped);

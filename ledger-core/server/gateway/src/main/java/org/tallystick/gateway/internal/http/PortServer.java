@@ -11,12 +11,14 @@ import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.TransportException;
+import org.tallystick.support.TaskWarnings;
 
 /** A port's socket, I/O threads, capacity accounting and certificate. Independent of any ledger. Thread-safe. */
 final class PortServer {
     private final String threadName;
     private final PortSettings settings;
-    private final NodeRuntime runtime;
+    private final TaskWarnings taskWarnings = new TaskWarnings();
+ private final NodeRuntime runtime;
     private final GatewayAddresses addresses;
     private final GatewayCapacity capacity;
     private final ListeningSocket socket;
@@ -27,7 +29,7 @@ final class PortServer {
         this.threadName = threadName;
         this.settings = settings;
         this.runtime = new SystemRuntime(
-                threadName, (thread, thrown) -> {}, SystemRuntime.CLOCK, GatewayServer.WORKER_DRAIN_TIMEOUT);
+                threadName, taskWarnings, SystemRuntime.CLOCK, GatewayServer.WORKER_DRAIN_TIMEOUT);
         this.addresses = new GatewayAddresses(settings.addresses());
         if (!settings.proxies().ranges().isEmpty()) {
             addresses.markPublic();
@@ -59,7 +61,7 @@ final class PortServer {
             String address = local.getHostString() + ":" + local.getPort();
             throw new TransportException("the gateway cannot listen on " + address + ": " + e.getMessage(), e);
         }
-        settings.certificate().ifPresent(fromFile -> fromFile.watch(threadName));
+        settings.certificate().ifPresent(fromFile -> fromFile.watch(threadName, taskWarnings));
     }
 
     private void onBound(InetSocketAddress address) {
@@ -84,6 +86,11 @@ final class PortServer {
         return runtime;
     }
 
+    /** The collector for the background tasks on {@link #runtime()}. */
+    TaskWarnings taskWarnings() {
+        return taskWarnings;
+    }
+
     /** Returns the capacity used by each ledger's readers. */
     List<Series> usageByLedger() {
         return capacity.metricsByLedger();
@@ -104,7 +111,9 @@ final class PortServer {
             warnings.add("The gateway has stopped and serves no clients. See the log, and restart the node.");
         }
         settings.certificate().ifPresent(fromFile -> warnings.addAll(fromFile.warnings()));
-        return warnings;
+        warnings.addAll(socket.warnings());
+ warnings.addAll(taskWarnings.list());
+ return warnings;
     }
 
     List<Series> metrics() {

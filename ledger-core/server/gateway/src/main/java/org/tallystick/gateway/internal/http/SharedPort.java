@@ -29,6 +29,9 @@ import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.transport.TransportException;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
 
 /**
  * A port that hosts the gateways of many ledgers. Thread-safe.
@@ -58,6 +61,8 @@ public final class SharedPort implements SiteRouter {
     private final Map<String, PortTenant> byName = new ConcurrentHashMap<>();
     private final Map<String, PortTenant> byOwnHost = new ConcurrentHashMap<>();
     private boolean isClosed;
+
+ private boolean isTokenMissing; // confined to the token task once that has started
 
     /**
      * The configuration in addition to the {@link PortSettings}; see {@link HttpPort.Builder}.
@@ -101,24 +106,34 @@ public final class SharedPort implements SiteRouter {
      */
     public static SharedPort open(PortSettings settings, SharingSettings sharing) {
         SharedPort port = new SharedPort(settings, sharing);
-        sharing.operatorToken()
-                .ifPresent(
-                        source -> port.reloadToken(source, port.server.runtime().serial("token"), false));
+        sharing.operatorToken().ifPresent(port::watchToken);
         port.server.listen(port);
         port.scheduleTrim();
         LOG.info("the port for HTTP is at {}", port.uri());
         return port;
     }
 
-    /**
-     * Reloads the operator token now and after each interval. A failure also invalidates the previous token, which may have
-     * leaked.
-     */
-    private void reloadToken(Supplier<String> source, Executor thread, boolean hasFailedBefore) {
-        Optional<String> token = tokenOf(source, /* warns= */ !hasFailedBefore);
-        routes.replaceToken(token);
-        Runnable next = () -> reloadToken(source, thread, token.isEmpty());
-        server.runtime().schedule(TOKEN_INTERVAL, () -> thread.execute(next));
+    /** Reloads the operator token now and after each interval. */
+    private void watchToken(Supplier<String> source) {
+        reloadToken(source);
+        repeat("reloads the operator token", TOKEN_INTERVAL, server.runtime().serial("token"), () -> reloadToken(source));
+    }
+
+    /** A failure also invalidates the previous token, which may have leaked. */
+    private void reloadToken(Supplier<String> source) {
+        Optional<String> token = Optional.empty();
+        try {
+            token = tokenOf(source, /* warns= */ !isTokenMissing);
+        } finally {
+            routes.replaceToken(token);
+            isTokenMissing = token.isEmpty();
+        }
+    }
+
+    private void repeat(String task, Duration interval, Executor executor, Runnable round) {
+        BackgroundTask.builder(RetryPolicy.of(Backoff.fixed(interval), task), server.runtime(), executor)
+                .reportTo(server.taskWarnings())
+                .startPeriodic(interval, round);
     }
 
     private static Optional<String> tokenOf(Supplier<String> source, boolean warns) {
@@ -134,8 +149,7 @@ public final class SharedPort implements SiteRouter {
 
     /** One timer serves all ledgers, so that an idle one needs none. */
     private void scheduleTrim() {
-        server.runtime().schedule(TRIM_INTERVAL, () -> {
-            scheduleTrim();
+        repeat("evicts idle gateway state", TRIM_INTERVAL, Runnable::run, () -> {
             sites.root().budgets().evictIdle();
             byName.values().forEach(tenant -> tenant.gateway.trim());
         });

@@ -27,6 +27,7 @@ class ConnectionLoopTest {
     /** Notes the thread of each call that it gets. */
     private static final class RecordedConnection implements ConnectionLoop.LoopConnection {
         final Channel channel;
+ volatile boolean fails;
         final BlockingQueue<String> ticks = new LinkedBlockingQueue<>();
         final List<String> aborts = new CopyOnWriteArrayList<>();
 
@@ -36,6 +37,9 @@ class ConnectionLoopTest {
 
         @Override
         public void tick() {
+ if (fails) {
+ throw new StackOverflowError();
+ }
             ticks.add(Thread.currentThread().getName());
         }
 
@@ -72,6 +76,18 @@ class ConnectionLoopTest {
 
             assertThat(List.of(connection.ticks.take(), connection.ticks.take()))
                     .containsOnly(THREAD);
+        }
+    }
+
+    @Test
+    void aConnectionWhoseCheckFailsIsAbortedAndTheOthersAreStillChecked() throws Exception {
+        try (Socket first = connect()) {
+            RecordedConnection failing = accepted.take();
+            failing.fails = true;
+            assertThat(first.getInputStream().read()).isEqualTo(-1);
+        }
+        try (Socket second = connect()) {
+            assertThat(accepted.take().ticks.take()).isEqualTo(THREAD);
         }
     }
 

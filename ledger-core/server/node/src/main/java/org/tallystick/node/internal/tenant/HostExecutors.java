@@ -3,6 +3,7 @@ package org.tallystick.node.internal.tenant;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -15,6 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.Scheduler;
+import org.tallystick.support.TaskWarnings;
 
 /**
  * Executors with which a host opens, closes and migrates tenants. They are outside the tenants' thread budget, so a host can
@@ -26,7 +31,9 @@ public final class HostExecutors implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(2);
 
     private final Queue<ExecutorService> pools = new ConcurrentLinkedQueue<>();
-    private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
+    private final Queue<BackgroundTask> tasks = new ConcurrentLinkedQueue<>();
+ private final TaskWarnings warnings = new TaskWarnings();
+ private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
 
     /** Returns an executor for blocking tasks. Callers must bound its queue; tasks submitted after {@link #close} are dropped. */
     public Executor pool(String name, int size) {
@@ -52,19 +59,21 @@ public final class HostExecutors implements AutoCloseable {
         return pool;
     }
 
-    /** Runs a task periodically on a dedicated thread, even after it throws. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the task runs until its pool shuts down
-    public void repeat(Duration interval, Runnable task) {
-        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, factory("maintenance"));
-        pools.add(timer);
-        Runnable guarded = () -> {
-            try {
-                task.run();
-            } catch (RuntimeException | Error e) {
-                LOG.warn("a periodic host task failed", SafeText.thrown(e));
-            }
-        };
-        timer.scheduleWithFixedDelay(guarded, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+    /** Creates a background task with a dedicated thread. It is idle until started, and ends with {@link #close}. */
+    public BackgroundTask newTask(String name, RetryPolicy policy, Callable<Duration> round) {
+        ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, factory(name));
+        thread.setRemoveOnCancelPolicy(true);
+        pools.add(thread);
+        BackgroundTask task = BackgroundTask.builder(policy.withSanitizer(SafeText::thrown), Scheduler.of(thread), thread)
+                .reportTo(warnings)
+                .build(round);
+        tasks.add(task);
+        return task;
+    }
+
+    /** Returns the collector of the host's background failures. */
+    public TaskWarnings warnings() {
+        return warnings;
     }
 
     private ThreadFactory factory(String name) {
@@ -72,15 +81,22 @@ public final class HostExecutors implements AutoCloseable {
             threads.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
             Thread thread = new Thread(body, "tallystick-host/" + name);
             thread.setDaemon(true);
+ thread.setUncaughtExceptionHandler(this::onUncaught);
             threads.add(thread);
             return thread;
         };
     }
 
+    private void onUncaught(Thread thread, Throwable failure) {
+        warnings.uncaughtException(thread, failure);
+        LOG.error("a task failed on {}", thread.getName(), SafeText.thrown(failure));
+    }
+
     /** Completes submitted tasks, and waits up to two minutes for the threads to exit. */
     @Override
     public void close() {
-        pools.forEach(ExecutorService::shutdown);
+        tasks.forEach(BackgroundTask::close);
+ pools.forEach(ExecutorService::shutdown);
         if (!SystemRuntime.joinAll(List.copyOf(threads), CLOSE_TIMEOUT)) {
             LOG.error("a tenant is stuck opening or closing");
         }

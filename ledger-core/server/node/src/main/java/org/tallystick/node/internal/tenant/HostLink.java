@@ -16,19 +16,23 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
 import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.spi.transport.TransportException;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
 
 /** Transport between an organisation's hosts: outbound connections and the listening port. Thread-safe. */
 public final class HostLink implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HostLink.class);
     private static final int CONNECT_TIMEOUT_MS = 5_000;
-    private static final Duration ACCEPT_BACKOFF = Duration.ofSeconds(1);
+    private static final RetryPolicy ACCEPT_POLICY = RetryPolicy.of(
+                    Backoff.fixed(Duration.ofSeconds(1)), "accepts connections from other hosts")
+            .withTolerance(failure -> 1); // a client may reset its connection before it is accepted
 
     /** Above this limit, a new inbound connection evicts an unauthenticated one. */
     static final int MAX_INBOUND = 32;
@@ -64,7 +68,7 @@ public final class HostLink implements AutoCloseable {
      * @throws TransportException when the address is in use
      */
     public void listen(InetSocketAddress address, HostExecutors owner, Handler handler) throws IOException {
-        Executor threads = owner.pool("link", MAX_INBOUND + 1); // plus one to accept connections
+        Executor threads = owner.pool("link", MAX_INBOUND);
         ServerSocket socket = new ServerSocket();
         server = Optional.of(socket);
         try {
@@ -73,7 +77,7 @@ public final class HostLink implements AutoCloseable {
         } catch (IOException e) {
             throw new TransportException("cannot listen for other hosts on " + address + ": " + e.getMessage(), e);
         }
-        threads.execute(() -> accept(socket, threads, handler));
+        owner.newTask("link-accept", ACCEPT_POLICY, () -> accept(socket, threads, handler)).wake();
     }
 
     /** Returns the listen address as HOST:PORT, if listening. */
@@ -86,25 +90,24 @@ public final class HostLink implements AutoCloseable {
         return new InetSocketAddress(address.getHostString(), address.getPort());
     }
 
-    private void accept(ServerSocket socket, Executor threads, Handler handler) {
-        while (!closed) {
-            try {
-                HostConnection connection = new HostConnection(socket.accept());
-                inbound.add(connection);
-                if (inbound.size() > MAX_INBOUND) {
-                    evictUnauthenticated();
-                }
-                if (closed) {
-                    connection.close();
-                }
-                threads.execute(() -> serve(connection, handler));
-            } catch (IOException e) {
-                if (!closed) {
-                    LOG.warn("cannot accept a connection from another host: {}", e.toString());
-                    LockSupport.parkNanos(ACCEPT_BACKOFF.toNanos());
-                }
+    /** Accepts one connection, and returns the delay before the next. */
+    private Duration accept(ServerSocket socket, Executor threads, Handler handler) throws IOException {
+        try {
+            HostConnection connection = new HostConnection(socket.accept());
+            inbound.add(connection);
+            if (inbound.size() > MAX_INBOUND) {
+                evictUnauthenticated();
+            }
+            if (closed) {
+                connection.close();
+            }
+            threads.execute(() -> serve(connection, handler));
+        } catch (IOException e) {
+            if (!closed) {
+                throw e;
             }
         }
+        return closed ? BackgroundTask.UNTIL_WOKEN : Duration.ZERO;
     }
 
     /** Evicts the oldest unauthenticated connection of the busiest subnet, so that a flood displaces only itself. */

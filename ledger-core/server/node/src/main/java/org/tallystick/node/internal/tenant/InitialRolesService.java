@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
@@ -32,7 +31,11 @@ import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
+import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
 
 /**
  * Grants a template's initial roles, which a genesis cannot express.
@@ -44,8 +47,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 public final class InitialRolesService implements LedgerService {
     private static final String FILE = "first-roles.json";
     private static final Duration VOTING_WINDOW = Duration.ofDays(30);
-    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(200);
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(5);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
 
     /** Every reverted call produces a block, so a host whose account cannot vote gives up until the tenant is reopened. */
     private static final int MAX_REVERTS = 3;
@@ -56,8 +58,9 @@ public final class InitialRolesService implements LedgerService {
     private final Function<Ledger, AccountClient> account;
     private volatile Optional<String> waitsFor = Optional.of("their proposal is pending");
     private volatile NodeRuntime runtime;
-    private Executor steps;
-    private int reverts; // only within steps
+ private volatile BackgroundTask task;
+ private int attempts; // confined to the task, as is the next field
+ private int reverts;
 
     private InitialRolesService(Path file, Function<Ledger, AccountClient> account) {
         this.file = file;
@@ -106,30 +109,27 @@ public final class InitialRolesService implements LedgerService {
     @Override
     public void start(Ledger ledger) {
         runtime = ledger.operations().newRuntime("tallystick-first-roles", Duration.ZERO);
-        steps = runtime.serial("vote");
-        ledger.ready().thenRun(() -> steps.execute(() -> attempt(ledger, INITIAL_BACKOFF)));
+        task = BackgroundTask.builder(RetryPolicy.of(BACKOFF, InitialRolesService::warningFor), runtime, runtime.serial("vote"))
+                .build(() -> attempt(ledger));
+        ledger.ready().thenRun(task::wake);
     }
 
-    private void attempt(Ledger ledger, Duration backoff) {
+    /** Returns the delay before the next attempt. */
+    private Duration attempt(Ledger ledger) throws IOException, MalformedException, ExecutionException, InterruptedException {
         try {
             waitsFor = vote(ledger, read());
             if (waitsFor.isEmpty()) {
                 FileTrees.delete(file);
-                return;
+                return BackgroundTask.UNTIL_WOKEN;
             }
-        } catch (InterruptedException e) {
-            return; // the tenant closes
         } catch (RevertedException e) {
             boolean givesUp = ++reverts == MAX_REVERTS;
             waitsFor = Optional.of((givesUp ? "this host has given up after " : "") + e);
             if (givesUp) {
-                return;
+                return BackgroundTask.UNTIL_WOKEN;
             }
-        } catch (IOException | MalformedException | ExecutionException | RuntimeException e) {
-            waitsFor = Optional.of(e.toString());
         }
-        Duration next = backoff.compareTo(MAX_BACKOFF.dividedBy(2)) < 0 ? backoff.multipliedBy(2) : MAX_BACKOFF;
-        runtime.schedule(backoff, () -> steps.execute(() -> attempt(ledger, next)));
+        return BACKOFF.delay(++attempts);
     }
 
     /** Returns what this host is waiting for; empty when it is done. */
@@ -188,15 +188,22 @@ public final class InitialRolesService implements LedgerService {
 
     @Override
     public List<String> warnings() {
-        return waitsFor.stream()
-                .map(reason -> "The initial roles are not granted yet: " + reason
-                        + ". If this persists, compare the templates, and approve the roles with tallystick vote.")
+        return Optional.ofNullable(task)
+                .flatMap(BackgroundTask::warning)
+                .or(() -> waitsFor.map(InitialRolesService::warningFor))
+                .stream()
                 .toList();
+    }
+
+    private static String warningFor(Object reason) {
+        return "The initial roles are not granted yet: " + SafeText.line(reason.toString())
+                + ". If this persists, compare the templates, and approve the roles with tallystick vote.";
     }
 
     @Override
     public void close() {
-        if (runtime != null) {
+        if (task != null) {
+ task.close();
             runtime.close();
         }
     }

@@ -3,10 +3,10 @@ package org.tallystick.support;
 import java.util.concurrent.CompletionException;
 
 /** Helpers for reporting exceptions. */
-public final class Failures {
+public final class Throwables {
     private static final int MAX_CAUSES = 8;
 
-    private Failures() {}
+    private Throwables() {}
 
     /** Returns the cause of a {@link CompletionException}, and any other failure itself. */
     public static Throwable unwrap(Throwable failure) {
