@@ -10,14 +10,14 @@ final class DialBackoff {
 
     private final TransportTimings timings;
     private final RandomGenerator random;
- private final Backoff exponential;
- private final Backoff mappingTtl;
+    private final Backoff exponential;
+    private final Backoff mappingTtl;
 
     DialBackoff(TransportTimings timings, RandomGenerator random) {
         this.timings = timings;
         this.random = random;
- this.exponential = new Backoff(timings.firstRetry(), timings.lastRetry());
- this.mappingTtl = Backoff.fixed(timings.refusedRetry().multipliedBy(MAPPING_TTL_ROUNDS));
+        this.exponential = new Backoff(timings.firstRetry(), timings.lastRetry());
+        this.mappingTtl = Backoff.fixed(timings.refusedRetry().multipliedBy(MAPPING_TTL_ROUNDS));
     }
 
     /** The delay after a number of consecutive failures; it doubles up to a cap. */
@@ -33,5 +33,5 @@ final class DialBackoff {
     /** The lifetime of an address-to-node mapping, in nanoseconds. */
     long mappingTtlNanos() {
         return mappingTtl.jitteredDelay(1, random).toNanos();
- }
+    }
 }

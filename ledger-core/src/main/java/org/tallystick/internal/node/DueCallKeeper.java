@@ -78,7 +78,7 @@ public final class DueCallKeeper implements LedgerService {
     public void start(Ledger node) {
         ledger = (LedgerNode) node;
         polling = PollingKeeper.start(
-                        this::send, MAX_CALLS_PER_ROUND, interval, this::dueCalls, this::count, ledger.keeperEnvironment());
+                this::send, MAX_CALLS_PER_ROUND, interval, this::dueCalls, this::count, ledger.keeperEnvironment());
     }
 
     private synchronized AccountClient account() {

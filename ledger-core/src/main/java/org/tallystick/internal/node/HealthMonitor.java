@@ -61,7 +61,8 @@ record HealthMonitor(
         ReleaseWatch releases,
         ChainProgress blocks,
         AtomicReference<List<Health.Warning>> stakeWarnings,
-        TaskWarnings taskWarnings, AtomicReference<byte[]> lastSentStatus) {
+        TaskWarnings taskWarnings,
+        AtomicReference<byte[]> lastSentStatus) {
     private static final long ROUND_MS = 500;
 
     /** Clock skew is rounded to this step, so that jitter does not change the health status. */
@@ -300,7 +301,7 @@ record HealthMonitor(
         warnings.addAll(releases.pendingReleases());
         warnings.addAll(stakeWarnings.get());
         warnings.addAll(processor.warnings());
- taskWarnings.list().forEach(text -> warnings.add(new Health.Notice(text)));
+        taskWarnings.list().forEach(text -> warnings.add(new Health.Notice(text)));
         recoveries
                 .pending(chain.head())
                 .ifPresent(recovery -> warnings.add(new Health.Notice("A quorum is active, but a peer has followed the "

@@ -16,12 +16,17 @@ import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
-import org.tallystick.support.Throwables;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.TaskWarnings;
+import org.tallystick.support.Throwables;
 
 /** Polls a node's health on behalf of the application, until the runtime is closed. */
-record HealthWatch(NodeRuntime runtime, Executor callbacks, RetryDelays retryDelays, TaskWarnings warnings, Supplier<Health> health) {
+record HealthWatch(
+        NodeRuntime runtime,
+        Executor callbacks,
+        RetryDelays retryDelays,
+        TaskWarnings warnings,
+        Supplier<Health> health) {
     private static final Logger LOG = LoggerFactory.getLogger(HealthWatch.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
@@ -67,10 +72,13 @@ record HealthWatch(NodeRuntime runtime, Executor callbacks, RetryDelays retryDel
         } else if (now instanceof Health.Closed) {
             ready.completeExceptionally(new LedgerClosedException());
         } else if (!ready.isDone()) { // otherwise the caller has cancelled it
-            retryDelays.afterRoutine(POLL_INTERVAL).thenRun(() -> completeWhenReady(ready)).exceptionally(failure -> {
-                ready.completeExceptionally(Throwables.unwrap(failure));
-                return null;
-            });
+            retryDelays
+                    .afterRoutine(POLL_INTERVAL)
+                    .thenRun(() -> completeWhenReady(ready))
+                    .exceptionally(failure -> {
+                        ready.completeExceptionally(Throwables.unwrap(failure));
+                        return null;
+                    });
         }
     }
 }

@@ -338,13 +338,14 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
             AccountClient account, Duration every, Keeper.DueQueryFactory agenda, Consumer<CallResult<?>> report) {
         state.codec(agenda.dueAt(now()).getClass()); // fail early on an unknown query, rather than in every round
         return PollingKeeper.start(
-                        account::call,
-                        MAX_CALLS_PER_KEEPER,
-                        every,
-                        () -> health().isRunning()
-                                ? query(agenda.dueAt(now())).thenApply(List::<Call<?>>copyOf)
-                                : CompletableFuture.completedFuture(List.of()),
-                        report, keeperEnvironment());
+                account::call,
+                MAX_CALLS_PER_KEEPER,
+                every,
+                () -> health().isRunning()
+                        ? query(agenda.dueAt(now())).thenApply(List::<Call<?>>copyOf)
+                        : CompletableFuture.completedFuture(List.of()),
+                report,
+                keeperEnvironment());
     }
 
     @Override
@@ -444,7 +445,8 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     public NodeRuntime newRuntime(String name, Duration drain) {
         return supervisor
                 .runtimes()
-                .forService(Objects.requireNonNull(name, "name"), Objects.requireNonNull(drain, "drain"), taskWarnings());
+                .forService(
+                        Objects.requireNonNull(name, "name"), Objects.requireNonNull(drain, "drain"), taskWarnings());
     }
 
     PollingKeeper.Environment keeperEnvironment() {

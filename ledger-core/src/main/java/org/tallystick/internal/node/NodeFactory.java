@@ -427,7 +427,8 @@ public final class NodeFactory {
                 new ReleaseWatch(
                         contracts, chain, clock, config.validatorKeys(), admission, runtime.callbacks("releases")),
                 new ChainProgress(chain.head().height()),
-                new AtomicReference<>(List.of()), new TaskWarnings(),
+                new AtomicReference<>(List.of()),
+                new TaskWarnings(),
                 new AtomicReference<>(new byte[0]));
         router = new PeerMessageRouter(
                 lifecycle,

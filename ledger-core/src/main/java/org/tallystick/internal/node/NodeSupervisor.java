@@ -76,7 +76,7 @@ public final class NodeSupervisor {
     private final RecentChanges recent;
     private final Deque<LedgerService> services = new ConcurrentLinkedDeque<>();
     private final TaskWarnings taskWarnings = new TaskWarnings();
- private final Object closing = new Object();
+    private final Object closing = new Object();
     private volatile NodeParts node;
     private final EarlyRequestBuffer attachmentRequests = new EarlyRequestBuffer();
     private volatile Optional<CustodianService> attachments = Optional.empty();
@@ -100,8 +100,7 @@ public final class NodeSupervisor {
         this.retention = retention;
         this.code = new NodeCode(config);
         String name = NodeFactory.threadPrefix(new NodeId(config.nodeKey().publicKey())) + "-supervisor";
-        this.runtime = config.runtime()
-                .create(name, taskWarnings);
+        this.runtime = config.runtime().create(name, taskWarnings);
         this.supervisorThread = runtime.serial("revival");
         this.restartedAt = runtime.nanoTime() - BACKOFF_RESET_NANOS;
         this.autoRestart = autoRestart;
@@ -412,7 +411,7 @@ public final class NodeSupervisor {
         warnings.addAll(running.warningsOf(Health.Notice.class));
         services.forEach(service -> warnings.addAll(notices(service.warnings())));
         warnings.addAll(notices(subscriptions.warnings()));
- warnings.addAll(notices(taskWarnings.list()));
+        warnings.addAll(notices(taskWarnings.list()));
         return new Health.Running(running.role(), warnings);
     }
 

@@ -31,7 +31,7 @@ import org.tallystick.support.TaskWarnings;
  */
 final class StakingMaintenanceTask {
     static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-    
+
     /** A call usually fails because it was late, and the next one is already due. The first failure therefore adds no delay. */
     private static final Backoff BACKOFF = new Backoff(POLL_INTERVAL, Duration.ofSeconds(1));
 
@@ -44,17 +44,25 @@ final class StakingMaintenanceTask {
     static void start(NodeParts node) {
         if (node.genesis().staking().isPresent() && !node.signers().isEmpty()) {
             StakingCallPlanner planner = new StakingCallPlanner(node.self(), node.evidence()::config);
-            start(node.runtime(), node.lifecycle()::isAlive, node.health().taskWarnings(), () -> sendNext(node, planner));
+            start(
+                    node.runtime(),
+                    node.lifecycle()::isAlive,
+                    node.health().taskWarnings(),
+                    () -> sendNext(node, planner));
         }
     }
 
     /** Starts the polls. {@code sendNext} sends the due call, if any; it may block, since signing may. */
     static void start(
-            NodeRuntime runtime, BooleanSupplier isAlive, TaskWarnings warnings, Supplier<CompletableFuture<Bytes>> sendNext) {
+            NodeRuntime runtime,
+            BooleanSupplier isAlive,
+            TaskWarnings warnings,
+            Supplier<CompletableFuture<Bytes>> sendNext) {
         RetryPolicy policy = RetryPolicy.of(BACKOFF, "sends this validator's staking calls")
                 .withTolerance(failure -> TOLERATED_FAILURES)
                 .withSanitizer(SafeText::thrown);
-        Scheduler whileAlive = (delay, poll) -> isAlive.getAsBoolean() ? runtime.scheduleRoutine(delay, poll) : () -> {};
+        Scheduler whileAlive =
+                (delay, poll) -> isAlive.getAsBoolean() ? runtime.scheduleRoutine(delay, poll) : () -> {};
         BackgroundTask.builder(policy, whileAlive, runtime.callbacks("staking"))
                 .reportTo(warnings)
                 .buildAsync(() -> sendNext.get().thenApply(result -> POLL_INTERVAL))

@@ -38,7 +38,7 @@ public final class PollingKeeper implements Keeper {
     private final Supplier<CompletableFuture<List<Call<?>>>> due;
     private final Consumer<CallResult<?>> report;
     private final RandomGenerator random;
- private final BackgroundTask task;
+    private final BackgroundTask task;
     private final Map<Call<?>, Long> roundsDue = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
@@ -120,6 +120,6 @@ public final class PollingKeeper implements Keeper {
     @Override
     public void close() {
         closed = true;
- task.close();
+        task.close();
     }
 }

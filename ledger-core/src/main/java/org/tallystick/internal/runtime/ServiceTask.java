@@ -21,8 +21,8 @@ public abstract class ServiceTask {
     private static final int MAX_PROBLEM_LENGTH = 300;
 
     private final InstantSource clock;
-    private final FailureTracker failures = new FailureTracker(
-            RetryPolicy.of(BACKOFF, failure -> describe(problemOf(failure))));
+    private final FailureTracker failures =
+            new FailureTracker(RetryPolicy.of(BACKOFF, failure -> describe(problemOf(failure))));
     private volatile WallClockDelay retry = WallClockDelay.NONE;
 
     protected ServiceTask(InstantSource clock) {

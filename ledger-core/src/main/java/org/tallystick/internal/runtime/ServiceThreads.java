@@ -35,14 +35,15 @@ public final class ServiceThreads implements AutoCloseable {
         RetryPolicy policy = RetryPolicy.of(Backoff.fixed(poll), "runs the " + service + " service")
                 .withTolerance(failure -> TOLERATED_FAILURES);
         for (ServiceTask task : tasks) {
-            pollers.add(BackgroundTask.builder(policy, runtime::scheduleRoutine, runtime.serial("task-" + pollers.size()))
-                    .reportTo(warnings)
-                    .build(() -> {
-                        if (task.attempt()) {
-                            wake();
-                        }
-                        return poll;
-                    }));
+            pollers.add(
+                    BackgroundTask.builder(policy, runtime::scheduleRoutine, runtime.serial("task-" + pollers.size()))
+                            .reportTo(warnings)
+                            .build(() -> {
+                                if (task.attempt()) {
+                                    wake();
+                                }
+                                return poll;
+                            }));
         }
     }
 

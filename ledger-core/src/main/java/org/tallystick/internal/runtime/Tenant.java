@@ -41,8 +41,8 @@ public final class Tenant implements AutoCloseable {
 
     /** Creates a runtime for a service, whose tasks may wait for the node. Their exceptions are logged, and passed to the handler. */
     public NodeRuntime serviceRuntime(String name, Duration drain, Thread.UncaughtExceptionHandler uncaught) {
-        return opened(new SystemRuntime(
-                this, serviceThreads, serviceThreads, name, uncaught, SystemRuntime.CLOCK, drain));
+        return opened(
+                new SystemRuntime(this, serviceThreads, serviceThreads, name, uncaught, SystemRuntime.CLOCK, drain));
     }
 
     /** Creates a service runtime that, when closed, also closes this tenant and then runs an action. */

@@ -41,7 +41,8 @@ class HealthWatchTest {
     }
 
     private HealthWatch watch(Consumer<Health> listener) {
-        HealthWatch watch = new HealthWatch(runtime, callbacks, new RetryDelays(runtime, dispatcher), new TaskWarnings(), () -> health);
+        HealthWatch watch = new HealthWatch(
+                runtime, callbacks, new RetryDelays(runtime, dispatcher), new TaskWarnings(), () -> health);
         watch.subscribe(listener);
         return watch;
     }

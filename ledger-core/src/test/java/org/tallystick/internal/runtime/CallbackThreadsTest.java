@@ -125,8 +125,9 @@ class CallbackThreadsTest {
         try (HostBudget shared =
                         new HostBudget("shared", 2, 2_048, 0, () -> 0, thread -> threadTime.addAndGet(1_000_000));
                 Tenant computing = shared.newTenant()) {
-            Executor queries =
-                    computing.serviceRuntime("computing", Duration.ZERO, (thread, thrown) -> {}).callbacks("queries");
+            Executor queries = computing
+                    .serviceRuntime("computing", Duration.ZERO, (thread, thrown) -> {})
+                    .callbacks("queries");
             IntStream.range(0, 10).forEach(number -> queries.execute(() -> compute(number)));
             await().during(Duration.ofMillis(150)).until(() -> startedTasks.size() == 2);
             released.countDown();

@@ -34,7 +34,9 @@ class WriterErrorTest {
         try (Ledger ledger = Town.node(directory).service(projection).open()) {
             ledger.ready().join();
 
-            await().atMost(Duration.ofMinutes(1)).until(() -> attempts.get() > 1 && projection.lag().problem().isEmpty());
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() ->
+                            attempts.get() > 1 && projection.lag().problem().isEmpty());
         }
     }
 }

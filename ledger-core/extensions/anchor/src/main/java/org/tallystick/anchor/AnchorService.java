@@ -117,7 +117,8 @@ public final class AnchorService implements LedgerService {
                 .toList();
         List<ServiceTask> tasks = new ArrayList<>(List.of(new AnchorScheduler(ledger, signer, interval)));
         tasks.addAll(witnessTasks);
-        ServiceThreads threads = new ServiceThreads(node.operations()::newRuntime, node.operations().taskWarnings(), "anchor", tasks, poll);
+        ServiceThreads threads = new ServiceThreads(
+                node.operations()::newRuntime, node.operations().taskWarnings(), "anchor", tasks, poll);
         started = Optional.of(new Started(ledger, tasks, witnessTasks, threads));
         threads.start();
     }

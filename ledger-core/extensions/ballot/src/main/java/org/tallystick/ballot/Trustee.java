@@ -68,8 +68,12 @@ public final class Trustee implements LedgerService {
             throw new IllegalStateException("a trustee can be started only once");
         }
         TrusteeScheduler scheduler = new TrusteeScheduler(new NodeTrusteeLedger(node, account.apply(node)), seeds);
-        ServiceThreads thread =
-                new ServiceThreads(node.operations()::newRuntime, node.operations().taskWarnings(), "trustee", List.of(scheduler), interval);
+        ServiceThreads thread = new ServiceThreads(
+                node.operations()::newRuntime,
+                node.operations().taskWarnings(),
+                "trustee",
+                List.of(scheduler),
+                interval);
         running = Optional.of(new Running(node, scheduler, thread));
         thread.start();
     }

@@ -9,29 +9,26 @@ import java.util.Map;
 import java.util.Optional;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.bridge.BridgeContract.Delivery;
+import org.tallystick.support.Backoff;
 
 /** The retry queue of events, oldest first; at most {@link BridgeContract#MAX_PARKED}. Not thread-safe. */
 final class ParkedEvents {
-    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
-    private static final Duration MAX_BACKOFF = Duration.ofHours(1);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofHours(1));
 
     private final Map<Delivery, Retry> retries = new LinkedHashMap<>();
 
-    private record Retry(Instant at, Duration backoff, String problem) {}
+    private record Retry(Instant at, int failures, String problem) {}
 
     /** Loads the list of a bookmark. Events that were not parked before are due immediately. */
     void replaceBy(List<Delivery> listed, Instant now) {
         retries.keySet().retainAll(listed);
-        listed.forEach(event -> retries.putIfAbsent(event, new Retry(now, Duration.ZERO, "it was parked earlier")));
+        listed.forEach(event -> retries.putIfAbsent(event, new Retry(now, 0, "it was parked earlier")));
     }
 
     /** Parks an event, or doubles its backoff. Returns the evicted event, if any. */
     Optional<Delivery> park(Delivery event, String problem, Instant now) {
-        Duration doubled =
-                retries.containsKey(event) ? retries.get(event).backoff().multipliedBy(2) : Duration.ZERO;
-        Duration backoff =
-                doubled.isZero() ? INITIAL_BACKOFF : doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
-        retries.put(event, new Retry(now.plus(backoff), backoff, problem));
+        int failures = 1 + (retries.containsKey(event) ? retries.get(event).failures() : 0);
+        retries.put(event, new Retry(now.plus(BACKOFF.delay(failures)), failures, problem));
         if (retries.size() <= BridgeContract.MAX_PARKED) {
             return Optional.empty();
         }

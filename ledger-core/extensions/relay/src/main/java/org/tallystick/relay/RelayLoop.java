@@ -2,44 +2,40 @@ package org.tallystick.relay;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Subscription;
 import org.tallystick.model.LedgerException;
+import org.tallystick.model.SafeText;
 import org.tallystick.relay.RelayStatus.Concern;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
 
 /**
  * Schedules a relay's rounds: after a source block, within a second of a target block, and when the previous round's timer
- * fires. Rounds run sequentially, and only they access the non-final fields.
+ * fires. Thread-safe.
  */
 final class RelayLoop implements AutoCloseable {
     private static final Duration TARGET_DELAY = Duration.ofSeconds(1);
-    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);
-    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofMinutes(1));
 
     /** Two ledgers of a host open in either order, and two relays race, so the first failures are not reported. */
     private static final int QUIET_FAILURES = 2;
-
-    /** About a minute of failures, or a few seconds on a busy ledger. */
-    private static final int FAILURES_BEFORE_LOGGING = 9;
 
     private final Supplier<Optional<Ledger>> source;
     private final RelayRound round;
     private final RelayStatus status;
     private final NodeRuntime runtime;
-    private final Executor rounds;
+    private final BackgroundTask task;
     private final BlockWatch sourceBlocks = new BlockWatch(this::wake, this::wakeSoon);
     private final BlockWatch targetBlocks = new BlockWatch(this::wakeSoon, this::wakeSoon);
     private final Ledger target;
-    private final AtomicBoolean isQueued = new AtomicBoolean();
     private final AtomicBoolean isQueuedSoon = new AtomicBoolean();
-    private volatile boolean isBackingOff; // set after a failure that cost transactions; cleared only by the timer
-    private volatile boolean isClosed;
-    private NodeRuntime.Scheduled timer = () -> {};
-    private int failures;
+    private volatile boolean isWoken; // since the last round started
+    private volatile boolean mayRetryEarly; // the last round failed without costing a transaction
 
     RelayLoop(Supplier<Optional<Ledger>> source, Ledger target, RelayRound round, RelayStatus status) {
         this.source = source;
@@ -47,7 +43,10 @@ final class RelayLoop implements AutoCloseable {
         this.round = round;
         this.status = status;
         this.runtime = target.operations().newRuntime("tallystick-bridge", Duration.ZERO);
-        this.rounds = runtime.serial("relay");
+        RetryPolicy policy = new RetryPolicy(
+                BACKOFF, failure -> status.stall(describe(failure)), failure -> QUIET_FAILURES, SafeText::thrown);
+        this.task =
+                BackgroundTask.builder(policy, runtime, runtime.serial("relay")).build(this::runRound);
     }
 
     void start() {
@@ -55,8 +54,11 @@ final class RelayLoop implements AutoCloseable {
     }
 
     private void wake() {
-        if (!isBackingOff && isQueued.compareAndSet(false, true)) {
-            rounds.execute(this::run);
+        isWoken = true;
+        if (mayRetryEarly) {
+            task.retryNow();
+        } else {
+            task.wake();
         }
     }
 
@@ -69,21 +71,10 @@ final class RelayLoop implements AutoCloseable {
         }
     }
 
-    private void run() {
-        isQueued.set(false);
-        if (isBackingOff || isClosed) {
-            return;
-        }
-        timer.cancel();
-        Duration pause = attempt();
-        timer = runtime.schedule(pause, () -> {
-            isBackingOff = false;
-            wake();
-        });
-    }
-
     /** Runs a round, and returns the maximum delay before the next. */
-    private Duration attempt() {
+    private Duration runRound() {
+        mayRetryEarly = false;
+        isWoken = false;
         long sentBefore = round.transactionsSent();
         try {
             targetBlocks.follow(target);
@@ -91,31 +82,25 @@ final class RelayLoop implements AutoCloseable {
                     source.get().orElseThrow(() -> new LedgerException("that ledger is not open in this process"));
             sourceBlocks.follow(open);
             Duration pause = round.run(open);
-            failures = 0;
             status.clear(Concern.STALLED);
             return pause;
         } catch (RuntimeException e) {
-            failures = Math.min(failures + 1, Long.SIZE / 2);
-            if (failures > QUIET_FAILURES && !isClosed) {
-                status.warn(Concern.STALLED, "is stalled, and keeps retrying: " + describe(e));
-                if (failures == FAILURES_BEFORE_LOGGING) {
-                    status.logStall();
-                }
+            mayRetryEarly = round.transactionsSent() == sentBefore;
+            if (mayRetryEarly && isWoken) {
+                task.retryNow();
             }
-            isBackingOff = round.transactionsSent() > sentBefore;
-            Duration doubled = INITIAL_BACKOFF.multipliedBy(1L << (failures - 1));
-            return doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
+            throw e;
         }
     }
 
-    private static String describe(RuntimeException error) {
+    private static String describe(Throwable error) {
         return error instanceof LedgerException ? error.getMessage() : error.toString();
     }
 
     /** Interrupts a round in progress. Its submitted transactions may still become final. */
     @Override
     public void close() {
-        isClosed = true;
+        task.close();
         sourceBlocks.close();
         targetBlocks.close();
         runtime.close();

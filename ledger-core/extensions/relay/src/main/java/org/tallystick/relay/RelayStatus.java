@@ -36,17 +36,19 @@ final class RelayStatus {
         this.source = source;
     }
 
-    /** Sets a warning, and logs it if it is new and not a stall. {@code text} is appended to "The relay from NAME". */
+    /** Sets a warning, and logs it if it is new. {@code text} is appended to "The relay from NAME". */
     synchronized void warn(Concern concern, String text) {
         String warning = SafeText.line("The relay from " + source + " " + text);
-        if (warnings.put(concern, warning) == null && concern != Concern.STALLED) {
+        if (warnings.put(concern, warning) == null) {
             LOG.warn("{}", warning);
         }
     }
 
-    /** Logs a persistent stall. */
-    synchronized void logStall() {
-        LOG.warn("{}", warnings.get(Concern.STALLED));
+    /** Sets and returns the warning for a stall, which the relay's background task logs. */
+    synchronized String stall(String cause) {
+        String warning = SafeText.line("The relay from " + source + " is stalled, and keeps retrying: " + cause);
+        warnings.put(Concern.STALLED, warning);
+        return warning;
     }
 
     synchronized void clear(Concern concern) {

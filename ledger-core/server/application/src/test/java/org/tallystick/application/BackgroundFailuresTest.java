@@ -39,11 +39,13 @@ class BackgroundFailuresTest {
         try (Ledger ledger = Town.node(directory).open();
                 NodeRuntime runtime = ledger.operations().newRuntime("archive")) {
             Backoff backoff = new Backoff(Duration.ofMillis(10), Duration.ofSeconds(1));
-            BackgroundTask task = BackgroundTask.builder(RetryPolicy.of(backoff, "archives"), runtime, runtime.serial("task"))
+            BackgroundTask task = BackgroundTask.builder(
+                            RetryPolicy.of(backoff, "archives"), runtime, runtime.serial("task"))
                     .reportTo(ledger.operations().taskWarnings())
                     .startPeriodic(Duration.ofMillis(10), this::work);
 
-            assertWarnsWhileFailing(ledger, "The background task that archives fails with java.lang.StackOverflowError");
+            assertWarnsWhileFailing(
+                    ledger, "The background task that archives fails with java.lang.StackOverflowError");
             task.close();
         }
     }
@@ -84,7 +86,8 @@ class BackgroundFailuresTest {
     }
 
     private static void awaitWarning(Ledger ledger, String text, boolean isExpected) {
-        await().atMost(TIMEOUT).until(() -> ledger.health() instanceof Health.Running running
-                && running.suggestions().stream().anyMatch(warning -> warning.contains(text)) == isExpected);
+        await().atMost(TIMEOUT)
+                .until(() -> ledger.health() instanceof Health.Running running
+                        && running.suggestions().stream().anyMatch(warning -> warning.contains(text)) == isExpected);
     }
 }

@@ -34,7 +34,7 @@ import picocli.CommandLine.Command;
 @Command(name = "run", description = "Run the node until it gets SIGTERM or Ctrl-C.")
 final class RunCommand implements Local {
     private static final Duration FIRST_CHECK_DELAY = Duration.ofSeconds(1);
- private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
     @Override
     public Reply run(Tallystick program) throws Exception {
@@ -52,7 +52,7 @@ final class RunCommand implements Local {
         log.info("Starting the node in {}.", settings.path(Setting.DIRECTORY));
         try (Ledger ledger = open(settings, progress, healthListener(log, end));
                 ServerSocketChannel control = ControlSocket.listen(settings);
- BackgroundTask announcer = newAnnouncer(timer, ledger, settings)) {
+                BackgroundTask announcer = newAnnouncer(timer, ledger, settings)) {
             end.whenComplete((reply, failure) -> close(control, log));
             RunningNode node = new RunningNode(ledger, settings);
             announcer.start(FIRST_CHECK_DELAY);

@@ -29,9 +29,9 @@ import org.tallystick.node.SettingException;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.support.BackgroundTask;
 import org.tallystick.support.Backoff;
-import org.tallystick.support.Throwables;
 import org.tallystick.support.RetryPolicy;
 import org.tallystick.support.TaskWarnings;
+import org.tallystick.support.Throwables;
 
 /**
  * Releases new versions of contract beans on-chain.
@@ -164,7 +164,8 @@ final class ContractReleases implements SmartLifecycle {
         NodeRuntime threads = new SystemRuntime("tallystick", warnings);
         RetryPolicy policy = RetryPolicy.of(
                 Backoff.fixed(INTERVAL_AFTER_FAILURE),
-                failure -> "The release of this application's contracts is delayed: " + SafeText.line(reasonOf(failure)));
+                failure ->
+                        "The release of this application's contracts is delayed: " + SafeText.line(reasonOf(failure)));
         BackgroundTask task = BackgroundTask.builder(policy, threads, threads.serial("releases"))
                 .reportTo(warnings)
                 .build(() -> ledger.health().isRunning() && proposer.step() ? BackgroundTask.UNTIL_WOKEN : INTERVAL);
@@ -183,7 +184,7 @@ final class ContractReleases implements SmartLifecycle {
     }
 
     private static String reasonOf(Throwable failure) {
- Throwable cause = Throwables.unwrap(failure);
+        Throwable cause = Throwables.unwrap(failure);
         return cause.getMessage() == null ? cause.toString() : cause.getMessage();
     }
 

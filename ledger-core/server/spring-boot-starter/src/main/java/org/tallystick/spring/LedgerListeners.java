@@ -41,7 +41,8 @@ final class LedgerListeners implements SmartLifecycle {
     /** The listeners for one start/stop cycle. */
     private final class Run {
         final CountDownLatch stopping = new CountDownLatch(1);
-        final NodeRuntime threads = new SystemRuntime("tallystick-listener", ledger.operations().taskWarnings());
+        final NodeRuntime threads =
+                new SystemRuntime("tallystick-listener", ledger.operations().taskWarnings());
         private final Set<String> beanNames = new HashSet<>(); // guarded by this, as are the fields below
         private final Set<String> names = new HashSet<>();
         private ListenerPositions positions;

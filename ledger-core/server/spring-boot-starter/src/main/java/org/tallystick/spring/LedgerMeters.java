@@ -37,11 +37,11 @@ abstract class LedgerMeters implements SmartLifecycle {
     private static final Duration READ_INTERVAL = Duration.ofSeconds(5);
 
     private final ObjectProvider<MeterRegistry> registries;
- private final TaskWarnings warnings;
+    private final TaskWarnings warnings;
     private final Map<SeriesKey, Meter> meters = new HashMap<>();
     private volatile Map<SeriesKey, Metrics.Series> snapshot = Map.of();
     private volatile NodeRuntime timer;
- private volatile BackgroundTask reader;
+    private volatile BackgroundTask reader;
     private MeterRegistry registry;
 
     /** The identity of a series. */
@@ -103,7 +103,7 @@ abstract class LedgerMeters implements SmartLifecycle {
     }
 
     private LedgerMeters(ObjectProvider<MeterRegistry> registries, TaskWarnings warnings) {
- this.warnings = warnings;
+        this.warnings = warnings;
         this.registries = registries;
     }
 
@@ -121,7 +121,9 @@ abstract class LedgerMeters implements SmartLifecycle {
             timer = new SystemRuntime("tallystick-meters", warnings);
             RetryPolicy policy = RetryPolicy.of(Backoff.fixed(READ_INTERVAL), "updates the Micrometer meters")
                     .withTolerance(failure -> 1); // the node may be restarting
-            reader = BackgroundTask.builder(policy, timer, Runnable::run).reportTo(warnings).startPeriodic(READ_INTERVAL, this::read);
+            reader = BackgroundTask.builder(policy, timer, Runnable::run)
+                    .reportTo(warnings)
+                    .startPeriodic(READ_INTERVAL, this::read);
             // A thread that has read the store keeps RocksDB loaded, and the deployment thread outlives the
             // application.
             DedicatedThread.call("meters", () -> {
@@ -169,7 +171,7 @@ abstract class LedgerMeters implements SmartLifecycle {
     @Override
     public void stop() {
         reader.close();
- timer.close();
+        timer.close();
         timer = null;
         publish(List.of());
     }

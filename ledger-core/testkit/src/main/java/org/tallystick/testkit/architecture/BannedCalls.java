@@ -27,7 +27,7 @@ final class BannedCalls extends ArchCondition<JavaClass> {
     private static final String HOOK = "leave it to the host to call close()";
     private static final String SLEEP = "schedule the work with NodeRuntime.schedule";
     private static final String RECURRING = "use BackgroundTask, which survives a failure and reports it";
- private static final String CLOCK = "use NodeRuntime.wallClockMillis or NodeRuntime.nanoTime";
+    private static final String CLOCK = "use NodeRuntime.wallClockMillis or NodeRuntime.nanoTime";
     private static final String RANDOMNESS = "use NodeRuntime.random; secrets are generated in org.tallystick.crypto";
     private static final String CHARSET = "name the charset, usually StandardCharsets.UTF_8";
     private static final String LOCALE = "name the locale, usually Locale.ROOT";
@@ -45,7 +45,8 @@ final class BannedCalls extends ArchCondition<JavaClass> {
             ban("java.lang.Thread", "sleep").instead(SLEEP),
             ban("java.util.concurrent.TimeUnit", "sleep").instead(SLEEP),
             ban("java.util.Timer", NEW).instead(SLEEP),
- ban("java.util.concurrent.ScheduledExecutorService", "scheduleAtFixedRate", "scheduleWithFixedDelay").instead(RECURRING),
+            ban("java.util.concurrent.ScheduledExecutorService", "scheduleAtFixedRate", "scheduleWithFixedDelay")
+                    .instead(RECURRING),
             ban("java.lang.System", "currentTimeMillis", "nanoTime")
                     .in(SYSTEM_RUNTIME)
                     .instead(CLOCK),

@@ -25,16 +25,15 @@ class StakingMaintenanceTaskTest {
             });
     private Supplier<CompletableFuture<Bytes>> outcome = () -> CompletableFuture.completedFuture(Bytes.EMPTY);
     private final TaskWarnings warnings = new TaskWarnings();
- private boolean isAlive = true;
+    private boolean isAlive = true;
     private int looks;
 
     @BeforeEach
     void start() {
         StakingMaintenanceTask.start(runtime, () -> isAlive, warnings, () -> {
-                    looks++;
-                    return outcome.get();
-                })
-                ;
+            looks++;
+            return outcome.get();
+        });
     }
 
     private int looksInTenSeconds() {

@@ -6,7 +6,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.tallystick.model.Hash;
+import org.tallystick.model.SafeText;
 import org.tallystick.spi.attachments.CustodianOptions;
+import org.tallystick.support.BackgroundTask;
+import org.tallystick.support.Backoff;
+import org.tallystick.support.RetryPolicy;
+import org.tallystick.support.Scheduler;
 
 /**
  * Schedules a custodian's background tasks. A final block triggers the erasure task, which triggers its dependants. A heartbeat
@@ -31,6 +36,9 @@ final class CustodianTaskScheduler {
     private static final Duration FETCH_INTERVAL = Duration.ofMillis(500);
     private static final Duration EXPIRY_INTERVAL = Duration.ofMillis(900);
 
+    /** A heartbeat fails while the node restarts, so this many consecutive failures are not reported. */
+    private static final int TOLERATED_FAILURES = 2;
+
     private final CustodianContext context;
     private final Replicator replicator;
     private final CustodyAuditor auditor;
@@ -41,6 +49,7 @@ final class CustodianTaskScheduler {
     private final RecurringTask confirmationTask;
     private final RecurringTask fetchTask;
     private final List<RecurringTask> tasks;
+    private final BackgroundTask heartbeats;
     private int idleHeartbeats; // on the timer
 
     CustodianTaskScheduler(
@@ -66,20 +75,32 @@ final class CustodianTaskScheduler {
         this.fetchTask = new RecurringTask("fetch", FETCH_INTERVAL, runtime, this::fetch);
         RecurringTask expiring = new RecurringTask("expire", EXPIRY_INTERVAL, runtime, enforcer::round);
         this.tasks = List.of(confirmationTask, erasureTask, expiring, fetchTask);
+        RetryPolicy policy = RetryPolicy.of(Backoff.fixed(HEARTBEAT), "schedules the work on attachments")
+                .withTolerance(failure -> TOLERATED_FAILURES)
+                .withSanitizer(SafeText::thrown);
+        this.heartbeats = BackgroundTask.builder(policy, this::scheduleHeartbeat, Runnable::run)
+                .build(() -> {
+                    heartbeat();
+                    return HEARTBEAT;
+                });
     }
 
     /** Starts the heartbeats, which continue until the runtime closes. */
     void start() {
-        heartbeat();
+        heartbeats.wake();
+    }
+
+    /** Extends the delay on an idle ledger. */
+    private Scheduler.Scheduled scheduleHeartbeat(Duration delay, Runnable heartbeat) {
+        boolean isIdle = context.runtime().isIdle();
+        if (isIdle && isUninvited()) { // no lease to renew
+            return context.runtime().scheduleRoutine(delay, heartbeat);
+        }
+        return context.runtime().schedule(isIdle ? IDLE_HEARTBEAT : delay, heartbeat);
     }
 
     private void heartbeat() {
         boolean isIdle = context.runtime().isIdle();
-        if (isIdle && isUninvited()) { // no lease to renew
-            context.runtime().scheduleRoutine(HEARTBEAT, this::heartbeat);
-        } else {
-            context.runtime().schedule(isIdle ? IDLE_HEARTBEAT : HEARTBEAT, this::heartbeat);
-        }
         long registrations = context.registry().lastDuties().totals().entries();
         context.limiter().observe(context.link().finalTransactions() - registrations); // an idle node can still deposit
         boolean isCurrent = context.lease().isCurrent(); // detects outages
@@ -130,6 +151,7 @@ final class CustodianTaskScheduler {
     /** Returns warnings about copies missing on this or other nodes, or no longer tracked by the ledger. */
     List<String> warnings() {
         return Stream.of(
+                        heartbeats.warning().stream().toList(),
                         replicator.warnings(),
                         auditor.findings().warnings(),
                         reconciler.warnings(),

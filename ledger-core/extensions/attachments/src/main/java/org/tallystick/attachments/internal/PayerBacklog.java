@@ -21,6 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
+import org.tallystick.support.Backoff;
 
 /**
  * Retry queue for attachment jobs, partitioned by organisation. Each partition has its own worker, so nonexistent attachments
@@ -30,8 +31,6 @@ final class PayerBacklog {
     private static final Logger LOG = LoggerFactory.getLogger(PayerBacklog.class);
     private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
     /** Prevents overflow of the exponential backoff. */
-    private static final int MAX_DOUBLINGS = 20;
-
     private static final Duration OVERDUE_THRESHOLD = Duration.ofSeconds(5);
 
     /** A queued attachment; {@code dueAt} is in nanoseconds. */
@@ -51,7 +50,7 @@ final class PayerBacklog {
     }
 
     private final int capacity;
-    private final Duration maxBackoff;
+    private final Backoff backoff;
     private final LongSupplier nanoTime;
     private final Map<String, Partition> partitions = new HashMap<>();
     private final Map<Hash, Job> jobs = new HashMap<>();
@@ -64,7 +63,7 @@ final class PayerBacklog {
      */
     PayerBacklog(int capacity, Duration maxBackoff, LongSupplier nanoTime) {
         this.capacity = capacity;
-        this.maxBackoff = maxBackoff;
+        this.backoff = new Backoff(INITIAL_BACKOFF, maxBackoff);
         this.nanoTime = nanoTime;
     }
 
@@ -180,8 +179,7 @@ final class PayerBacklog {
 
     private synchronized void settle(Job job, boolean finished) {
         if (remove(job.commitment()) && !finished) {
-            long pause = Math.min(
-                    INITIAL_BACKOFF.toNanos() << Math.min(job.failures(), MAX_DOUBLINGS), maxBackoff.toNanos());
+            long pause = backoff.delay(job.failures() + 1).toNanos();
             insert(new Job(job.payer(), job.commitment(), nanoTime.getAsLong() + pause, job.failures() + 1));
         }
     }

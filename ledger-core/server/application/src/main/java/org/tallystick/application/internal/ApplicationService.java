@@ -37,8 +37,8 @@ import org.tallystick.node.NodeApplication;
 import org.tallystick.node.Setting;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.support.BackgroundTask;
-import org.tallystick.support.Throwables;
 import org.tallystick.support.Scheduler;
+import org.tallystick.support.Throwables;
 
 /** Connects an application to a ledger, a projection and a gateway, and owns its threads. Thread-safe. */
 public final class ApplicationService implements LedgerService, WebApplication {
@@ -71,7 +71,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
         this.workers = new ThreadPoolExecutor(
                 WORKERS, WORKERS, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_QUEUED), this::thread);
         workers.allowCoreThreadTimeOut(true);
- taskThreads.setRemoveOnCancelPolicy(true);
+        taskThreads.setRemoveOnCancelPolicy(true);
         this.dispatcher = new OperationDispatcher(kit, definition::hasStaffRole, definition::isKnownCaller, workers);
         this.callerExecutor = new PerCallerExecutor(workers, MAX_WORKERS_PER_KEY);
         this.documentExecutor = new PerCallerExecutor(workers, DOCUMENT_WORKERS);
@@ -140,7 +140,8 @@ public final class ApplicationService implements LedgerService, WebApplication {
 
     /** Adds a task that runs only while the node is in sync. */
     private BackgroundTask addTask(String name, Duration interval, BooleanSupplier work) {
-        return add(new ApplicationTask(name, interval, () -> kit.ledger().health().isRunning() && work.getAsBoolean()));
+        return add(
+                new ApplicationTask(name, interval, () -> kit.ledger().health().isRunning() && work.getAsBoolean()));
     }
 
     private BackgroundTask add(ApplicationTask work) {
@@ -227,8 +228,7 @@ public final class ApplicationService implements LedgerService, WebApplication {
                 .filter(index -> index.lag() > 0)
                 .map(index -> "The index of dossiers is being built; " + index.lag() + " changes are left.");
         Stream<String> failing = Stream.concat(
-                backgroundTasks.stream().flatMap(task -> task.warning().stream()),
-                orderTasks.warnings().stream());
+                backgroundTasks.stream().flatMap(task -> task.warning().stream()), orderTasks.warnings().stream());
         Stream<String> waiting = kit.indexes().stream().flatMap(index -> index.warnings().stream());
         return Stream.of(
                         failing,
@@ -246,8 +246,8 @@ public final class ApplicationService implements LedgerService, WebApplication {
             return;
         }
         backgroundTasks.forEach(BackgroundTask::close);
- taskThreads.shutdownNow();
- workers.shutdownNow();
+        taskThreads.shutdownNow();
+        workers.shutdownNow();
         threads.forEach(Thread::interrupt);
         if (!SystemRuntime.joinAll(List.copyOf(threads), CLOSE_TIMEOUT)) {
             LOG.warn("an application handler did not terminate");

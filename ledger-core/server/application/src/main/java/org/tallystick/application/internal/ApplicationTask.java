@@ -23,7 +23,8 @@ record ApplicationTask(String name, Duration interval, BooleanSupplier work) {
         Duration maxBackoff = interval.compareTo(MAX_BACKOFF) > 0 ? interval : MAX_BACKOFF;
         return RetryPolicy.of(
                 new Backoff(interval.multipliedBy(2), maxBackoff),
-                failure -> "The application cannot " + name + ": " + HandlerExceptionMapper.describe(failure) + ". Retrying.");
+                failure -> "The application cannot " + name + ": " + HandlerExceptionMapper.describe(failure)
+                        + ". Retrying.");
     }
 
     /** Returns the loop that repeats the work, not yet started. */

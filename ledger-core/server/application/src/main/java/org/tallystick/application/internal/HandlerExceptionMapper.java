@@ -26,7 +26,6 @@ import org.tallystick.support.Throwables;
 final class HandlerExceptionMapper {
     static final List<String> LANGUAGES = List.of("en", "nl");
 
-
     /** Revert codes that indicate an incomplete or revoked mandate; these are logged for the operator. */
     private static final Set<String> MANDATE_REVERTS = Set.of("MissingRole", "UnknownClass", "MayNotRead", "NoCustody");
 
@@ -50,7 +49,8 @@ final class HandlerExceptionMapper {
             log.add("the ledger cannot serve " + operation + " now", Throwables.withoutMessages(failure));
             return new LedgerBusyException("the ledger is temporarily unavailable");
         }
-        return new IllegalStateException(operation + " has failed", Throwables.withoutMessages(failure)); // the gateway logs it
+        return new IllegalStateException(
+                operation + " has failed", Throwables.withoutMessages(failure)); // the gateway logs it
     }
 
     private RuntimeException ofRevert(String operation, RevertedException reverted, boolean isStaff) {
@@ -74,7 +74,9 @@ final class HandlerExceptionMapper {
 
     /** Logs a failure of an order's notes, which recurs each time the order is viewed. */
     void logNotesFailure(Hash order, RuntimeException failure) {
-        log.add("the notes of an order failed", new LedgerException("the order " + order, Throwables.withoutMessages(failure)));
+        log.add(
+                "the notes of an order failed",
+                new LedgerException("the order " + order, Throwables.withoutMessages(failure)));
     }
 
     /** Describes an exception for operators: the message if it contains only on-chain data, otherwise the class. */

@@ -59,7 +59,8 @@ final class KeyedTaskScheduler<K> {
 
     private boolean attempt(K key) throws InterruptedException {
         ApplicationTask task = taskFactory.apply(key);
-        FailureTracker failures = failing.containsKey(key) ? failing.get(key).failures() : new FailureTracker(task.retryPolicy());
+        FailureTracker failures =
+                failing.containsKey(key) ? failing.get(key).failures() : new FailureTracker(task.retryPolicy());
         boolean hasMore = failures.attempt(task::run).orElse(false);
         if (failures.isFailing()) {
             failing.put(key, new Retry(failures, new WallClockDelay(clock.get(), failures.retryDelay())));

@@ -53,7 +53,10 @@ class ApplicationTaskTest {
         Queue<RuntimeException> left = new ArrayDeque<>(List.of(faults));
         return onThisThread(new ApplicationTask("file", Duration.ofHours(6), () -> {
             if (!left.isEmpty()) {
-                throw left.remove(); } return false; }));
+                throw left.remove();
+            }
+            return false;
+        }));
     }
 
     @Test

@@ -148,7 +148,7 @@ class OrderRunnerTest {
 
         FailureTracker failures = new FailureTracker(task.retryPolicy());
 
- assertThat(failures.attempt(task::run).orElse(false)).isFalse();
+        assertThat(failures.attempt(task::run).orElse(false)).isFalse();
 
         assertThat(failures.warning().orElse("no warning")).contains(ID + ": StepsMissing");
         assertThat(sent).isEmpty();

@@ -42,7 +42,7 @@ public final class FakeFinanceServer implements AutoCloseable {
     private final Map<String, FakeBookkeeper> bookkeepers = new ConcurrentHashMap<>();
     private final HttpServer server;
     private final ScheduledExecutorService threads;
- private final List<BackgroundTask> pollers = new CopyOnWriteArrayList<>();
+    private final List<BackgroundTask> pollers = new CopyOnWriteArrayList<>();
 
     /** Starts the server on the given port; 0 picks a free port. */
     public FakeFinanceServer(int port) throws IOException {
@@ -70,10 +70,12 @@ public final class FakeFinanceServer implements AutoCloseable {
     /** Creates a folder for {@code application.books.folder} and starts polling it for the organisation. */
     public void watch(String organisation, Path folder) throws IOException {
         FakeFolderPoller clerk = FakeFolderPoller.in(folder, of(organisation));
-        RetryPolicy policy = RetryPolicy.of(Backoff.fixed(FOLDER_POLL_INTERVAL), "polls the fake finance system's folder");
- BackgroundTask poller = BackgroundTask.builder(policy, Scheduler.of(threads), threads).startPeriodic(FOLDER_POLL_INTERVAL, clerk::poll);
- pollers.add(poller);
- poller.wake();
+        RetryPolicy policy =
+                RetryPolicy.of(Backoff.fixed(FOLDER_POLL_INTERVAL), "polls the fake finance system's folder");
+        BackgroundTask poller = BackgroundTask.builder(policy, Scheduler.of(threads), threads)
+                .startPeriodic(FOLDER_POLL_INTERVAL, clerk::poll);
+        pollers.add(poller);
+        poller.wake();
     }
 
     /** Configures every node with agreements. The foundation uses a folder; the others use a URL. */
@@ -173,7 +175,7 @@ public final class FakeFinanceServer implements AutoCloseable {
     @Override
     public void close() {
         pollers.forEach(BackgroundTask::close);
- threads.shutdown();
+        threads.shutdown();
         try {
             threads.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {

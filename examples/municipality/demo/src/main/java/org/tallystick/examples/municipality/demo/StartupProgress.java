@@ -15,7 +15,7 @@ import org.tallystick.support.Scheduler;
 /** Prints each startup step, with a progress message every few seconds. Thread-safe. */
 public final class StartupProgress implements Consumer<String>, AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
- private static final RetryPolicy POLICY = RetryPolicy.of(Backoff.fixed(INTERVAL), "prints the startup progress");
+    private static final RetryPolicy POLICY = RetryPolicy.of(Backoff.fixed(INTERVAL), "prints the startup progress");
 
     private final long startNanos = System.nanoTime();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
@@ -25,7 +25,8 @@ public final class StartupProgress implements Consumer<String>, AutoCloseable {
     public synchronized void accept(String step) {
         reminder.ifPresent(BackgroundTask::close);
         print(step);
-        reminder = Optional.of(BackgroundTask.builder(POLICY, Scheduler.of(timer), timer).startPeriodic(INTERVAL, () -> print("  still working")));
+        reminder = Optional.of(BackgroundTask.builder(POLICY, Scheduler.of(timer), timer)
+                .startPeriodic(INTERVAL, () -> print("  still working")));
     }
 
     private void print(String line) {
@@ -35,7 +36,7 @@ public final class StartupProgress implements Consumer<String>, AutoCloseable {
 
     @Override
     public synchronized void close() {
- reminder.ifPresent(BackgroundTask::close);
+        reminder.ifPresent(BackgroundTask::close);
         timer.shutdownNow();
     }
 }

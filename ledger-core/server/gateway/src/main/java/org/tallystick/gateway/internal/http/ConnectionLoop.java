@@ -61,7 +61,7 @@ final class ConnectionLoop {
     }
 
     private final EventLoop loop;
- private final BackgroundTask ticker;
+    private final BackgroundTask ticker;
     /** Used only on the loop's thread. */
     private final Set<LoopConnection> connections = new LinkedHashSet<>();
 
@@ -76,7 +76,9 @@ final class ConnectionLoop {
             return created;
         });
         this.ticker = BackgroundTask.builder(
-                        RetryPolicy.of(Backoff.fixed(TICK_INTERVAL), "enforces the gateway's timeouts"), Scheduler.of(loop), Runnable::run)
+                        RetryPolicy.of(Backoff.fixed(TICK_INTERVAL), "enforces the gateway's timeouts"),
+                        Scheduler.of(loop),
+                        Runnable::run)
                 .build(() -> {
                     forEachConnection(ConnectionLoop::tickOrAbort);
                     return TICK_INTERVAL;
@@ -168,7 +170,7 @@ final class ConnectionLoop {
     /** Closes the socket and this loop's connections. Returns the terminating thread; empty if it never started. */
     Optional<Thread> close() {
         ticker.close();
- long timeoutMillis = CLOSE_TIMEOUT.toMillis();
+        long timeoutMillis = CLOSE_TIMEOUT.toMillis();
         if (!hasStopped()) { // Netty 4.2 can terminate a loop without closing its channels
             loop.submit(this::closeChannels).awaitUninterruptibly(timeoutMillis);
         }

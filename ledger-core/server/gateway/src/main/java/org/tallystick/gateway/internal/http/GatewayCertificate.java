@@ -224,8 +224,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
 
     /** Checks the file every second on a dedicated thread, until closed. */
     public synchronized void watch(String threadName, TaskWarnings warnings) {
-        NodeRuntime runtime =
-                new SystemRuntime(threadName, warnings, SystemRuntime.CLOCK, CHECK_INTERVAL);
+        NodeRuntime runtime = new SystemRuntime(threadName, warnings, SystemRuntime.CLOCK, CHECK_INTERVAL);
         watcher = Optional.of(runtime);
         RetryPolicy policy = RetryPolicy.of(Backoff.fixed(CHECK_INTERVAL), "reloads the gateway's certificate");
         BackgroundTask.builder(policy, runtime, runtime.serial("certificate"))

@@ -66,7 +66,10 @@ final class ListeningSocket {
 
     /** Returns the health warnings of the I/O threads. */
     List<String> warnings() {
-        return loops.stream().flatMap(loop -> loop.warning().stream()).distinct().toList();
+        return loops.stream()
+                .flatMap(loop -> loop.warning().stream())
+                .distinct()
+                .toList();
     }
 
     /** Whether any I/O thread has terminated. */

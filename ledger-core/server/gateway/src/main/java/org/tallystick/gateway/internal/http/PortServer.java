@@ -18,7 +18,7 @@ final class PortServer {
     private final String threadName;
     private final PortSettings settings;
     private final TaskWarnings taskWarnings = new TaskWarnings();
- private final NodeRuntime runtime;
+    private final NodeRuntime runtime;
     private final GatewayAddresses addresses;
     private final GatewayCapacity capacity;
     private final ListeningSocket socket;
@@ -28,8 +28,8 @@ final class PortServer {
     PortServer(String threadName, PortSettings settings) {
         this.threadName = threadName;
         this.settings = settings;
-        this.runtime = new SystemRuntime(
-                threadName, taskWarnings, SystemRuntime.CLOCK, GatewayServer.WORKER_DRAIN_TIMEOUT);
+        this.runtime =
+                new SystemRuntime(threadName, taskWarnings, SystemRuntime.CLOCK, GatewayServer.WORKER_DRAIN_TIMEOUT);
         this.addresses = new GatewayAddresses(settings.addresses());
         if (!settings.proxies().ranges().isEmpty()) {
             addresses.markPublic();
@@ -112,8 +112,8 @@ final class PortServer {
         }
         settings.certificate().ifPresent(fromFile -> warnings.addAll(fromFile.warnings()));
         warnings.addAll(socket.warnings());
- warnings.addAll(taskWarnings.list());
- return warnings;
+        warnings.addAll(taskWarnings.list());
+        return warnings;
     }
 
     List<Series> metrics() {

@@ -62,7 +62,7 @@ public final class SharedPort implements SiteRouter {
     private final Map<String, PortTenant> byOwnHost = new ConcurrentHashMap<>();
     private boolean isClosed;
 
- private boolean isTokenMissing; // confined to the token task once that has started
+    private boolean isTokenMissing; // confined to the token task once that has started
 
     /**
      * The configuration in addition to the {@link PortSettings}; see {@link HttpPort.Builder}.
@@ -116,7 +116,11 @@ public final class SharedPort implements SiteRouter {
     /** Reloads the operator token now and after each interval. */
     private void watchToken(Supplier<String> source) {
         reloadToken(source);
-        repeat("reloads the operator token", TOKEN_INTERVAL, server.runtime().serial("token"), () -> reloadToken(source));
+        repeat(
+                "reloads the operator token",
+                TOKEN_INTERVAL,
+                server.runtime().serial("token"),
+                () -> reloadToken(source));
     }
 
     /** A failure also invalidates the previous token, which may have leaked. */

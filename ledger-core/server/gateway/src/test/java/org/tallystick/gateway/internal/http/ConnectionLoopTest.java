@@ -27,7 +27,7 @@ class ConnectionLoopTest {
     /** Notes the thread of each call that it gets. */
     private static final class RecordedConnection implements ConnectionLoop.LoopConnection {
         final Channel channel;
- volatile boolean fails;
+        volatile boolean fails;
         final BlockingQueue<String> ticks = new LinkedBlockingQueue<>();
         final List<String> aborts = new CopyOnWriteArrayList<>();
 
@@ -37,9 +37,9 @@ class ConnectionLoopTest {
 
         @Override
         public void tick() {
- if (fails) {
- throw new StackOverflowError();
- }
+            if (fails) {
+                throw new StackOverflowError();
+            }
             ticks.add(Thread.currentThread().getName());
         }
 

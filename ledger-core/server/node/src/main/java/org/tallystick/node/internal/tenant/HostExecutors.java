@@ -32,8 +32,8 @@ public final class HostExecutors implements AutoCloseable {
 
     private final Queue<ExecutorService> pools = new ConcurrentLinkedQueue<>();
     private final Queue<BackgroundTask> tasks = new ConcurrentLinkedQueue<>();
- private final TaskWarnings warnings = new TaskWarnings();
- private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
+    private final TaskWarnings warnings = new TaskWarnings();
+    private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
 
     /** Returns an executor for blocking tasks. Callers must bound its queue; tasks submitted after {@link #close} are dropped. */
     public Executor pool(String name, int size) {
@@ -64,7 +64,8 @@ public final class HostExecutors implements AutoCloseable {
         ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, factory(name));
         thread.setRemoveOnCancelPolicy(true);
         pools.add(thread);
-        BackgroundTask task = BackgroundTask.builder(policy.withSanitizer(SafeText::thrown), Scheduler.of(thread), thread)
+        BackgroundTask task = BackgroundTask.builder(
+                        policy.withSanitizer(SafeText::thrown), Scheduler.of(thread), thread)
                 .reportTo(warnings)
                 .build(round);
         tasks.add(task);
@@ -81,7 +82,7 @@ public final class HostExecutors implements AutoCloseable {
             threads.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
             Thread thread = new Thread(body, "tallystick-host/" + name);
             thread.setDaemon(true);
- thread.setUncaughtExceptionHandler(this::onUncaught);
+            thread.setUncaughtExceptionHandler(this::onUncaught);
             threads.add(thread);
             return thread;
         };
@@ -96,7 +97,7 @@ public final class HostExecutors implements AutoCloseable {
     @Override
     public void close() {
         tasks.forEach(BackgroundTask::close);
- pools.forEach(ExecutorService::shutdown);
+        pools.forEach(ExecutorService::shutdown);
         if (!SystemRuntime.joinAll(List.copyOf(threads), CLOSE_TIMEOUT)) {
             LOG.error("a tenant is stuck opening or closing");
         }

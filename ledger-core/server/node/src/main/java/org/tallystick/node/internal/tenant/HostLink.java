@@ -77,7 +77,8 @@ public final class HostLink implements AutoCloseable {
         } catch (IOException e) {
             throw new TransportException("cannot listen for other hosts on " + address + ": " + e.getMessage(), e);
         }
-        owner.newTask("link-accept", ACCEPT_POLICY, () -> accept(socket, threads, handler)).wake();
+        owner.newTask("link-accept", ACCEPT_POLICY, () -> accept(socket, threads, handler))
+                .wake();
     }
 
     /** Returns the listen address as HOST:PORT, if listening. */

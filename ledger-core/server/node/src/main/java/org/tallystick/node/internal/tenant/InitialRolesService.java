@@ -58,9 +58,9 @@ public final class InitialRolesService implements LedgerService {
     private final Function<Ledger, AccountClient> account;
     private volatile Optional<String> waitsFor = Optional.of("their proposal is pending");
     private volatile NodeRuntime runtime;
- private volatile BackgroundTask task;
- private int attempts; // confined to the task, as is the next field
- private int reverts;
+    private volatile BackgroundTask task;
+    private int attempts; // confined to the task, as is the next field
+    private int reverts;
 
     private InitialRolesService(Path file, Function<Ledger, AccountClient> account) {
         this.file = file;
@@ -109,13 +109,15 @@ public final class InitialRolesService implements LedgerService {
     @Override
     public void start(Ledger ledger) {
         runtime = ledger.operations().newRuntime("tallystick-first-roles", Duration.ZERO);
-        task = BackgroundTask.builder(RetryPolicy.of(BACKOFF, InitialRolesService::warningFor), runtime, runtime.serial("vote"))
+        task = BackgroundTask.builder(
+                        RetryPolicy.of(BACKOFF, InitialRolesService::warningFor), runtime, runtime.serial("vote"))
                 .build(() -> attempt(ledger));
         ledger.ready().thenRun(task::wake);
     }
 
     /** Returns the delay before the next attempt. */
-    private Duration attempt(Ledger ledger) throws IOException, MalformedException, ExecutionException, InterruptedException {
+    private Duration attempt(Ledger ledger)
+            throws IOException, MalformedException, ExecutionException, InterruptedException {
         try {
             waitsFor = vote(ledger, read());
             if (waitsFor.isEmpty()) {
@@ -203,7 +205,7 @@ public final class InitialRolesService implements LedgerService {
     @Override
     public void close() {
         if (task != null) {
- task.close();
+            task.close();
             runtime.close();
         }
     }
