@@ -10,7 +10,7 @@ import org.tallystick.support.Experimental;
  * The body of a transaction: one call of one contract. The hash of this body is the transaction id, so a changed signature
  * cannot change the id.
  *
- * @param chainId the chain it is meant for; no other accepts it
+ * @param chainId the target chain; prevents replay on other chains
  * @param sender the sending account
  * @param lane which of the sender's parallel queues it is in, from 0 to 65,535
  * @param sequence its sequence number (nonce) in that queue, counted from 0 without gaps; never negative
@@ -113,9 +113,9 @@ public record Transaction(
         }
 
         /** Sets the lane, and the sequence number (nonce) that the ledger expects next in it. */
-        public Builder laneAndSequence(int inLane, long withSequence) {
-            lane = inLane;
-            sequence = withSequence;
+        public Builder laneAndSequence(int lane, long sequence) {
+            this.lane = lane;
+            this.sequence = sequence;
             return this;
         }
 

@@ -5,12 +5,14 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.Effect;
 
 /**
- * Rule: Final. A quorum of finalize votes finalizes a block and its ancestors; this takes effect locally once this node has
- * validated all of them.
+ * Applies the finality rule: a quorum of finalize votes makes a block and its ancestors final (rule: Final).
+ *
+ * <p>Any two quorums share an honest validator, so such a view cannot also be nullified, and no later proposal can skip its block.
+ * The decision takes effect on this node once it has validated all of those blocks.
  */
 final class BftFinalizer {
     private final Core core;
-    private Hash requested = Hash.ZERO;
+    private Hash requested = Hash.ZERO; // the last block that the node was asked to commit
 
     BftFinalizer(Core core) {
         this.core = core;
@@ -22,7 +24,7 @@ final class BftFinalizer {
         return newest == null || newest.subject().height() <= core.views().headHeight() ? null : newest;
     }
 
-    /** Has the node apply the newest finalization once all its blocks are available. */
+    /** Asks the node to apply the newest finalization once all its blocks are available. */
     void advance() {
         Certificate target = target();
         if (target == null || target.subject().block().equals(requested)) {

@@ -6,7 +6,12 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.Effect;
 
-/** Processes a new certificate: stores it, broadcasts it, votes on it, and enters the next view. */
+/**
+ * Acts on a new quorum certificate: journals it, broadcasts it, votes on it, and enters the next view.
+ *
+ * <p>A certificate is the only way to leave a view. Since every validator forwards the ones that it sees, all honest validators
+ * enter the next view within one message delay of the first.
+ */
 final class Certifier {
     private final Core core;
     private final Voter voter;

@@ -15,23 +15,30 @@ import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
 
 /**
- * The protocol state machine of a validator or observer for one epoch. Each event updates the state, then all rules run until
- * nothing changes. Not thread-safe.
+ * The BFT state machine of a validator or observer for one epoch: Simplex (Chan and Pass, TCC 2023).
+ *
+ * <p>In each view the leader proposes a block ({@link Proposer}). Validators vote to notarize it, or to nullify the view after a
+ * timeout ({@link Voter}). A quorum of either ends the view ({@link Certifier}). A quorum of finalize votes makes the block final
+ * ({@link BftFinalizer}).
+ *
+ * <p>{@link #handle} applies an event to the shared state, then runs all rules until nothing changes. So the order in which a
+ * proposal, its parent and its votes arrive does not matter. A comment "rule: X" in this package refers to a rule of
+ * {@code consensus-bft.md}. Confined to the consensus thread; reads no clock and does no I/O.
  */
 final class EpochProtocol {
     private final NodeId self;
     private final Core core;
     private final BftSignatureChecks signatureChecks;
-    private final BftEquivocationDetector evidence;
+    private final BftEquivocationDetector equivocationDetector;
     private final Voter voter;
     private final Certifier certifier;
     private final Proposer proposer;
     private final BftFinalizer finalizer;
     private final Fetcher fetcher;
     private final BftCatchUpServer catchUpServer;
-    private final BftLostJournalGuard guard;
+    private final BftLostJournalGuard journalGuard;
     private final BftMessageValidator messageValidator;
-    private final BftProposalHandler proposals;
+    private final BftProposalHandler proposalHandler;
     private final Pacemaker pacemaker;
     private final Resender resender;
     private final Recovery recovery;
@@ -45,7 +52,7 @@ final class EpochProtocol {
         self = context.self();
         core = new Core(context);
         signatureChecks = new BftSignatureChecks(core.committee(), core.out(), requests);
-        evidence = new BftEquivocationDetector(core.committee(), core.codec(), core.out());
+        equivocationDetector = new BftEquivocationDetector(core.committee(), core.codec(), core.out());
         ParentRule parents = new ParentRule(core);
         voter = new Voter(core, parents);
         certifier = new Certifier(core, voter);
@@ -53,18 +60,19 @@ final class EpochProtocol {
         finalizer = new BftFinalizer(core);
         fetcher = new Fetcher(core, finalizer, parents);
         catchUpServer = new BftCatchUpServer(core, self);
-        guard = new BftLostJournalGuard(
+        journalGuard = new BftLostJournalGuard(
                 core, signatureChecks, catchUpServer, !context.signers().isEmpty());
-        messageValidator = new BftMessageValidator(core, signatureChecks, guard, evidence, certifier);
-        proposals = new BftProposalHandler(core, signatureChecks, messageValidator, fetcher);
+        messageValidator =
+                new BftMessageValidator(core, signatureChecks, journalGuard, equivocationDetector, certifier);
+        proposalHandler = new BftProposalHandler(core, signatureChecks, messageValidator, fetcher);
         voter.setMessageValidator(messageValidator);
-        pacemaker = new Pacemaker(core, voter, proposer, guard);
+        pacemaker = new Pacemaker(core, voter, proposer, journalGuard);
         resender = new Resender(core);
-        recovery = new Recovery(core, certifier, guard);
+        recovery = new Recovery(core, certifier, journalGuard);
     }
 
     /**
-     * The first call.
+     * Restores the state from the journal and enters the current view. Must be the first call.
      *
      * @param journalComplete whether this node's journal is known to have all its votes up to the epoch before
      * @param votedInLaterEpoch whether this node has voted in a later epoch, so that this one is over for it
@@ -73,7 +81,7 @@ final class EpochProtocol {
         core.out().open(effects);
         recovery.start(start, journalComplete, votedInLaterEpoch);
         messageValidator.completeRestored();
-        evidence.retainLastFinal(core.views().peek(core.views().headView()));
+        equivocationDetector.retainLastFinal(core.views().peek(core.views().headView()));
         runRules();
     }
 
@@ -88,10 +96,11 @@ final class EpochProtocol {
 
     /** Rule: Forks. Called just before the views between the head's view and the given view are closed. */
     private void retainForkEvidence(long finalView) {
-        core.views().range(core.views().headView() + 1, finalView - 1).forEach(evidence::retainUnfinalized);
-        evidence.retainLastFinal(core.views().peek(finalView));
+        core.views().range(core.views().headView() + 1, finalView - 1).forEach(equivocationDetector::retainUnfinalized);
+        equivocationDetector.retainLastFinal(core.views().peek(finalView));
     }
 
+    /** Handles one event, and emits the resulting effects before it returns. */
     void handle(EngineEvent event, Consumer<Effect> effects) {
         core.out().open(effects);
         if (apply(event)) {
@@ -101,7 +110,7 @@ final class EpochProtocol {
 
     /** Whether this node existed before the next epoch, and so cannot have voted in it earlier. */
     boolean mayVoteInNextEpoch() {
-        return guard.mayVoteInNextEpoch();
+        return journalGuard.mayVoteInNextEpoch();
     }
 
     /** Carries the startup confirmation over from the previous epoch (rule: Startup). Called before {@link #start}. */
@@ -148,7 +157,7 @@ final class EpochProtocol {
         } else if (event instanceof EngineEvent.Finalized finalized) {
             finalized(finalized);
         } else if (event instanceof EngineEvent.PeerConnected connected) {
-            guard.connected(connected.peer());
+            journalGuard.connected(connected.peer());
             resender.onPeerConnected(connected.peer());
         }
         return true;
@@ -199,21 +208,21 @@ final class EpochProtocol {
         } else if (item instanceof Certificate certificate) {
             messageValidator.certificate(certificate, from);
         } else if (item instanceof BftProposal proposal) {
-            proposals.proposal(proposal, from);
+            proposalHandler.proposal(proposal, from);
         } else if (item instanceof Item.BlockReply reply) {
-            proposals.reply(reply.block());
+            proposalHandler.reply(reply.block());
         } else if (item instanceof Item.BlockRequest request) {
             catchUpServer.block(request, from);
         } else if (item instanceof Item.CertificateRequest request) {
             catchUpServer.certificates(request, from);
         } else if (item instanceof Item.VoteQuery query) {
-            guard.onVoteQuery(query, from);
+            journalGuard.onVoteQuery(query, from);
         } else if (item instanceof Item.VoteReport report) {
-            guard.onVoteReport(report, from);
+            journalGuard.onVoteReport(report, from);
         } else if (item instanceof Item.EpochQuery) {
-            guard.onEpochQuery(from);
+            journalGuard.onEpochQuery(from);
         } else if (item instanceof Item.EpochReport) {
-            guard.onEpochReport(from);
+            journalGuard.onEpochReport(from);
         }
         return true;
     }
@@ -228,7 +237,7 @@ final class EpochProtocol {
             case Timers.GATHER -> proposer.gatherFired();
             case Timers.EMPTY -> pacemaker.emptyFired();
             case Timers.HEARTBEAT -> pacemaker.heartbeatFired();
-            case Timers.QUERY -> guard.sendQueries();
+            case Timers.QUERY -> journalGuard.sendQueries();
             case Timers.RESPONSE -> catchUpServer.onTimer();
             case Timers.FETCH -> fetcher.onTimer();
             case Timers.RECHECK -> core.blocks().unpark();
@@ -247,7 +256,7 @@ final class EpochProtocol {
         Certificate certificate = BftFinalityVerifier.read(core.codec(), event.certificate());
         long view = certificate == null ? views.viewOf(hash) : certificate.view();
         if (certificate != null) {
-            guard.trusted(certificate);
+            journalGuard.trusted(certificate);
             certifier.record(certificate);
         }
         retainForkEvidence(view);
@@ -256,14 +265,15 @@ final class EpochProtocol {
         if (view >= views.current()) {
             certifier.enter(view + 1);
         }
-        views.prune().forEach(evidence::archive);
+        views.prune().forEach(equivocationDetector::archive);
         core.journal().raiseFloor(views.headView());
-        guard.confirmIfEnough();
+        journalGuard.confirmIfEnough();
         core.blocks().prune();
         core.blocks().unpark();
         proposer.becameFinal(head.transactionCount());
     }
 
+    /** Describes the current view for health checks, including the validators that a waiting node has not heard from. */
     EngineStatus status() {
         ViewTable views = core.views();
         ViewSlot slot = views.peek(views.current());
@@ -284,12 +294,12 @@ final class EpochProtocol {
         return new EngineStatus(
                 core.committee().epoch(),
                 views.current(),
-                guard.effectiveRole(),
+                journalGuard.effectiveRole(),
                 waiting,
                 silent,
-                guard.suspension().orElseGet(this::detail),
+                journalGuard.suspension().orElseGet(this::detail),
                 finalHeight(),
-                guard.mayVoteInNextEpoch());
+                journalGuard.mayVoteInNextEpoch());
     }
 
     private long finalHeight() {

@@ -7,8 +7,10 @@ import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * Requests new blocks and proposes them while this validator is the leader (Simplex, Chan and Pass 2023, protocol for iteration
- * h, step "propose"; rule: Propose). The certificates that justify a proposal were broadcast when this node obtained them.
+ * The leader's role: asks the node for a block in {@link #advance}, and proposes it in {@link #built}.
+ *
+ * <p>Source: Simplex, Chan and Pass 2023, protocol for iteration h, step "propose"; rule: Propose. The certificates that justify
+ * a proposal were broadcast when this node obtained them, so the proposal does not repeat them.
  */
 final class Proposer {
     private static final long NONE = -1;
@@ -18,16 +20,20 @@ final class Proposer {
     private final Voter voter;
     private final LongSupplier requests;
     private long disputedAfter = -1; // the decided view when results were last disputed
-    private long building = NONE;
+    private long emptyDueView = NONE; // the view in which an empty block is due
+    private long workVersion; // increases whenever a build might give another result
+
+    // The last build request. It is not repeated until something has changed.
+    private long building = NONE; // its id, while it is running
     private NotarizedBlock parent;
-    private long workStamp;
     private long triedView = NONE;
-    private long triedStamp;
+    private long triedWorkVersion;
     private boolean triedEmpty;
-    private long emptyDueView = NONE;
+
+    // The batching delay.
     private long gatherView = NONE;
     private boolean gathered;
-    private int lastFinal;
+    private int lastFinalTransactions;
 
     Proposer(Core core, ParentRule parents, Voter voter, LongSupplier requests) {
         this.requests = requests;
@@ -38,12 +44,12 @@ final class Proposer {
 
     /** Signals that new or requeued transactions are ready. */
     void workChanged() {
-        workStamp++;
+        workVersion++;
     }
 
     /** Called when a block with the given number of transactions is final and on disk. */
     void becameFinal(int transactions) {
-        lastFinal = transactions;
+        lastFinalTransactions = transactions;
         workChanged();
     }
 
@@ -69,6 +75,7 @@ final class Proposer {
                 && !slot.certified();
     }
 
+    /** Called when validators have reported different results for a block. */
     void resultsDisputed() {
         disputedAfter = core.views().decided();
     }
@@ -86,10 +93,7 @@ final class Proposer {
             return;
         }
         long view = core.views().current();
-        boolean empty = (emptyDueView == view && core.views().hasUnfinal())
-                || parents.isHeartbeatDue()
-                || core.isEpochEnding()
-                || needsTimeoutReset();
+        boolean empty = isEmptyBlockWanted(view);
         if (core.readyTransactions() == 0 && !empty) {
             endGathering();
             return;
@@ -97,7 +101,7 @@ final class Proposer {
         if (!empty && shouldBatch() && !hasGathered(view)) {
             return;
         }
-        boolean tried = triedView == view && triedStamp == workStamp && (triedEmpty || !empty);
+        boolean tried = triedView == view && triedWorkVersion == workVersion && (triedEmpty || !empty);
         NotarizedBlock best = tried ? null : parents.best(view);
         if (best == null) {
             return;
@@ -110,9 +114,21 @@ final class Proposer {
             return;
         }
         endGathering();
+        requestBuild(view, best, empty);
+    }
+
+    /** Whether a block is needed even without transactions. */
+    private boolean isEmptyBlockWanted(long view) {
+        return (emptyDueView == view && core.views().hasUnfinal())
+                || parents.isHeartbeatDue()
+                || core.isEpochEnding()
+                || needsTimeoutReset();
+    }
+
+    private void requestBuild(long view, NotarizedBlock best, boolean empty) {
         parent = best;
         triedView = view;
-        triedStamp = workStamp;
+        triedWorkVersion = workVersion;
         triedEmpty = empty;
         building = requests.getAsLong();
         // Rule: Outvoted. The failed view may have lacked a validator that can only vote for an empty block.
@@ -148,7 +164,7 @@ final class Proposer {
      */
     private boolean shouldBatch() {
         int ready = core.readyTransactions();
-        return Math.max(ready, lastFinal) > Timers.MAX_UNBATCHED
+        return Math.max(ready, lastFinalTransactions) > Timers.MAX_UNBATCHED
                 && ready < core.parameters().maxBlockTransactions();
     }
 

@@ -8,8 +8,11 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * Casts this validator's votes. Each vote is journaled with the block and certificates that it refers to before it is sent
- * (rule: durable before sent). The view's slot records it, even across restarts, so it is cast only once.
+ * Casts this validator's votes. Safety rests on two restrictions, both enforced here: in one view, a validator notarizes at most
+ * one block, and never votes both nullify and finalize.
+ *
+ * <p>Each vote is journaled with the block and certificates that it refers to before it is sent (rule: durable before sent). The
+ * view's slot records it, even across restarts, so it is cast only once.
  */
 final class Voter {
     private final Core core;
@@ -22,8 +25,8 @@ final class Voter {
     }
 
     /** Sets the component that counts this node's votes. */
-    void setMessageValidator(BftMessageValidator counter) {
-        messageValidator = counter;
+    void setMessageValidator(BftMessageValidator messageValidator) {
+        this.messageValidator = messageValidator;
     }
 
     /**

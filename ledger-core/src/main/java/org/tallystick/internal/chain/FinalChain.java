@@ -43,7 +43,13 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
-/** The finalized blockchain on disk, and its latest state. A single thread extends it; any thread may read the head. */
+/**
+ * The finalized blockchain on disk, and its latest state.
+ *
+ * <p>{@link #extend} writes blocks, receipts, indexes, state and certificate in one atomic batch, so after a crash the store is
+ * always at a block boundary. The head moves only once that batch is durable. One thread at a time extends the chain. Any thread
+ * may read the {@link #head}, or take a consistent {@link #view}.
+ */
 public final class FinalChain {
     /** The version of the store's record layout. */
     public static final int SCHEMA_VERSION = 3;
@@ -63,7 +69,7 @@ public final class FinalChain {
     private final int salt;
     private final ChangeLog changeLog;
     private volatile Pruner pruner;
-    private volatile StateHistory oldState;
+    private volatile StateHistory stateHistory;
     private final ReadWriteLock headLock = new ReentrantReadWriteLock();
     private volatile BlockState head;
 
@@ -86,11 +92,11 @@ public final class FinalChain {
         BlockState last = readHead(fresh);
         fresh.setAbsenceFilter(last.tree()::lacks);
         pruner = new Pruner(store, retention);
-        oldState = StateHistory.open(store, retention.oldState(), last.height());
+        stateHistory = StateHistory.open(store, retention.oldState(), last.height());
         cache = fresh;
         rows = StateRows.of(store);
-        if (retainedFrom()
-                > last.height()) { // a snapshot's block: if it ends an epoch, only its state has the next one
+        boolean isFromSnapshot = retainedFrom() > last.height();
+        if (isFromSnapshot) { // if the block ends an epoch, only its state has the next configuration
             WriteBatch batch = new WriteBatch();
             putConfig(batch, last);
             if (!batch.changes().isEmpty()) {
@@ -197,8 +203,8 @@ public final class FinalChain {
         WriteBatch batch = new WriteBatch();
         Map<HashedKey, Optional<Bytes>> state = GenesisState.changes(genesis);
         StateChanges.ofGenesis(state).put(batch, new StateRows(store));
-        StateTree none = BucketTrie.open(store, 0);
-        none.with(Execution.treeChanges(state)).store(none, batch);
+        StateTree empty = BucketTrie.open(store, 0);
+        empty.with(Execution.treeChanges(state)).store(empty, batch);
         putBlock(
                 batch,
                 header,
@@ -218,16 +224,7 @@ public final class FinalChain {
      * @return the newly final blocks, oldest first
      */
     public List<BlockState> extend(BlockState target, Bytes certificate) {
-        Deque<BlockState> path = new ArrayDeque<>();
-        BlockState state = target;
-        while (state != null && state.height() > head.height()) {
-            path.addFirst(state);
-            state = state.parent();
-        }
-        if (state == null || !state.hash().equals(head.hash())) {
-            throw new IllegalStateException("block " + target.height() + " " + target.hash()
-                    + " does not descend from the last final block, " + head.height() + " " + head.hash());
-        }
+        Deque<BlockState> path = pathFromHead(target);
         WriteBatch batch = new WriteBatch();
         for (BlockState block : path) {
             putBlock(batch, block.header(), block.hash(), block.body(), block.encodedReceipts());
@@ -244,21 +241,37 @@ public final class FinalChain {
         batch.put(ColumnFamily.CERTIFICATES, Columns.height(target.height()), certificate.toArray());
         putHead(batch, target.height(), target.history());
         changeLog.extend(batch, path);
-        StateHistory.Step old = oldState.extend(batch, changes, cache, target.height(), retainedFrom());
-        Runnable pruned = pruner.prune(batch, target.header(), old.removedBytes());
+        StateHistory.Step historyStep = stateHistory.extend(batch, changes, cache, target.height(), retainedFrom());
+        Runnable pruned = pruner.prune(batch, target.header(), historyStep.removedBytes());
+        // The lock makes the store, the caches and the head change together for anybody who takes a view.
         headLock.writeLock().lock();
         try {
             store.commit(batch);
             tree.committed();
             cache.committed(path.stream().map(BlockState::changes).toList(), target.tree()::lacks);
             pruned.run();
-            old.committed().run();
+            historyStep.committed().run();
             head = target;
         } finally {
             headLock.writeLock().unlock();
         }
         path.forEach(BlockState::becameFinal);
         return List.copyOf(path);
+    }
+
+    /** Returns the blocks above the head up to a descendant of it, oldest first. */
+    private Deque<BlockState> pathFromHead(BlockState target) {
+        Deque<BlockState> path = new ArrayDeque<>();
+        BlockState state = target;
+        while (state != null && state.height() > head.height()) {
+            path.addFirst(state);
+            state = state.parent();
+        }
+        if (state == null || !state.hash().equals(head.hash())) {
+            throw new IllegalStateException("block " + target.height() + " " + target.hash()
+                    + " does not descend from the last final block, " + head.height() + " " + head.hash());
+        }
+        return path;
     }
 
     private static void putBlock(WriteBatch batch, BlockHeader header, Hash hash, Bytes body, Bytes receipts) {
@@ -292,10 +305,10 @@ public final class FinalChain {
             }
         }
         all.sort(Comparator.comparing(Located::id));
-        all.forEach(placed -> batch.put(
+        all.forEach(located -> batch.put(
                 ColumnFamily.TRANSACTIONS,
-                placed.id().toArray(),
-                placed.location().encode()));
+                located.id().toArray(),
+                located.location().encode()));
     }
 
     static void putHead(WriteBatch batch, long height, MerkleFrontier history) {
@@ -307,6 +320,7 @@ public final class FinalChain {
         return changeLog.upTo(head.ref());
     }
 
+    /** Returns whether the ledger has governors. */
     public boolean isGoverned() {
         return genesis.governance().isPresent();
     }
@@ -320,7 +334,7 @@ public final class FinalChain {
     public ChainView view() {
         headLock.readLock().lock();
         try {
-            return new ChainView(store.snapshot(), head, oldState.lowest(head.height(), retainedFrom()));
+            return new ChainView(store.snapshot(), head, stateHistory.lowest(head.height(), retainedFrom()));
         } finally {
             headLock.readLock().unlock();
         }
@@ -344,6 +358,7 @@ public final class FinalChain {
         hashes.onCorruption(listener);
     }
 
+    /** Returns a checker for the stored records of single blocks. */
     public BlockRecordChecker records(BlockRecordChecker.CertificateCheck certificateCheck) {
         return new BlockRecordChecker(store, genesis, () -> head.epochInfo().config(), certificateCheck);
     }
@@ -382,10 +397,12 @@ public final class FinalChain {
         return true;
     }
 
+    /** Returns a check of the stored history tree against the current head. */
     public HistoryCheck historyCheck() {
         return new HistoryCheck(store, head.header());
     }
 
+    /** Returns a reader of the live store; use {@link #view} if several reads must agree. */
     public ChainReader reader() {
         return new ChainReader(store);
     }

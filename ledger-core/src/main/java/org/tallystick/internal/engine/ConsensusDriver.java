@@ -20,13 +20,22 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.support.Scheduler;
 
 /**
- * Single-threaded event loop of a consensus protocol. Delivers events, runs timers and dispatches effects: ordered effects
- * through the {@link DurableEffectQueue}, and all others immediately.
+ * The event loop of a consensus engine. The engine is a pure state machine, and this class is its only caller.
+ *
+ * <p>Any thread may post an event. The {@code consensus} thread owns the engine and delivers one event at a time. Each effect
+ * that the engine emits takes one of three paths:
+ *
+ * <ul>
+ *   <li>timers are managed here;
+ *   <li>journal writes, messages and finalizations keep their order in the {@link DurableEffectQueue};
+ *   <li>all others go straight to the {@link EffectHandler}, and their results return as events.
+ * </ul>
  */
 public final class ConsensusDriver {
-    private static final Duration STATUS_LAG = Duration.ofMillis(100);
+    private static final Duration STATUS_INTERVAL = Duration.ofMillis(100);
     private static final int LIGHT_LOAD_THRESHOLD = 4;
     private static final long MAX_BYTES_PER_PEER = 72L << 20;
     private static final long MAX_BYTES_OF_VALIDATORS = 4 * MAX_BYTES_PER_PEER;
@@ -35,21 +44,24 @@ public final class ConsensusDriver {
 
     private final ConsensusProtocol protocol;
     private final NodeRuntime runtime;
-    private final Executor thread;
+    private final Executor executor;
     private final NodeLifecycle lifecycle;
-    private final Map<Integer, NodeRuntime.Scheduled> timers = new HashMap<>(); // on the thread
-    private final Map<Integer, Long> timerSerial = new HashMap<>(); // on the thread
-    private final Queue<EngineEvent> inlineResults = new ArrayDeque<>(); // on the thread
-    private int inlineCount; // in the current task; on the thread
-    private final AtomicBoolean statusDue = new AtomicBoolean();
-    private final AtomicInteger waiting = new AtomicInteger();
+    private final AtomicBoolean isStatusRefreshScheduled = new AtomicBoolean();
+    private final AtomicInteger queuedEvents = new AtomicInteger();
     private final PeerTaskQueue validatorQueue =
             new PeerTaskQueue(this::enqueue, MAX_BYTES_PER_PEER, MAX_BYTES_OF_VALIDATORS);
     private final PeerTaskQueue nonValidatorQueue =
             new PeerTaskQueue(this::enqueue, MAX_BYTES_PER_PEER, MAX_BYTES_OF_OTHERS);
-    private DurableEffectQueue outbox;
-    private Consumer<Effect> immediate;
-    private long serial; // on the thread
+    private DurableEffectQueue durableQueue;
+    private Consumer<Effect> immediateHandler;
+
+    // Confined to the consensus thread.
+    private final Map<Integer, RunningTimer> timers = new HashMap<>();
+    private final Queue<EngineEvent> inlineResults = new ArrayDeque<>();
+    private int inlineCount; // in the current task
+    private long lastGeneration;
+
+    // Written by the consensus thread, read by health checks.
     private volatile long eventStartedAt; // when handling of the current event started; 0 between events
     private volatile EngineStatus status;
     private volatile boolean started;
@@ -57,15 +69,15 @@ public final class ConsensusDriver {
     public ConsensusDriver(ConsensusProtocol protocol, NodeRuntime runtime, NodeLifecycle lifecycle) {
         this.protocol = protocol;
         this.runtime = runtime;
-        this.thread = runtime.serial("consensus");
+        this.executor = runtime.serial("consensus");
         this.lifecycle = lifecycle;
         this.status = protocol.status();
     }
 
     /** Sets the effect handlers. Call once, before the first event. */
-    public void connect(DurableEffectQueue ordered, Consumer<Effect> others) {
-        outbox = ordered;
-        immediate = others;
+    public void connect(DurableEffectQueue durableQueue, Consumer<Effect> immediateHandler) {
+        this.durableQueue = durableQueue;
+        this.immediateHandler = immediateHandler;
     }
 
     /** Enqueues an event. Thread-safe. */
@@ -73,7 +85,7 @@ public final class ConsensusDriver {
         post(() -> event);
     }
 
-    /** Enqueues an event that is created on the engine's thread. */
+    /** Enqueues an event that is created on the consensus thread. */
     public void post(Supplier<EngineEvent> event) {
         enqueue(() -> handle(event.get()));
     }
@@ -92,15 +104,15 @@ public final class ConsensusDriver {
 
     private void enqueue(Runnable task) {
         runtime.markActive();
-        waiting.incrementAndGet();
-        thread.execute(() -> {
-            waiting.decrementAndGet();
+        queuedEvents.incrementAndGet();
+        executor.execute(() -> {
+            queuedEvents.decrementAndGet();
             task.run();
         });
     }
 
     /**
-     * Delivers the synchronous result of an effect; called on the engine's thread. A few consecutive results bypass the queue.
+     * Delivers the synchronous result of an effect; called on the consensus thread. A few consecutive results bypass the queue.
      * Later ones are queued, so that they cannot starve other events.
      */
     void postResult(EngineEvent event) {
@@ -119,12 +131,12 @@ public final class ConsensusDriver {
 
     /** Returns whether the engine's queue is nearly empty. */
     boolean isLightlyLoaded() {
-        return waiting.get() <= LIGHT_LOAD_THRESHOLD;
+        return queuedEvents.get() <= LIGHT_LOAD_THRESHOLD;
     }
 
-    /** Returns whether the engine's queue is empty. Called on the engine's thread. */
+    /** Returns whether the engine's queue is empty. Called on the consensus thread. */
     public boolean isIdle() {
-        return waiting.get() == 0 && inlineResults.isEmpty();
+        return queuedEvents.get() == 0 && inlineResults.isEmpty();
     }
 
     /** Returns the nanoseconds spent on the current event, which grow while the thread waits for a hung disk. */
@@ -133,7 +145,7 @@ public final class ConsensusDriver {
         return since == 0 ? 0 : Math.max(0, runtime.nanoTime() - since);
     }
 
-    /** Returns the protocol's current epoch. Call only on the protocol's thread. */
+    /** Returns the protocol's current epoch. Call only on the consensus thread. */
     long epoch() {
         return protocol.status().epoch();
     }
@@ -148,6 +160,7 @@ public final class ConsensusDriver {
         return status;
     }
 
+    /** Delivers an event, then the results that its effects produced synchronously. */
     private void handle(EngineEvent event) {
         inlineCount = 0;
         eventStartedAt = runtime.nanoTime();
@@ -172,15 +185,20 @@ public final class ConsensusDriver {
             status = protocol.status(); // immediately, or the health check would miss a vote that finalized a block
         }
         if (!ordered.isEmpty()) {
-            outbox.submit(ordered);
+            durableQueue.submit(ordered);
         }
-        if (!statusDue.get() && statusDue.compareAndSet(false, true)) {
-            runtime.schedule(started ? STATUS_LAG : Duration.ZERO, () -> thread.execute(this::refreshStatus));
+        scheduleStatusRefresh();
+    }
+
+    /** Computing the status costs more than most events do, so it is published at most once per interval. */
+    private void scheduleStatusRefresh() {
+        if (!isStatusRefreshScheduled.get() && isStatusRefreshScheduled.compareAndSet(false, true)) {
+            runtime.schedule(started ? STATUS_INTERVAL : Duration.ZERO, () -> executor.execute(this::refreshStatus));
         }
     }
 
     private void refreshStatus() {
-        statusDue.set(false);
+        isStatusRefreshScheduled.set(false);
         status = protocol.status();
         started = true;
     }
@@ -190,43 +208,38 @@ public final class ConsensusDriver {
             setTimer(timer);
         } else if (effect instanceof Effect.CancelTimer timer) {
             cancelTimer(timer.timer());
-        } else if (effect instanceof Effect.Persist
-                || effect instanceof Effect.RaiseWatermark
-                || effect instanceof Effect.Discard
-                || effect instanceof Effect.Send
-                || effect instanceof Effect.Broadcast
-                || effect instanceof Effect.Finalize) {
+        } else if (DurableEffectQueue.accepts(effect)) {
             ordered.add(effect);
         } else {
-            immediate.accept(effect);
+            immediateHandler.accept(effect);
         }
     }
 
     private void setTimer(Effect.SetTimer timer) {
-        cancelTimer(timer.timer());
-        long mine = ++serial;
-        timerSerial.put(timer.timer(), mine);
-        timers.put(
-                timer.timer(),
-                runtime.schedule(
-                        Duration.ofMillis(timer.delayMillis()), () -> thread.execute(() -> fire(timer.timer(), mine))));
+        int id = timer.timer();
+        cancelTimer(id);
+        long generation = ++lastGeneration;
+        Scheduler.Scheduled scheduled = runtime.schedule(
+                Duration.ofMillis(timer.delayMillis()), () -> executor.execute(() -> fire(id, generation)));
+        timers.put(id, new RunningTimer(generation, scheduled));
     }
 
-    private void cancelTimer(int timer) {
-        timerSerial.remove(timer);
-        NodeRuntime.Scheduled old = timers.remove(timer);
-        if (old != null) {
-            old.cancel();
+    private void cancelTimer(int id) {
+        RunningTimer timer = timers.remove(id);
+        if (timer != null) {
+            timer.scheduled().cancel();
         }
     }
 
-    private void fire(int timer, long expected) {
-        Long current = timerSerial.get(timer);
-        if (current != null && current == expected) {
-            timerSerial.remove(timer);
-            timers.remove(timer);
+    private void fire(int id, long generation) {
+        RunningTimer timer = timers.get(id);
+        if (timer != null && timer.generation() == generation) {
+            timers.remove(id);
             runtime.markActive();
-            handle(new EngineEvent.TimerFired(timer));
+            handle(new EngineEvent.TimerFired(id));
         }
     }
+
+    /** A timer may be cancelled or replaced while its expiry is already queued. The generation identifies such a stale expiry. */
+    private record RunningTimer(long generation, Scheduler.Scheduled scheduled) {}
 }

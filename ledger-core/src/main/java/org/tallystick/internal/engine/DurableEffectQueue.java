@@ -14,8 +14,11 @@ import org.tallystick.spi.storage.SigningPosition;
 import org.tallystick.spi.storage.VoteJournal;
 
 /**
- * Enforces "durable before visible": an engine's ordered effects run only after all records that it persisted before them are
- * on disk. Uses group commit: records that accumulate while the disk is busy share one sync.
+ * A write-ahead queue: an engine's messages and finalizations run only after the records that it persisted before them are on disk.
+ *
+ * <p>This is what prevents double signing after a crash: a vote that any peer has seen is in the journal. Records that accumulate
+ * while the disk is busy share one sync (group commit). The consensus thread submits. One thread at a time drains: the consensus
+ * thread itself if it is idle and the disk is fast, otherwise the {@code journal} thread.
  */
 public final class DurableEffectQueue {
     /** If a sync takes longer than this, the engine continues concurrently and its next records share a sync. */
@@ -23,59 +26,67 @@ public final class DurableEffectQueue {
 
     private final VoteJournal journal;
     private final Consumer<SigningPosition> watermark;
-    private final Executor thread;
+    private final Executor executor;
     private final BooleanSupplier isEngineIdle;
-    private final Consumer<Effect> visible;
+    private final Consumer<Effect> effectHandler;
     private final NodeLifecycle lifecycle;
     private final LongSupplier nanoTime;
     private final Deque<Effect> waiting = new ArrayDeque<>(); // guarded by this
-    private boolean busy; // guarded by this
-    private volatile long lastSync; // in nanoseconds
+    private boolean isDraining; // guarded by this
+    private volatile long lastSyncNanos;
 
     /**
      * @param watermark raises the signing watermark; called after the sync, so that it never exceeds the journal
-     * @param thread runs one task at a time, without blocking the engine's thread
+     * @param executor runs one task at a time, without blocking the engine's thread
      * @param isEngineIdle whether the engine is idle; if so, a fast sync runs on its own thread, since a hand-off takes about
      *     as long
-     * @param visible executes all effects other than persisting
+     * @param effectHandler executes all effects other than persisting
      */
     public DurableEffectQueue(
             VoteJournal journal,
             Consumer<SigningPosition> watermark,
-            Executor thread,
+            Executor executor,
             BooleanSupplier isEngineIdle,
-            Consumer<Effect> visible,
+            Consumer<Effect> effectHandler,
             NodeLifecycle lifecycle,
             LongSupplier nanoTime) {
         this.journal = journal;
         this.watermark = watermark;
-        this.thread = thread;
+        this.executor = executor;
         this.isEngineIdle = isEngineIdle;
-        this.visible = visible;
+        this.effectHandler = effectHandler;
         this.lifecycle = lifecycle;
         this.nanoTime = nanoTime;
     }
 
+    /** Returns whether an effect must keep its order relative to journal writes. */
+    static boolean accepts(Effect effect) {
+        return isForJournal(effect)
+                || effect instanceof Effect.Send
+                || effect instanceof Effect.Broadcast
+                || effect instanceof Effect.Finalize;
+    }
+
     /** Enqueues effects in emission order. Call only on the engine thread. */
     void submit(List<Effect> effects) {
-        boolean wasBusy;
+        boolean wasDraining;
         boolean persists = effects.stream().anyMatch(DurableEffectQueue::isForJournal);
         synchronized (this) {
-            wasBusy = busy;
-            if (busy || persists) {
+            wasDraining = isDraining;
+            if (isDraining || persists) {
                 waiting.addAll(effects);
-                busy = true;
+                isDraining = true;
             }
         }
-        if (wasBusy) {
+        if (wasDraining) {
             return; // the running task handles these too
         }
         if (!persists) {
-            effects.forEach(visible); // nothing to wait for
-        } else if (lastSync <= MAX_INLINE_SYNC_NANOS && isEngineIdle.getAsBoolean()) {
+            effects.forEach(effectHandler); // nothing to wait for
+        } else if (lastSyncNanos <= MAX_INLINE_SYNC_NANOS && isEngineIdle.getAsBoolean()) {
             drain();
         } else {
-            thread.execute(this::drain);
+            executor.execute(this::drain);
         }
     }
 
@@ -90,7 +101,7 @@ public final class DurableEffectQueue {
             for (List<Effect> batch = take(); !batch.isEmpty(); batch = take()) {
                 persist(batch);
                 if (lifecycle.isAlive()) {
-                    batch.stream().filter(effect -> !isForJournal(effect)).forEach(visible);
+                    batch.stream().filter(effect -> !isForJournal(effect)).forEach(effectHandler);
                 }
             }
         } catch (RuntimeException e) {
@@ -101,20 +112,21 @@ public final class DurableEffectQueue {
     private synchronized List<Effect> take() {
         List<Effect> batch = new ArrayList<>(waiting);
         waiting.clear();
-        busy = !batch.isEmpty();
+        isDraining = !batch.isEmpty();
         return batch;
     }
 
+    /** Appends and syncs the records, then raises the watermark, then discards obsolete records. */
     private void persist(List<Effect> batch) {
         List<VoteJournal.Entry> entries = new ArrayList<>();
-        long discard = Long.MIN_VALUE;
+        long discardBelow = Long.MIN_VALUE;
         SigningPosition signed = SigningPosition.NONE;
         for (Effect effect : batch) {
             if (effect instanceof Effect.Persist persist) {
                 entries.add(
                         new VoteJournal.Entry(persist.position(), persist.data().toArray()));
-            } else if (effect instanceof Effect.Discard old) {
-                discard = Math.max(discard, old.belowPosition());
+            } else if (effect instanceof Effect.Discard discard) {
+                discardBelow = Math.max(discardBelow, discard.belowPosition());
             } else if (effect instanceof Effect.RaiseWatermark raise
                     && raise.position().isAfter(signed)) {
                 signed = raise.position();
@@ -123,13 +135,13 @@ public final class DurableEffectQueue {
         if (!entries.isEmpty()) {
             long before = nanoTime.getAsLong();
             journal.append(entries);
-            lastSync = nanoTime.getAsLong() - before;
+            lastSyncNanos = nanoTime.getAsLong() - before;
         }
         if (signed.isAfter(SigningPosition.NONE)) {
             watermark.accept(signed);
         }
-        if (discard != Long.MIN_VALUE) {
-            journal.discardBelow(discard);
+        if (discardBelow != Long.MIN_VALUE) {
+            journal.discardBelow(discardBelow);
         }
     }
 }

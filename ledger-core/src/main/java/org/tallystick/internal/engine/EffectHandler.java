@@ -11,30 +11,36 @@ import org.tallystick.internal.sync.ChainSynchronizer;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
 
-/** Executes an engine's effects. */
+/**
+ * The adapter between a consensus engine and the node: routes each effect to the component that performs it.
+ *
+ * <p>No method waits for slow work. The component does it on its own thread, and posts the result to the {@link ConsensusDriver}
+ * as an event.
+ *
+ * @param workers runs an engine's computations, such as a proof-of-work search
+ */
 public record EffectHandler(
         SignatureVerifier verifier,
-
-        CompactSender compactor,
+        CompactSender compactSender,
         ConsensusDriver driver,
         BlockProcessor processor,
         BlockCommitter committer,
-        ChainSynchronizer syncer,
+        ChainSynchronizer synchronizer,
         TransactionAdmission admission,
         TransactionBroadcaster broadcaster,
-        ParallelSignatureVerifier signatures,
-        EvidencePool evidence,
-        Executor parallel) {
+        ParallelSignatureVerifier parallelVerifier,
+        EvidencePool evidencePool,
+        Executor workers) {
     private static final int MAX_INLINE_SIGNATURES = 4;
 
     /** Executes effects from the {@link DurableEffectQueue}, in order. */
     public void ordered(Effect effect) {
         if (effect instanceof Effect.Send send) {
-            compactor.send(send);
+            compactSender.send(send);
         } else if (effect instanceof Effect.Broadcast broadcast) {
-            compactor.broadcast(broadcast, broadcaster.otherValidators());
-        } else if (effect instanceof Effect.Finalize decided) {
-            processor.onLedgerThread(() -> committer.finalizeBlock(decided.block(), decided.certificate()));
+            compactSender.broadcast(broadcast, broadcaster.otherValidators());
+        } else if (effect instanceof Effect.Finalize finalize) {
+            processor.onLedgerThread(() -> committer.finalizeBlock(finalize.block(), finalize.certificate()));
         } else {
             throw new IllegalStateException("not an ordered effect: " + effect);
         }
@@ -48,14 +54,14 @@ public record EffectHandler(
         if (verify.checks().size() <= MAX_INLINE_SIGNATURES && driver.isLightlyLoaded()) {
             driver.postResult(new EngineEvent.Verified(verify.request(), verifier.allValid(verify.checks())));
         } else {
-            signatures.checkAll(
+            parallelVerifier.checkAll(
                     verify.checks(),
                     verifier::allValid,
-                    good -> driver.post(new EngineEvent.Verified(verify.request(), good)));
+                    allValid -> driver.post(new EngineEvent.Verified(verify.request(), allValid)));
         }
     }
 
-    /** Executes unordered effects. */
+    /** Executes an effect that need not wait for the journal. Called on the consensus thread. */
     public void immediate(Effect effect) {
         if (effect instanceof Effect.Verify verify) {
             verify(verify);
@@ -66,21 +72,21 @@ public record EffectHandler(
                     result -> driver.post(new EngineEvent.Checked(check.block().hash(), result)));
         } else if (effect instanceof Effect.Build build) {
             processor.build(build, driver::post);
-        } else if (effect instanceof Effect.DiscardBlock given) {
-            processor.abandon(given.block(), admission::requeue);
+        } else if (effect instanceof Effect.DiscardBlock discard) {
+            processor.abandon(discard.block(), admission::requeue);
         } else if (effect instanceof Effect.Compute compute) {
-            parallel.execute(() -> driver.post(
+            workers.execute(() -> driver.post(
                     new EngineEvent.Computed(compute.request(), compute.work().get())));
         } else if (effect instanceof Effect.CatchUp catchUp) {
-            syncer.catchUp(catchUp.from(), catchUp.height());
+            synchronizer.catchUp(catchUp.from(), catchUp.height());
         } else if (effect instanceof Effect.RebroadcastPending) {
             admission.reannouncePending(broadcaster.otherValidators());
-        } else if (effect instanceof Effect.SetNextLeaders route) {
-            broadcaster.setNextLeaders(route.leaders());
-        } else if (effect instanceof Effect.ReportEquivocation accuse) {
-            evidence.onEquivocation(accuse, driver.epoch());
+        } else if (effect instanceof Effect.SetNextLeaders next) {
+            broadcaster.setNextLeaders(next.leaders());
+        } else if (effect instanceof Effect.ReportEquivocation report) {
+            evidencePool.onEquivocation(report, driver.epoch());
         } else if (effect instanceof Effect.KeepCertificate keep) {
-            evidence.forks().retain(keep);
+            evidencePool.forks().retain(keep);
         } else {
             throw new IllegalStateException("unknown effect: " + effect);
         }

@@ -448,6 +448,12 @@ public final class NodeSupervisor {
         return running.reads().submit(() -> request.apply(running));
     }
 
+    /** Like {@link #read}, for an operation that changes something. */
+    <T> CompletableFuture<T> change(Function<NodeParts, CompletableFuture<T>> operation) {
+        NodeParts running = node();
+        return running.changes().submit(() -> operation.apply(running));
+    }
+
     boolean isClosed() {
         return closed;
     }

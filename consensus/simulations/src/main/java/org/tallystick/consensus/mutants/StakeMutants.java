@@ -44,7 +44,10 @@ final class StakeMutants {
     static final List<Mutant> HIDING_CULPRITS = List.of(
             Mutant.of(
                     "nullifications not kept for a fork",
-                    new Edit(BFT + "EpochProtocol.java", ".forEach(evidence::retainUnfinalized);", ".size();")),
+                    new Edit(
+                            BFT + "EpochProtocol.java",
+                            ".forEach(equivocationDetector::retainUnfinalized);",
+                            ".size();")),
             Mutant.of(
                     "fork not reported",
                     new Edit(CORE + "internal/engine/ForkDetector.java", "if (config.isEmpty() ||", "if (true ||")),

@@ -1,0 +1,80 @@
+package org.tallystick.internal.node;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.tallystick.api.BlockRef;
+import org.tallystick.api.Ledger;
+import org.tallystick.api.LedgerOperations;
+import org.tallystick.api.Metrics;
+import org.tallystick.api.RepairReport;
+import org.tallystick.proof.ForkEvidence;
+import org.tallystick.spi.runtime.NodeRuntime;
+import org.tallystick.spi.transport.PeerInfo;
+import org.tallystick.support.TaskWarnings;
+
+/** The implementation of {@link Ledger#operations}: metrics, peers, backup and repair. Thread-safe. */
+final class NodeOperations implements LedgerOperations {
+    private final Ledger ledger;
+    private final NodeSupervisor supervisor;
+
+    NodeOperations(Ledger ledger, NodeSupervisor supervisor) {
+        this.ledger = ledger;
+        this.supervisor = supervisor;
+    }
+
+    @Override
+    public Metrics metrics() {
+        List<Metrics.Series> series = new ArrayList<>(supervisor.serviceMetrics());
+        supervisor.runtimes().tenant().map(TenantMemory::metrics).ifPresent(series::addAll);
+        return supervisor.meters().read(supervisor.node(), ledger, List.copyOf(series));
+    }
+
+    @Override
+    public CompletableFuture<BlockRef> backup(Path file) {
+        return supervisor.read(parts -> parts.backups().write(file));
+    }
+
+    @Override
+    public Optional<ForkEvidence> forkEvidence() {
+        return supervisor.node().health().forkDetector().evidence();
+    }
+
+    @Override
+    public CompletableFuture<Void> acknowledgeFork() {
+        return supervisor.change(parts -> parts.health().forkDetector().acknowledge());
+    }
+
+    @Override
+    public CompletableFuture<RepairReport> repair() {
+        return supervisor.change(parts -> parts.repairer().repair());
+    }
+
+    @Override
+    public Collection<PeerInfo> peers() {
+        return List.copyOf(supervisor.node().peerNetwork().peers());
+    }
+
+    @Override
+    public String listenAddress() {
+        return supervisor.node().peerNetwork().listenAddress();
+    }
+
+    @Override
+    public NodeRuntime newRuntime(String name, Duration drain) {
+        return supervisor
+                .runtimes()
+                .forService(
+                        Objects.requireNonNull(name, "name"), Objects.requireNonNull(drain, "drain"), taskWarnings());
+    }
+
+    @Override
+    public TaskWarnings taskWarnings() {
+        return supervisor.taskWarnings();
+    }
+}
