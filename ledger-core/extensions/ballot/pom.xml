@@ -20,13 +20,24 @@
       <artifactId>tallystick-ledger-core</artifactId>
     </dependency>
     <dependency>
+      <!-- Optional, like the gateway that it brings: only the package "server" uses them, and users do not inherit them. -->
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-node</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-consensus</artifactId>
+      <artifactId>tallystick-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -65,7 +76,7 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Dependencies that are not listed here are banned. -->
+            <!-- Dependencies that users inherit are banned unless they are listed here. -->
             <id>allowed-dependencies</id>
             <goals>
               <goal>enforce</goal>
@@ -77,7 +88,6 @@
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
                     <exclude>*:*:*:*:runtime</exclude>
-                    <exclude>*:*:*:*:provided</exclude>
                   </excludes>
                   <includes>
                     <include>org.tallystick:tallystick-ledger-core</include>

@@ -71,7 +71,16 @@
                     <exclude>*:*:*:*:provided</exclude>
                   </excludes>
                   <includes>
-                    <include>org.tallystick</include>
+                    <include>org.tallystick:tallystick-attachments</include>
+                    <include>org.tallystick:tallystick-consensus</include>
+                    <include>org.tallystick:tallystick-gateway</include>
+                    <include>org.tallystick:tallystick-ledger-core</include>
+                    <include>org.tallystick:tallystick-node</include>
+                    <include>org.tallystick:tallystick-p2p</include>
+                    <include>org.tallystick:tallystick-projection</include>
+                    <include>org.tallystick:tallystick-signers</include>
+                    <include>org.tallystick:tallystick-storage</include>
+                    <include>org.tallystick:tallystick-support</include>
                     <include>io.netty</include>
                     <include>org.rocksdb:rocksdbjni</include>
                     <include>com.h2database:h2</include>

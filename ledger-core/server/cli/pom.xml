@@ -35,6 +35,12 @@
     <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-contracts</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-relay</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -24,14 +24,6 @@
       <artifactId>tallystick-ledger-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-anchor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-ballot</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http</artifactId>
     </dependency>
@@ -107,8 +99,6 @@
                   <includes>
                     <include>org.tallystick:tallystick-ledger-core</include>
                     <include>org.tallystick:tallystick-support</include>
-                    <include>org.tallystick:tallystick-anchor</include>
-                    <include>org.tallystick:tallystick-ballot</include>
                     <include>io.netty</include>
                     <include>org.bouncycastle:bcprov-jdk18on</include>
                     <include>org.bouncycastle:bcutil-jdk18on</include>

@@ -42,23 +42,11 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-anchor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-ballot</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.tallystick</groupId>
       <artifactId>tallystick-signers</artifactId>
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-attachments</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-relay</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -111,7 +99,13 @@
                   <includes>
                     <include>org.tallystick:tallystick-ledger-core</include>
                     <include>org.tallystick:tallystick-support</include>
-                    <include>org.tallystick</include>
+                    <include>org.tallystick:tallystick-attachments</include>
+                    <include>org.tallystick:tallystick-consensus</include>
+                    <include>org.tallystick:tallystick-gateway</include>
+                    <include>org.tallystick:tallystick-p2p</include>
+                    <include>org.tallystick:tallystick-projection</include>
+                    <include>org.tallystick:tallystick-signers</include>
+                    <include>org.tallystick:tallystick-storage</include>
                     <include>io.netty</include>
                     <include>org.rocksdb:rocksdbjni</include>
                     <include>com.h2database:h2</include>

@@ -8,9 +8,14 @@ module org.tallystick.anchor {
     requires org.bouncycastle.util;
     requires org.slf4j;
 
+    // Only for the package "server". Declaring "provides" would make the node mandatory, so it reads META-INF/services.
+    requires static org.tallystick.gateway;
+    requires static org.tallystick.node;
+
     exports org.tallystick.anchor;
     exports org.tallystick.anchor.contract;
     exports org.tallystick.anchor.notary;
+    exports org.tallystick.anchor.server;
 
     opens org.tallystick.anchor.contract to
             org.tallystick.core,

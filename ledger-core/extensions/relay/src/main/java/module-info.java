@@ -6,5 +6,9 @@ module org.tallystick.relay {
     requires transitive org.tallystick.core;
     requires org.slf4j;
 
+    // Only for the package "server". Declaring "provides" would make the node mandatory, so it reads META-INF/services.
+    requires static org.tallystick.node;
+
     exports org.tallystick.relay;
+    exports org.tallystick.relay.server;
 }

@@ -8,8 +8,7 @@ module org.tallystick.gateway {
     requires io.netty.handler;
     requires io.netty.transport;
     requires org.slf4j;
-    requires org.tallystick.anchor;
-    requires org.tallystick.ballot;
 
     exports org.tallystick.gateway;
+    exports org.tallystick.gateway.spi;
 }

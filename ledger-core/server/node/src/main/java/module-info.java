@@ -2,8 +2,6 @@
 @SuppressWarnings("module") // the CLI is built later
 module org.tallystick.node {
     requires transitive org.tallystick.core;
-    requires transitive org.tallystick.anchor;
-    requires transitive org.tallystick.ballot;
     requires transitive org.tallystick.consensus;
     requires transitive org.tallystick.gateway;
     requires transitive org.tallystick.p2p;
@@ -12,7 +10,6 @@ module org.tallystick.node {
     requires transitive org.tallystick.signers;
     requires java.logging;
     requires org.tallystick.attachments;
-    requires org.tallystick.relay;
     requires org.slf4j;
 
     exports org.tallystick.node;
@@ -23,4 +20,5 @@ module org.tallystick.node {
             org.tallystick.cli;
 
     uses org.tallystick.node.NodeApplication;
+    uses org.tallystick.node.NodeExtension;
 }

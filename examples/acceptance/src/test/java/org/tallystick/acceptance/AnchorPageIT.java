@@ -20,6 +20,7 @@ import org.tallystick.anchor.AnchorService;
 import org.tallystick.anchor.AnchoredProof;
 import org.tallystick.anchor.FakeTimeStampAuthority;
 import org.tallystick.anchor.contract.Anchors;
+import org.tallystick.anchor.server.AnchorRoutes;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.fixtures.Town;
@@ -46,7 +47,7 @@ class AnchorPageIT extends InBrowser {
 
     /** Each home has a ledger of the same genesis and keys. */
     private void open(String home) {
-        gateway = HttpGateway.listen("127.0.0.1", 0).publicScope("");
+        gateway = HttpGateway.listen("127.0.0.1", 0).publicScope("").routes(new AnchorRoutes());
         anchors = AnchorService.builder(Town.FAMILY, directory.resolve(home).resolve("anchors"))
                 .witness(authority.witness())
                 .poll(Duration.ofMillis(50))

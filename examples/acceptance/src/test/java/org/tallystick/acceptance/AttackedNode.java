@@ -14,6 +14,7 @@ import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.ballot.Relay;
 import org.tallystick.ballot.Trustee;
 import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.server.RelayRoutes;
 import org.tallystick.examples.municipality.demo.SharedClock;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.node.cluster.LocalCluster;
@@ -38,13 +39,14 @@ final class AttackedNode {
     }
 
     static LedgerBuilder equip(LedgerBuilder node, LocalCluster cluster, int index, InstantSource clock, int port) {
+        Relay relay = new Relay(ledger -> ledger.account(cluster.accountKey("relay " + index)), List.of());
         return node.clock(clock.withZone(ZoneOffset.UTC))
                 .service(new Trustee(
                         ledger -> ledger.account(cluster.governorKey(index)),
                         seedsOf(cluster, index),
                         Duration.ofMillis(50)))
-                .service(new Relay(ledger -> ledger.account(cluster.accountKey("relay " + index)), List.of()))
-                .service(HttpGateway.listen("127.0.0.1", port));
+                .service(relay)
+                .service(HttpGateway.listen("127.0.0.1", port).routes(new RelayRoutes(relay)));
     }
 
     static Path seedsOf(LocalCluster cluster, int index) {

@@ -28,7 +28,7 @@ import org.tallystick.fixtures.Town;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Genesis;
-import org.tallystick.node.Setting;
+import org.tallystick.node.ExtensionRegistry;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.testkit.store.InMemoryAttachments;
 import org.yaml.snakeyaml.Yaml;
@@ -61,8 +61,8 @@ class DeployFilesIT {
         ((ConfigMap) strictly(documents[0]))
                 .getData()
                 .keySet()
-                .forEach(
-                        name -> assertThat(Setting.values()).anyMatch(setting -> name.equals("TALLYSTICK_" + setting)));
+                .forEach(name -> assertThat(ExtensionRegistry.discover().settings())
+                        .anyMatch(setting -> name.equals(setting.variable())));
     }
 
     @Test

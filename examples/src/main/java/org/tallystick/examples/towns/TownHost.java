@@ -2,7 +2,7 @@ package org.tallystick.examples.towns;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.api.AccountClient;
@@ -30,7 +30,7 @@ final class TownHost implements AutoCloseable {
 
     /** Generates keys in a directory, and opens an empty host on an ephemeral port. */
     TownHost(String name, Path directory, Map<Setting, String> extraSettings) {
-        Map<Setting, String> given = new EnumMap<>(Map.of(
+        Map<Setting, String> given = new HashMap<>(Map.of(
                 Setting.DIRECTORY, directory.resolve(name).toString(),
                 Setting.LISTEN, "127.0.0.1:0",
                 Setting.PROJECTION, "false"));

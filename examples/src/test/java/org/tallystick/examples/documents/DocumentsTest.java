@@ -67,7 +67,8 @@ class DocumentsTest {
                 "examples/src",
                 "ledger-core/extensions/contracts/src",
                 "ledger-core/extensions/certificates/src",
-                "ledger-core/server/gateway/src/test")) {
+                "ledger-core/server/gateway/src/test",
+                "ledger-core/extensions/ballot/src/test")) {
             for (Path source : files(ROOT.resolve(directory), ".java")) {
                 sources.append(withoutSpace(Files.readString(source)));
             }

@@ -35,7 +35,8 @@ import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
  * Submits ballots on behalf of voters, who have no account. It validates each ballot first, so invalid ones cost the ledger
- * nothing. Register it on a node before the gateway, which then serves all polls publicly under {@code /relay/}.
+ * nothing. Register it on a node before the gateway, and give that gateway its {@code RelayRoutes}, which serve all polls
+ * publicly under {@code /relay/}.
  *
  * <p>A relay can censor a ballot, but cannot read or modify it. It stores and logs nothing about voters. Proofs are verified on
  * one dedicated thread. Thread-safe.

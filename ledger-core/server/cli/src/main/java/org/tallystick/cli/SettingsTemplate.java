@@ -1,6 +1,5 @@
 package org.tallystick.cli;
 
-import java.util.EnumSet;
 import java.util.Set;
 import java.util.StringJoiner;
 import org.tallystick.node.NodeApplication;
@@ -15,13 +14,13 @@ final class SettingsTemplate {
     private SettingsTemplate() {}
 
     static String of(NodeSettings settings, String listen) {
-        Set<Setting> kept =
-                EnumSet.of(Setting.APPLICATION, Setting.VALIDATOR_KEY, Setting.RECOVERY_KEY, Setting.ACCOUNT);
+        Set<Setting> kept = Set.of(Setting.APPLICATION, Setting.VALIDATOR_KEY, Setting.RECOVERY_KEY, Setting.ACCOUNT);
         StringJoiner text = new StringJoiner("\n");
-        for (Setting setting : Setting.values()) {
-            if (setting == Setting.LISTEN) {
+        for (Setting setting : settings.extensions().settings()) {
+            if (setting.equals(Setting.LISTEN)) {
                 text.add(entry(setting.meaning(), setting.key(), "", listen));
-            } else if (setting != Setting.DIRECTORY && setting != Setting.PEERS) { // the file is in the directory
+            } else if (!setting.equals(Setting.DIRECTORY)
+                    && !setting.equals(Setting.PEERS)) { // the file is in the directory
                 String value = kept.contains(setting) ? settings.text(setting) : setting.preset();
                 text.add(entry(setting.meaning(), setting.key(), setting.preset(), value));
             }

@@ -442,9 +442,7 @@ public final class Tallystick {
         Path home = directory != null
                 ? files.resolve(directory.toString())
                 : files.resolve(environment.getOrDefault("TALLYSTICK_DIRECTORY", Setting.DIRECTORY.preset()));
-        SettingsFile values =
-                SettingsFile.of(SettingsFile.read(home), environment).with(Setting.DIRECTORY, home.toString());
-        NodeSettings settings = new NodeSettings("the setting ", values.own(), values.ofApplication());
+        NodeSettings settings = NodeSettings.load(home, environment);
         opened.add(settings);
         return settings;
     }

@@ -20,6 +20,7 @@ import org.tallystick.anchor.FakeTimeStampAuthority;
 import org.tallystick.anchor.HistoryHead;
 import org.tallystick.anchor.SignedNote;
 import org.tallystick.anchor.WitnessTrust;
+import org.tallystick.anchor.server.AnchorExtension;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
@@ -89,13 +90,13 @@ class AnchoringCommandTest {
                         directory.resolve("delft").toString(),
                         Setting.LISTEN,
                         "127.0.0.1:0",
-                        Setting.ANCHOR_AUTHORITIES,
+                        AnchorExtension.AUTHORITIES,
                         authority.serve().toString(),
-                        Setting.ANCHOR_ML_DSA_KEY,
+                        AnchorExtension.ML_DSA_KEY,
                         "ml-dsa.p12"));
         Validator validator = settings.createKeys().validator("delft");
         PublicKey key = settings.account().publicKey();
-        Files.writeString(settings.path(Setting.ANCHOR_ROOTS), authority.rootPem());
+        Files.writeString(settings.path(AnchorExtension.ROOTS), authority.rootPem());
         GenesisFile.save(
                 settings.path(Setting.GENESIS),
                 NodeSettings.genesisBuilder("towns", List.of())

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,7 +91,7 @@ class AuthorityCommandsIT {
     }
 
     private static NodeSettings settings(String name, Map<Setting, String> more) {
-        Map<Setting, String> all = new EnumMap<>(Setting.class);
+        Map<Setting, String> all = new HashMap<>();
         all.put(Setting.DIRECTORY, directory.resolve(name).toString());
         all.put(Setting.GENESIS, directory.resolve("genesis.json").toString());
         all.put(Setting.LISTEN, "127.0.0.1:0");

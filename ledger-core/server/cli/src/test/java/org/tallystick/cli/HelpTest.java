@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.tallystick.node.Setting;
+import org.tallystick.node.ExtensionRegistry;
 
 @Tag("slow")
 class HelpTest extends Terminal {
@@ -31,7 +31,7 @@ class HelpTest extends Terminal {
                 .contains(Stream.of(Exit.values())
                         .map(exit -> "| " + exit.ordinal() + " | " + exit.meaning + " |")
                         .toList())
-                .contains(Stream.of(Setting.values())
+                .contains(ExtensionRegistry.discover().settings().stream()
                         .map(setting ->
                                 "| `" + setting.key() + "` | " + setting.preset() + " | " + setting.meaning() + " |")
                         .toList());

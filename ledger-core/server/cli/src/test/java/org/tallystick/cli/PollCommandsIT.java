@@ -31,6 +31,7 @@ import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.HeadOf;
 import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.ballot.contract.TrusteeRecords.Consent;
+import org.tallystick.ballot.server.BallotExtension;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.RecoveryStatement;
@@ -259,7 +260,7 @@ class PollCommandsIT {
                         Setting.DIRECTORY, directory.resolve("delft").toString(),
                         Setting.LISTEN, "127.0.0.1:0",
                         Setting.GATEWAY_LISTEN, "127.0.0.1:0",
-                        Setting.RELAY, "true"));
+                        BallotExtension.RELAY, "true"));
         Validator validator = settings.createKeys().validator("delft");
         governors.put("delft", settings.account());
         for (String name : List.of("gouda", "leiden")) {

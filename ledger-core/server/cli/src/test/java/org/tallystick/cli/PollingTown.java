@@ -20,6 +20,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.ballot.contract.PollRecords.HeadOf;
 import org.tallystick.ballot.contract.TrusteeRecords.Consent;
+import org.tallystick.ballot.server.BallotExtension;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.Governance;
@@ -50,7 +51,7 @@ final class PollingTown implements AutoCloseable {
                 Map.of(
                         Setting.DIRECTORY, directory.resolve("delft").toString(),
                         Setting.LISTEN, "127.0.0.1:0",
-                        Setting.TRUSTEE, "true"));
+                        BallotExtension.TRUSTEE, "true"));
         Validator validator = settings.createKeys().validator("delft");
         List<Governor> governors =
                 new ArrayList<>(List.of(governor("delft", settings.account().publicKey())));

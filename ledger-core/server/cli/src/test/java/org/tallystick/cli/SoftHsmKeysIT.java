@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -70,7 +70,7 @@ class SoftHsmKeysIT extends Terminal {
     }
 
     private NodeSettings settings(String name, Map<Setting, String> more) {
-        Map<Setting, String> all = new EnumMap<>(Setting.class);
+        Map<Setting, String> all = new HashMap<>();
         all.put(Setting.DIRECTORY, directory.resolve(name).toString());
         all.put(Setting.DEVELOPMENT, "true");
         all.put(Setting.LISTEN, "127.0.0.1:0");

@@ -24,6 +24,7 @@ import org.tallystick.gateway.internal.http.GatewaySettings;
 import org.tallystick.gateway.internal.http.LedgerAddresses;
 import org.tallystick.gateway.internal.http.PrivatePort;
 import org.tallystick.gateway.internal.http.RunningGateway;
+import org.tallystick.gateway.spi.RouteProvider;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
@@ -34,7 +35,7 @@ import org.tallystick.model.LedgerException;
  *
  * <p>Only health and the explorer's static files are public. Everything else is restricted to governors, accounts added with
  * {@link #reader}, and accounts with the role {@link #ROLE} or a {@link #readerRole}. List endpoints use the node's
- * {@link Projection}. If the node runs the {@code Relay} service, polls are public too, under {@code /relay/}.
+ * {@link Projection}. Extensions add {@linkplain #routes routes} with access rules of their own.
  *
  * <p>A gateway has a dedicated port, or {@linkplain #on shares a port} with other gateways.
  *
@@ -55,6 +56,7 @@ public final class HttpGateway implements LedgerService {
     private final Set<AccessScope> publicScopes = new HashSet<>();
     private final List<URI> addresses = new ArrayList<>();
     private final Set<String> origins = new HashSet<>();
+    private final List<RouteProvider> providers = new ArrayList<>();
     private Optional<WebApplication> application = Optional.empty();
     private boolean isAnnounced;
     private volatile Optional<StartedGateway> started = Optional.empty();
@@ -80,9 +82,9 @@ public final class HttpGateway implements LedgerService {
      * A gateway on a port that it shares with other ledgers, at {@code /ledgers/NAME/} and at its subdomain. TLS, proxies and limits
      * are those of the port; the methods that set them here throw {@link IllegalStateException}.
      *
-     * <p>The ledger is <i>hidden</i> unless it is {@linkplain #announce announced}, or has a public scope, an application or a
-     * relay. Only its members and readers can then detect that it is there. Its health is not public, so they need its chain id in
-     * order to sign in; see {@link #link}.
+     * <p>The ledger is <i>hidden</i> unless it is {@linkplain #announce announced}, or has a public scope, an application or
+     * routes that {@linkplain RouteProvider#makesLedgerVisible make it visible}. Only its members and readers can then detect
+     * that it is there. Its health is not public, so they need its chain id in order to sign in; see {@link #link}.
      *
      * @param name 1 to 63 lower-case letters, digits and inner hyphens. The start fails while another gateway on the port has it
      * @throws IllegalArgumentException for any other name
@@ -133,6 +135,16 @@ public final class HttpGateway implements LedgerService {
             addresses.add(WebOrigins.normalize(value));
             ownPort.ifPresent(port -> port.address(value));
         });
+    }
+
+    /**
+     * Returns a gateway's URL as browsers compare it: with a lower-case host, without a default port, and with a trailing slash
+     * if it has a path prefix.
+     *
+     * @throws IllegalArgumentException as {@link #address}
+     */
+    public static URI normalizeAddress(URI address) {
+        return WebOrigins.normalize(address);
     }
 
     /** Allows cross-origin requests (CORS) from a site. */
@@ -191,6 +203,14 @@ public final class HttpGateway implements LedgerService {
     /** Serves the pages and operations of the host under {@code /app/}. */
     public HttpGateway application(WebApplication value) {
         return configure(() -> application = Optional.of(value));
+    }
+
+    /**
+     * Serves the routes of an extension. The start fails with an {@link IllegalArgumentException} if a declaration is invalid,
+     * or the provider's prefix is in use.
+     */
+    public HttpGateway routes(RouteProvider provider) {
+        return configure(() -> providers.add(Objects.requireNonNull(provider, "provider")));
     }
 
     /** Replaces {@link GatewayLimits#DEFAULT}. */
@@ -265,12 +285,25 @@ public final class HttpGateway implements LedgerService {
     @Override
     public synchronized void start(Ledger ledger) {
         requireNotStarted();
+        providers.forEach(this::requireDistinctFromAddresses);
         GatewaySettings settings = new GatewaySettings(
-                origins, new LocalReaders(readers, readerRoles), publicScopes, application, isAnnounced);
+                origins, new LocalReaders(readers, readerRoles), publicScopes, application, providers, isAnnounced);
         RunningGateway server = ownPort.isPresent()
                 ? PrivatePort.start(ledger, ownPort.get().settings(), settings)
                 : sharedPort.orElseThrow().shared().add(ledger, name, addresses, settings);
         started = Optional.of(new StartedGateway(server, ledger.chainId()));
+    }
+
+    /** A proxy may strip an address's prefix or preserve it, so that prefix must not also be a path of the gateway. */
+    private void requireDistinctFromAddresses(RouteProvider provider) {
+        String routes = provider.prefix() + "/";
+        for (URI address : addresses) {
+            String prefix = address.getPath();
+            if (!prefix.isEmpty() && (routes.startsWith(prefix) || prefix.startsWith(routes))) {
+                throw new IllegalArgumentException(
+                        "an extension uses the path " + provider.prefix() + "; choose another prefix for " + address);
+            }
+        }
     }
 
     /**

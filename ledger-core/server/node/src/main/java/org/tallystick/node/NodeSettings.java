@@ -1,6 +1,8 @@
 package org.tallystick.node;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,15 +87,17 @@ public final class NodeSettings implements AutoCloseable {
     private final String prefix;
     private final Map<Setting, String> given;
     private final Map<String, String> applicationProperties;
+    private final ExtensionRegistry extensions;
     private final Optional<NodeSettings> host; // present for a tenant, which uses the host's keys
     private final NodeKeys keys = new NodeKeys(this);
     private LoadedApplication application; // guarded by this
 
     /**
-     * Creates settings from a copy of the given values.
+     * Creates settings from a copy of the given values, with the extensions on the class path.
      *
      * @param prefix prepended to setting names in messages
      * @param given the values that override the defaults
+     * @throws SettingException if a value belongs to an absent extension
      */
     public NodeSettings(String prefix, Map<Setting, String> given) {
         this(prefix, given, Map.of());
@@ -101,14 +105,44 @@ public final class NodeSettings implements AutoCloseable {
 
     /** Creates settings that include {@link NodeApplication} values, keyed by their names after {@code application.}. */
     public NodeSettings(String prefix, Map<Setting, String> given, Map<String, String> applicationProperties) {
-        this(prefix, new SettingsFile(given, applicationProperties), Optional.empty());
+        this(prefix, given, applicationProperties, ExtensionRegistry.discover());
     }
 
-    NodeSettings(String prefix, SettingsFile values, Optional<NodeSettings> host) {
+    /** Creates settings with the given extensions instead of those on the class path. */
+    public NodeSettings(
+            String prefix,
+            Map<Setting, String> given,
+            Map<String, String> applicationProperties,
+            ExtensionRegistry extensions) {
+        this(prefix, new SettingsFile(given, applicationProperties), extensions, Optional.empty());
+    }
+
+    NodeSettings(String prefix, SettingsFile values, ExtensionRegistry extensions, Optional<NodeSettings> host) {
+        extensions.requireDeclared(prefix, values.own().keySet());
+        this.extensions = extensions;
         this.prefix = prefix;
         this.host = host;
         this.given = values.own();
         this.applicationProperties = values.ofApplication();
+    }
+
+    /**
+     * Reads the settings of the node in a directory, as the CLI does, with the extensions on the class path. The file
+     * {@code tallystick.properties} is optional.
+     *
+     * @param environment variables that override the file; unknown ones are ignored
+     * @throws SettingException if the file has an unknown key, or a value belongs to an absent extension
+     */
+    public static NodeSettings load(Path directory, Map<String, String> environment) throws IOException {
+        ExtensionRegistry extensions = ExtensionRegistry.discover();
+        SettingsFile values = SettingsFile.of(SettingsFile.read(directory), environment, extensions)
+                .with(Setting.DIRECTORY, directory.toString());
+        return new NodeSettings("the setting ", values, extensions, Optional.empty());
+    }
+
+    /** Returns the node's extensions, with the declarations of all settings. */
+    public ExtensionRegistry extensions() {
+        return extensions;
     }
 
     /**
@@ -163,16 +197,19 @@ public final class NodeSettings implements AutoCloseable {
         return Optional.ofNullable(application);
     }
 
-    /** Adds the projection, anchoring, application and gateway to a node where configured, and returns its builder. */
+    /** Adds the projection, extensions, application and gateway to a node where configured, and returns its builder. */
     public LedgerBuilder addServices(LedgerBuilder node, Optional<SqlProjection> projection) {
-        new BridgeSettings(this).requireNone();
-        return addServices(node, projection, gateway());
+        return addServices(node, projection, gateway(), Optional.empty());
     }
 
-    LedgerBuilder addServices(LedgerBuilder node, Optional<SqlProjection> projection, Optional<HttpGateway> gateway) {
+    /** @param tenants present for a tenant; see {@link InstallContext#tenants()} */
+    LedgerBuilder addServices(
+            LedgerBuilder node,
+            Optional<SqlProjection> projection,
+            Optional<HttpGateway> gateway,
+            Optional<Function<String, Optional<Ledger>>> tenants) {
         projection.ifPresent(node::service);
-        new PollSettings(this).addServicesTo(node);
-        new AnchorSettings(this).addServiceTo(node);
+        extensions.install(new InstallContext(this, node, gateway, tenants));
         loadedApplication()
                 .ifPresent(loaded -> loaded.application()
                         .configure(new NodeApplication.Setup(this, loaded, node, gateway, projection)));
@@ -190,8 +227,15 @@ public final class NodeSettings implements AutoCloseable {
         keys.close();
     }
 
-    /** Returns the configured or default value of a setting, trimmed. Empty means not set. */
+    /**
+     * Returns the configured or default value of a setting, trimmed. Empty means not set.
+     *
+     * @throws IllegalArgumentException if neither the node nor an extension declares the setting
+     */
     public String text(Setting setting) {
+        if (!extensions.declares(setting)) {
+            throw new IllegalArgumentException(setting + " is not declared; return it from NodeExtension.settings");
+        }
         return given.getOrDefault(setting, setting.preset()).strip();
     }
 
@@ -202,7 +246,7 @@ public final class NodeSettings implements AutoCloseable {
 
     /** Returns a setting as an absolute path, resolved against the node's directory. */
     public Path path(Setting setting) {
-        return setting == Setting.DIRECTORY
+        return setting.equals(Setting.DIRECTORY)
                 ? Path.of(text(setting)).toAbsolutePath().normalize()
                 : file(text(setting));
     }
@@ -231,7 +275,7 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /** Parses a value; turns the parser's {@link IllegalArgumentException} into one that names the setting. */
-    <T> T read(Setting setting, Function<String, T> parser) {
+    public <T> T read(Setting setting, Function<String, T> parser) {
         try {
             return parser.apply(text(setting));
         } catch (NumberFormatException e) {
@@ -241,15 +285,43 @@ public final class NodeSettings implements AutoCloseable {
         }
     }
 
-    /** Like {@link #read}, for each list item. Also used to pass the items to a builder that validates them. */
-    <T> List<T> each(Setting setting, Function<String, T> reader) {
-        String separator = setting == Setting.HOLD_FOR ? "\\s*,\\s*" : "[,\\s]+"; // names can contain spaces
+    /** Like {@link #read}, for each item of a list that is separated by commas or spaces. */
+    public <T> List<T> each(Setting setting, Function<String, T> reader) {
+        String separator = setting.equals(Setting.HOLD_FOR) ? "\\s*,\\s*" : "[,\\s]+"; // names can contain spaces
         return read(
                 setting,
                 text -> Stream.of(text.split(separator))
                         .filter(item -> !item.isEmpty())
                         .map(reader)
                         .toList());
+    }
+
+    /** Parses a list of absolute URLs. An error does not repeat the value, since a URL may contain a password. */
+    public List<URI> urls(Setting setting) {
+        return each(setting, text -> {
+            try {
+                URI url = new URI(text);
+                if (url.getHost() == null) {
+                    throw new URISyntaxException(text, "no host");
+                }
+                return url;
+            } catch (URISyntaxException e) {
+                throw new IllegalArgumentException("expected addresses such as https://HOST/PATH");
+            }
+        });
+    }
+
+    /** Returns whether a setting names an existing key file, or a key in an HSM or Vault. */
+    public boolean hasKey(Setting setting) {
+        return DeviceSigner.isAddress(text(setting)) || Files.exists(path(setting));
+    }
+
+    /**
+     * Opens the key that a setting names, in a file or in an HSM or Vault. A missing file is created, and protected by the node's
+     * passphrase. The signer is valid until these settings are closed. May block.
+     */
+    public Signer openOrCreateKey(Setting setting) {
+        return read(setting, place -> keys.openOrCreate(setting.key(), place, ACCOUNT_KEY));
     }
 
     /** Reads a setting given in megabytes and converts it to bytes. */
@@ -338,7 +410,7 @@ public final class NodeSettings implements AutoCloseable {
     /** Creates the directory, a random passphrase, and the node, account and application key files, where missing. */
     public Identity createKeys() {
         Identity identity = keys.createIdentity();
-        read(Setting.ACCOUNT, place -> keys.openOrCreate(Setting.ACCOUNT.key(), place, ACCOUNT_KEY));
+        openOrCreateKey(Setting.ACCOUNT);
         loadedApplication().ifPresent(loaded -> loaded.application().signers().forEach(loaded::signer));
         return identity;
     }
@@ -358,18 +430,18 @@ public final class NodeSettings implements AutoCloseable {
         return genesis;
     }
 
-    /** As {@link #genesisBuilder}, with what {@link #application()}, anchoring and polls add. */
+    /** As {@link #genesisBuilder}, with what {@link #application()} and the extensions add. */
     public Genesis.Builder genesisBuilderWithApplication(String network, List<Contract<?>> contracts) {
         Genesis.Builder genesis = genesisBuilder(network, withConfiguredContracts(contracts));
         application().ifPresent(loaded -> loaded.amendGenesis(genesis));
         return genesis;
     }
 
-    private List<Contract<?>> withConfiguredContracts(List<Contract<?>> contracts) {
+    /** Returns the given contracts, followed by those that {@link #application()} and the extensions need. */
+    public List<Contract<?>> withConfiguredContracts(List<Contract<?>> contracts) {
         List<Contract<?>> all = new ArrayList<>(contracts);
         application().ifPresent(loaded -> all.addAll(loaded.contracts()));
-        new AnchorSettings(this).addContractTo(all);
-        new PollSettings(this).addContractTo(all);
+        extensions.addContracts(this, all);
         return all;
     }
 

@@ -82,7 +82,7 @@ final class SharedResources implements AutoCloseable {
         tenant.storage();
         tenant.flag(Setting.PROJECTION);
         tenant.application();
-        new BridgeSettings(tenant).relays(other -> Optional.empty());
+        tenant.extensions().validate(tenant);
     }
 
     /** Opens a tenant's ledger; {@code others} looks up the host's open ledgers by name. */
@@ -96,9 +96,8 @@ final class SharedResources implements AutoCloseable {
                         NodeDisk.of(tenant, inDatabase).sharing(memory),
                         vaults)
                 .host(threads);
-        tenant.addServices(node, lists, http.map(port -> network.gatewayOn(port, name)));
+        tenant.addServices(node, lists, http.map(port -> network.gatewayOn(port, name)), Optional.of(others));
         InitialRolesService.of(tenant.path(Setting.DIRECTORY), tenant::client).ifPresent(node::service);
-        new BridgeSettings(tenant).relays(others).forEach(node::service);
         additions.customizers().forEach(customizer -> customizer.accept(name, node));
         return node.open();
     }

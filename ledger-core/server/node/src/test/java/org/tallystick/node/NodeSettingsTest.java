@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -17,10 +17,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.converter.ArgumentConverter;
+import org.junit.jupiter.params.converter.ConvertWith;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Deposit.DataClass;
@@ -95,7 +98,7 @@ class NodeSettingsTest {
     }
 
     private NodeSettings with(Map<Setting, String> given) {
-        Map<Setting, String> all = new EnumMap<>(Setting.class);
+        Map<Setting, String> all = new HashMap<>();
         all.put(Setting.DIRECTORY, directory.toString());
         all.putAll(given);
         return new NodeSettings("tallystick.", all);
@@ -105,7 +108,18 @@ class NodeSettingsTest {
         return with(Map.of(setting, value));
     }
 
-    private static void assertNames(Setting setting, String reason, ThrowingCallable use) {
+    static final class ByConstantName implements ArgumentConverter {
+        @Override
+        public Setting convert(Object name, ParameterContext context) {
+            return Setting.builtIn().stream()
+                    .filter(setting -> setting.variable().equals("TALLYSTICK_" + name))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private static void assertNames(
+            @ConvertWith(ByConstantName.class) Setting setting, String reason, ThrowingCallable use) {
         assertThatThrownBy(use)
                 .isInstanceOf(SettingException.class)
                 .hasMessageStartingWith("change tallystick." + setting.key() + ": ")
@@ -151,9 +165,10 @@ class NodeSettingsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"PASSPHRASE_FILE", "DATABASE_PASSWORD_FILE", "GATEWAY_PASSWORD_FILE", "GATEWAY_TOKEN_FILE"})
+    @ValueSource(strings = {"PASSPHRASE_FILE", "DATABASE_PASSWORD_FILE", "GATEWAY_PASSWORD_FILE", "GATEWAY_TOKEN_FILE"})
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX modes")
-    void aSecretMayBeMountedForAGroupButNotForEveryUser(Setting setting) throws IOException {
+    void aSecretMayBeMountedForAGroupButNotForEveryUser(@ConvertWith(ByConstantName.class) Setting setting)
+            throws IOException {
         Path file = Files.writeString(directory.resolve("..data"), "secret");
         NodeSettings settings = with(
                 setting,
@@ -177,7 +192,8 @@ class NodeSettingsTest {
         "KEEP_BLOCKS, all, all is not a number",
         "GENESIS, missing.json, set tallystick.development=true"
     })
-    void aWrongSettingOfTheNodeIsNamedAndNothingIsCreated(Setting setting, String value, String reason) {
+    void aWrongSettingOfTheNodeIsNamedAndNothingIsCreated(
+            @ConvertWith(ByConstantName.class) Setting setting, String value, String reason) {
         assertNames(setting, reason, () -> with(setting, value).builder(List.of()));
         assertThat(directory).isEmptyDirectory();
     }
@@ -211,7 +227,7 @@ class NodeSettingsTest {
 
     @ParameterizedTest
     @CsvSource({"GATEWAY_CONNECTIONS, many", "GATEWAY_WORK_MILLIS, -1", "GATEWAY_READERS, alice"})
-    void aWrongSettingOfTheGatewayIsNamed(Setting setting, String value) {
+    void aWrongSettingOfTheGatewayIsNamed(@ConvertWith(ByConstantName.class) Setting setting, String value) {
         assertNames(setting, "", with(Map.of(Setting.GATEWAY_LISTEN, "127.0.0.1:0", setting, value))::gateway);
     }
 

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +36,7 @@ final class TestHost implements AutoCloseable {
     NodeHost host;
 
     TestHost(Path directory, Map<Setting, String> further) {
-        Map<Setting, String> given = new EnumMap<>(Map.of(
+        Map<Setting, String> given = new HashMap<>(Map.of(
                 Setting.DIRECTORY, directory.toString(),
                 Setting.LISTEN, "127.0.0.1:0",
                 Setting.HOST_LISTEN, "127.0.0.1:0",

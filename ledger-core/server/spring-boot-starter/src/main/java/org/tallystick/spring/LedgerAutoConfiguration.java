@@ -1,7 +1,6 @@
 package org.tallystick.spring;
 
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +30,7 @@ import org.tallystick.api.AccountClient;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Contract;
+import org.tallystick.node.ExtensionRegistry;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
@@ -66,28 +66,32 @@ public final class LedgerAutoConfiguration {
 
     /** Binds the properties to settings, with the given defaults replacing the built-in ones. */
     static NodeSettings settingsIn(Environment environment, Map<Setting, String> defaults) {
-        List<Setting> all = Stream.of(Setting.values())
-                .filter(setting -> !setting.isCliOnly())
+        ExtensionRegistry extensions = ExtensionRegistry.discover();
+        Binder binder = Binder.get(environment);
+        extensions.requireExtensionsFor(
+                PREFIX,
+                key -> binder.bind(PREFIX + key, Bindable.listOf(String.class)).isBound());
+        List<Setting> all = extensions.settings().stream()
+                .filter(setting -> !setting.is(Setting.Trait.CLI_ONLY))
                 .toList();
         List<String> known = Stream.concat(all.stream().map(Setting::key), Stream.of("enabled", "propose-releases"))
                 .map(PREFIX::concat)
                 .collect(Collectors.toCollection(ArrayList::new));
-        Map<Setting, String> given = new EnumMap<>(Setting.class);
-        given.putAll(defaults);
-        Binder binder = Binder.get(environment);
+        Map<Setting, String> given = new HashMap<>(defaults);
         for (Setting setting : all) {
             binder.bind(PREFIX + setting.key(), Bindable.listOf(String.class))
                     .ifBound(items -> given.put(setting, String.join(",", items)));
         }
         Map<String, String> ofApplication = new HashMap<>();
-        for (NodeApplication.Option option : new NodeSettings(PREFIX, given).applicationOptions()) {
+        for (NodeApplication.Option option :
+                new NodeSettings(PREFIX, given, Map.of(), extensions).applicationOptions()) {
             String name = PREFIX + Setting.APPLICATION.key() + "." + option.key();
             known.add(name);
             binder.bind(name, Bindable.listOf(String.class))
                     .ifBound(items -> ofApplication.put(option.key(), String.join(",", items)));
         }
         rejectUnknownProperties(environment, known);
-        return new NodeSettings(PREFIX, given, ofApplication);
+        return new NodeSettings(PREFIX, given, ofApplication, extensions);
     }
 
     /** Like Spring, ignores environment variables and system properties, which other programs also set. */

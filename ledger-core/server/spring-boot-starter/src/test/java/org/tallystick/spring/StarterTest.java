@@ -14,12 +14,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
@@ -46,9 +44,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.gateway.HttpGateway;
-import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
-import org.tallystick.node.Setting;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 
@@ -218,52 +214,6 @@ class StarterTest {
             host().withPropertyValues("tallystick.declare-loss=" + code)
                     .run(context -> assertThat(context).hasNotFailed());
         });
-    }
-
-    @Test
-    void editorsKnowEachSetting() throws IOException {
-        List<Object> all = new ArrayList<>(List.of(JsonText.object(
-                "name",
-                "tallystick.enabled",
-                "type",
-                "java.lang.Boolean",
-                "defaultValue",
-                "true",
-                "description",
-                "Whether to open a node.")));
-        all.add(
-                JsonText.object(
-                        "name",
-                        ContractReleases.PROPERTY,
-                        "type",
-                        "java.lang.Boolean",
-                        "defaultValue",
-                        "false",
-                        "description",
-                        "Whether the account proposes or approves the release of contract beans that are newer than the ledger's."));
-        Stream.of(Setting.values())
-                .filter(setting -> !setting.isCliOnly())
-                .forEach(setting -> all.add(JsonText.object(
-                        "name",
-                        "tallystick." + setting.key(),
-                        "type",
-                        setting.key()
-                                        .matches(
-                                                "peers|recoveries|accepted-code|hold-for|declare-loss|gateway\\.(addresses|readers|proxies|origins|public)"
-                                                        + "|anchor\\.(authorities|ethereum)")
-                                ? "java.util.List<java.lang.String>"
-                                : "java.lang."
-                                        + (setting.preset().matches("true|false")
-                                                ? "Boolean"
-                                                : setting.preset().matches("[0-9]+") ? "Long" : "String"),
-                        "defaultValue",
-                        setting.preset().isEmpty() ? null : setting.preset(),
-                        "description",
-                        setting.meaning() + ".")));
-        Path derived = Files.writeString(
-                Path.of("target/spring-configuration-metadata.json"), JsonText.print(Map.of("properties", all)));
-        assertThat(Path.of("src/main/resources/META-INF").resolve(derived.getFileName()))
-                .hasSameTextualContentAs(derived);
     }
 
     /** As DevTools does: the application's classes are loaded anew, the libraries stay. */

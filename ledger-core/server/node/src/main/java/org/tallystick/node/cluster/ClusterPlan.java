@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.tallystick.api.ContractRefs;
 import org.tallystick.api.GenesisFile;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.consensus.bft.BftEngine;
+import org.tallystick.contract.Contract;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Governance;
@@ -32,6 +34,7 @@ final class ClusterPlan {
     Optional<List<String>> names = Optional.empty();
     Optional<List<String>> governors = Optional.empty();
     ConsensusEngine engine = new BftEngine();
+    List<Contract<?>> extensionContracts = List.of();
     final List<Consumer<Genesis.Builder>> genesisChanges = new ArrayList<>();
 
     /** Writes the files for a new cluster, or reserves the ports of the existing cluster in the directory. */
@@ -101,6 +104,7 @@ final class ClusterPlan {
         if (!file.governors().isEmpty()) {
             genesis.governance(governance(file));
         }
+        extensionContracts.forEach(contract -> genesis.contract(ContractRefs.of(contract)));
         genesisChanges.forEach(change -> change.accept(genesis));
         return genesis.build();
     }

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +30,7 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Validator;
+import org.tallystick.node.Setting;
 import org.tallystick.node.internal.BuiltInEngines;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.spi.consensus.ConsensusEngine;
@@ -68,6 +70,7 @@ public final class LocalCluster implements AutoCloseable {
     private final Duration timeout;
     private final PortReservations ports;
     private final StartedNodes started;
+    private final ClusterSettings settings;
 
     private LocalCluster(Builder builder, PortReservations ports) {
         this.directory = builder.directory;
@@ -81,6 +84,7 @@ public final class LocalCluster implements AutoCloseable {
         this.timeout = builder.timeout;
         this.ports = ports;
         this.started = new StartedNodes(file.names(), timeout);
+        this.settings = ClusterSettings.load(directory);
     }
 
     /** Returns a builder for a cluster that stores all its files in the given directory. */
@@ -272,7 +276,8 @@ public final class LocalCluster implements AutoCloseable {
 
     /**
      * Returns a new, fully configured builder for a node that the caller opens and closes itself. If the genesis lists the
-     * {@code attachments} contract, the node stores attachments in the {@code attachments} subdirectory.
+     * {@code attachments} contract, the node stores attachments in the {@code attachments} subdirectory. If the cluster has
+     * {@linkplain Builder#setting settings}, the node has its extensions and gateway.
      */
     public LedgerBuilder builder(int index) {
         List<InetSocketAddress> peers = IntStream.range(0, size())
@@ -293,7 +298,13 @@ public final class LocalCluster implements AutoCloseable {
         if (genesis.lists(AttachmentsContract.ID)) {
             builder.attachments(FileAttachmentStore.at(directory(index).resolve("attachments")), vault(index));
         }
+        settings.installInto(builder, contracts, directory(index), () -> organisationKey(index));
         return builder;
+    }
+
+    private PrivateKey organisationKey(int index) {
+        int governor = file.governors().indexOf(name(index));
+        return governor < 0 ? accountKey(name(index)) : governorKey(governor);
     }
 
     /** Returns the genesis, which is also stored as {@code genesis.json} in the cluster's directory. */
@@ -399,6 +410,7 @@ public final class LocalCluster implements AutoCloseable {
         private final Path directory;
         private final ClusterPlan plan = new ClusterPlan();
         private final List<Contract<?>> contracts = new ArrayList<>();
+        private final Map<Setting, String> settings = new HashMap<>();
         private boolean hasSeparateOperators;
         private Duration timeout = DEFAULT_TIMEOUT;
 
@@ -468,6 +480,23 @@ public final class LocalCluster implements AutoCloseable {
             return this;
         }
 
+        /**
+         * Sets a setting of an extension or of the gateway on all nodes, including spawned ones. A cluster with any setting
+         * installs the {@link org.tallystick.node.NodeExtension}s on the class path, and a new one has their contracts in its
+         * genesis. A node's account is that of the governor with its name, and otherwise {@link LocalCluster#accountKey} of its
+         * name. Give {@link Setting#GATEWAY_LISTEN} the port 0, and look the gateway up with {@link Ledger#service}.
+         *
+         * @throws IllegalArgumentException for any other setting of the node, which the cluster controls
+         */
+        public Builder setting(Setting setting, String value) {
+            if (Setting.builtIn().contains(setting) && !setting.key().startsWith("gateway.")) {
+                throw new IllegalArgumentException(
+                        "a cluster takes only settings of extensions and of the gateway, not " + setting);
+            }
+            settings.put(setting, Objects.requireNonNull(value, "value"));
+            return this;
+        }
+
         /** Makes each node in this JVM run only code that its own operator consents to. By default, nodes run all released code. */
         public Builder separateOperators() {
             hasSeparateOperators = true;
@@ -490,7 +519,10 @@ public final class LocalCluster implements AutoCloseable {
         public LocalCluster found() {
             PortReservations ports = new PortReservations();
             try {
+                ClusterSettings chosen = new ClusterSettings(settings);
+                plan.extensionContracts = chosen.contractsBesides(contracts, directory);
                 plan.createOrResume(directory, ports);
+                chosen.save(directory);
                 return new LocalCluster(this, ports);
             } catch (IOException e) {
                 ports.close();

@@ -7,14 +7,13 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.tallystick.node.ExtensionRegistry;
 import org.tallystick.node.Setting;
 import org.tallystick.node.SettingException;
 import org.tallystick.node.internal.tenant.FileTrees;
@@ -38,11 +37,14 @@ public record SettingsFile(Map<Setting, String> own, Map<String, String> ofAppli
     }
 
     /** Groups values by key; environment variables take precedence. Throws on an unknown key. */
-    public static SettingsFile of(Map<String, String> values, Map<String, String> environment) {
+    public static SettingsFile of(
+            Map<String, String> values, Map<String, String> environment, ExtensionRegistry extensions) {
+        extensions.requireExtensionsFor(
+                "", key -> values.containsKey(key) || environment.containsKey(Setting.variableOf(key)));
         SortedMap<String, String> rest = new TreeMap<>(values);
-        Map<Setting, String> own = new EnumMap<>(Setting.class);
-        for (Setting setting : Setting.values()) {
-            String value = environment.getOrDefault("TALLYSTICK_" + setting, rest.remove(setting.key()));
+        Map<Setting, String> own = new HashMap<>();
+        for (Setting setting : extensions.settings()) {
+            String value = environment.getOrDefault(setting.variable(), rest.remove(setting.key()));
             if (value != null) {
                 own.put(setting, value);
             }
@@ -51,7 +53,7 @@ public record SettingsFile(Map<Setting, String> own, Map<String, String> ofAppli
         rest.forEach((key, value) -> {
             if (!key.startsWith(APPLICATION_KEYS)) {
                 throw SettingException.unknown(
-                        key, Stream.of(Setting.values()).map(Setting::key).toList());
+                        key, extensions.settings().stream().map(Setting::key).toList());
             }
             ofApplication.put(key.substring(APPLICATION_KEYS.length()), value);
         });

@@ -9,13 +9,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.time.ZoneOffset;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Contract;
@@ -27,8 +24,6 @@ import org.tallystick.projection.SqlProjection;
 /** Opens a node from the settings in its directory like {@code tallystick run}, but with the demo's adjustable clock. */
 final class DemoTownNode {
     static final String SETTINGS = "tallystick.properties";
-
-    private static final String OF_APPLICATION = "application.";
 
     private DemoTownNode() {}
 
@@ -66,16 +61,7 @@ final class DemoTownNode {
 
     /** The settings of the node in a directory. */
     static NodeSettings settingsIn(Path home) throws IOException {
-        Properties file = read(home);
-        Map<Setting, String> given = new EnumMap<>(Setting.class);
-        Stream.of(Setting.values())
-                .filter(setting -> file.containsKey(setting.key()))
-                .forEach(setting -> given.put(setting, file.getProperty(setting.key())));
-        given.put(Setting.DIRECTORY, home.toString());
-        Map<String, String> ofApplication = file.stringPropertyNames().stream()
-                .filter(name -> name.startsWith(OF_APPLICATION))
-                .collect(Collectors.toMap(name -> name.substring(OF_APPLICATION.length()), file::getProperty));
-        return new NodeSettings("the setting ", given, ofApplication);
+        return NodeSettings.load(home, Map.of());
     }
 
     /** Reads the settings file; empty if it does not exist. */

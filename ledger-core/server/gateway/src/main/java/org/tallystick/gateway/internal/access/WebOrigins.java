@@ -11,7 +11,9 @@ public final class WebOrigins {
     /** Scheme and authority, then the path prefix as group 1. No segment of the prefix starts with a dot. */
     private static final Pattern ADDRESS = Pattern.compile("https?://[^/?#@]+((?:/[\\w~-][\\w.~-]*)*)/?");
 
+    /** Includes {@code relay}, which is reserved for the ballot extension even where that is absent. */
     private static final Pattern GATEWAY_PATHS = Pattern.compile("/(v1|app|js|health|metrics|relay)(/.*)?");
+
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|::1|\\[::1]");
     private static final Pattern INSTANCE_ID = Pattern.compile("[0-9a-f]{32}");
     private static final int HTTP_PORT = 80;
@@ -35,6 +37,11 @@ public final class WebOrigins {
                     "the gateway uses the path " + prefix + " itself; choose another prefix");
         }
         return URI.create(origin(address) + (prefix.isEmpty() ? "" : prefix + "/"));
+    }
+
+    /** Whether an address is {@code http(s)://HOST[:PORT][/PATH]}, with no character that a header would have to escape. */
+    public static boolean isWellFormed(URI address) {
+        return address.getHost() != null && ADDRESS.matcher(address.toString()).matches();
     }
 
     /** Scheme, host and port in the form that browsers send (RFC 6454). */

@@ -14,7 +14,7 @@ import org.tallystick.gateway.internal.access.WebOrigins;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
-import org.tallystick.gateway.internal.routes.RelayRoutes;
+import org.tallystick.gateway.internal.routes.RouteGroup;
 
 /** The CORS and content security policies: which origins may call the gateway, and which its pages may call. Immutable. */
 final class CorsPolicy {
@@ -28,22 +28,27 @@ final class CorsPolicy {
 
     private final boolean allowsAllSites;
     private final Set<String> allowedOrigins;
+    private final List<RouteGroup> openGroups;
     private final String contentPolicy;
 
     /**
      * @param allowedOrigins the other sites that may call, each as {@link WebOrigins#origin} returns it
-     * @param otherRelays the only other hosts that the gateway's pages may call
+     * @param groups may open their paths to all sites, and name the only other hosts that the gateway's pages may call
      */
-    CorsPolicy(Set<String> allowedOrigins, List<String> otherRelays) {
-        this(allowedOrigins, otherRelays, false);
+    CorsPolicy(Set<String> allowedOrigins, List<RouteGroup> groups) {
+        this(allowedOrigins, groups, false);
     }
 
-    private CorsPolicy(Set<String> allowedOrigins, List<String> otherRelays, boolean allowsAllSites) {
+    private CorsPolicy(Set<String> allowedOrigins, List<RouteGroup> groups, boolean allowsAllSites) {
         this.allowsAllSites = allowsAllSites;
         this.allowedOrigins = Set.copyOf(allowedOrigins);
+        this.openGroups = groups.stream().filter(RouteGroup::allowsAnyOrigin).toList();
         this.contentPolicy =
                 "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'"
-                        + otherRelays.stream().map(relay -> " " + relay + "/").collect(Collectors.joining())
+                        + groups.stream()
+                                .flatMap(group -> group.connectSources().stream())
+                                .map(source -> " " + source + "/")
+                                .collect(Collectors.joining())
                         + "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
     }
 
@@ -66,11 +71,11 @@ final class CorsPolicy {
         }
     }
 
-    /** Public documents and the relay are unauthenticated, so a wallet or voting page on any origin may use them. */
+    /** Public documents are unauthenticated, so a wallet on any origin may use them. */
     private boolean isOpenToAllSites(HttpRequest head) {
         String path = GatewayAddresses.pathOf(head);
         return allowsAllSites
-                || path.startsWith(RelayRoutes.PREFIX + "/")
+                || openGroups.stream().anyMatch(group -> group.covers(path))
                 || (head.method().equals(HttpMethod.GET) && path.startsWith(ApplicationRoute.DOCUMENTS));
     }
 

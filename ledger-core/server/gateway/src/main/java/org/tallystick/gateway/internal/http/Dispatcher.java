@@ -1,6 +1,7 @@
 package org.tallystick.gateway.internal.http;
 
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -48,6 +49,7 @@ final class Dispatcher {
     private final ThrottledErrorLog errorLog;
     private final LongSupplier headHeight;
     private final Map<RouteWorker, JobQueue> workers = new EnumMap<>(RouteWorker.class);
+    private final Map<String, JobQueue> workersByProvider = new HashMap<>();
 
     /** A request that has passed admission, so its body can be read and its handler run. */
     record AdmittedRequest(RouteMatch match, AuthorizedRequest request) {
@@ -78,10 +80,12 @@ final class Dispatcher {
         workers.put(RouteWorker.BLOCKS, new FairWorker("blocks", runtime, budgets));
         workers.put(RouteWorker.QUERIES, new FairWorker("queries", runtime, budgets));
         workers.put(RouteWorker.LISTS, new FairWorker("lists", runtime, budgets));
-        workers.put(RouteWorker.BALLOTS, new FairWorker("ballots", runtime, budgets));
         workers.put(RouteWorker.DOWNLOADS, new FairWorker("downloads", runtime, budgets));
         workers.put(RouteWorker.PACKAGING, new FairWorker("packaging", runtime, budgets));
         workers.put(RouteWorker.ATTACHMENTS, new GroupWorkers("attachments", runtime, budgets));
+        for (String prefix : routes.providerPrefixes()) {
+            workersByProvider.put(prefix, new FairWorker("routes" + prefix.replace('/', '-'), runtime, budgets));
+        }
     }
 
     /**
@@ -128,7 +132,7 @@ final class Dispatcher {
         });
     }
 
-    /** Health, file and voter requests are never rate-limited here. Nor is a potentially urgent request: its handler decides. */
+    /** Routes that serve all clients are never rate-limited here. Nor is a potentially urgent request: its handler decides. */
     private void requireBudget(AdmittedRequest admitted) {
         boolean hasBudget = budgets.allows(admitted.request().payer());
         admitted.progress().setHadBudget(hasBudget);
@@ -147,10 +151,15 @@ final class Dispatcher {
     /** Runs the handler of an admitted request that has been fully received. */
     void work(AdmittedRequest admitted) {
         Supplier<CompletableFuture<? extends GatewayReply>> step = () -> handle(admitted);
-        CompletableFuture<CompletableFuture<? extends GatewayReply>> handled = mayRunInline(admitted)
-                ? runInline(step)
-                : admitted.request().queue(workers.get(admitted.route().worker()), step);
+        CompletableFuture<CompletableFuture<? extends GatewayReply>> handled =
+                mayRunInline(admitted) ? runInline(step) : admitted.request().queue(workerOf(admitted.route()), step);
         forward(handled.thenCompose(reply -> reply), admitted.progress().reply());
+    }
+
+    private JobQueue workerOf(Route route) {
+        return route.worker() == RouteWorker.PROVIDER
+                ? workersByProvider.get(route.providerPrefix().orElseThrow())
+                : workers.get(route.worker());
     }
 
     /** A ledger that has used its CPU share queues for its own threads, and leaves the I/O threads to other ledgers. */

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.Ledger;
-import org.tallystick.ballot.Relay;
 import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.internal.access.AccessScope;
@@ -27,15 +26,16 @@ import org.tallystick.gateway.internal.routes.ListRoutes;
 import org.tallystick.gateway.internal.routes.NodeRoutes;
 import org.tallystick.gateway.internal.routes.PackageRoute;
 import org.tallystick.gateway.internal.routes.ProofRoutes;
-import org.tallystick.gateway.internal.routes.RelayRoutes;
 import org.tallystick.gateway.internal.routes.ReleaseRoutes;
 import org.tallystick.gateway.internal.routes.Route;
+import org.tallystick.gateway.internal.routes.RouteGroup;
 import org.tallystick.gateway.internal.routes.RouteTable;
 import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.routes.StreamRoutes;
 import org.tallystick.gateway.internal.routes.SubmitRoute;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
+import org.tallystick.gateway.spi.RouteProvider;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.runtime.NodeRuntime;
 
@@ -64,7 +64,6 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
     GatewayServer(Ledger ledger, String name, GatewaySettings settings, PortResources resources) {
         GatewayTimeouts timeouts = new GatewayTimeouts(resources.limits().timeout());
         boolean hasApplication = settings.application().isPresent();
-        Optional<RelayRoutes> relay = ledger.service(Relay.class).map(found -> new RelayRoutes(ledger, found));
         this.ledger = ledger;
         this.files = resources.files();
         this.caches = resources.caches();
@@ -75,18 +74,21 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
         this.feed = new EventFeed(ledger, runtime, budgets, caches);
         this.nodeRoutes = new NodeRoutes(ledger, hasApplication);
         this.contractRoutes = new ContractRoutes(ledger, timeouts.query());
-        this.table = new RouteTable(routes(relay, settings.application(), timeouts), files);
+        List<Route> builtIn = builtInRoutes();
+        List<RouteGroup> groups = groupsOf(settings.providers(), builtIn);
+        this.table = new RouteTable(allRoutes(builtIn, groups, settings.application(), timeouts), files);
         this.site = new GatewaySite(
                 name,
-                new CorsPolicy(
-                        settings.origins(), relay.map(RelayRoutes::others).orElse(List.of())),
-                new SizeLimits(() -> ledger.config().parameters().maxTransactionBytes(), hasApplication),
+                new CorsPolicy(settings.origins(), groups),
+                new SizeLimits(() -> ledger.config().parameters().maxTransactionBytes(), hasApplication, groups),
                 budgets,
                 new Dispatcher(table, authorizer, budgets, () -> ledger.head().height(), runtime),
                 Optional.of(feed),
                 Optional.empty());
-        this.isHidden =
-                !settings.isAnnounced() && settings.publicScopes().isEmpty() && !hasApplication && relay.isEmpty();
+        this.isHidden = !settings.isAnnounced()
+                && settings.publicScopes().isEmpty()
+                && !hasApplication
+                && groups.stream().noneMatch(RouteGroup::makesLedgerVisible);
     }
 
     /** Returns the thread name prefix of a node's gateway. */
@@ -94,8 +96,7 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
         return "tallystick-" + ledger.nodeId().shortHex() + "-gateway";
     }
 
-    private List<Route> routes(
-            Optional<RelayRoutes> relay, Optional<WebApplication> application, GatewayTimeouts timeouts) {
+    private List<Route> builtInRoutes() {
         List<Route> routes = new ArrayList<>();
         routes.addAll(new SubmitRoute(ledger, budgets, authorizer).routes());
         routes.addAll(new DraftRoutes(ledger).routes());
@@ -109,7 +110,26 @@ final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
         routes.addAll(new AttachmentRoutes(ledger).routes());
         routes.add(new DepositRoute(ledger, budgets, caches).route());
         routes.addAll(new StreamRoutes(ledger, feed).routes());
-        relay.ifPresent(found -> routes.addAll(found.routes()));
+        return routes;
+    }
+
+    /** Releases the threads and caches if a provider fails. */
+    private List<RouteGroup> groupsOf(List<RouteProvider> providers, List<Route> builtIn) {
+        try {
+            return RouteGroup.allOf(providers, ledger, builtIn);
+        } catch (RuntimeException | Error e) {
+            close();
+            throw e;
+        }
+    }
+
+    private List<Route> allRoutes(
+            List<Route> builtIn,
+            List<RouteGroup> groups,
+            Optional<WebApplication> application,
+            GatewayTimeouts timeouts) {
+        List<Route> routes = new ArrayList<>(builtIn);
+        groups.forEach(group -> routes.addAll(group.routes()));
         routes.add(new OpenApiRoute(ledger, routes).route()); // describes the routes above
         if (application.isPresent()) {
             ApplicationRoute ofHost =

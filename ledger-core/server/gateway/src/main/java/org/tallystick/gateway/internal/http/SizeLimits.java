@@ -1,15 +1,15 @@
 package org.tallystick.gateway.internal.http;
 
 import io.netty.handler.codec.http.HttpRequest;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
-import org.tallystick.ballot.contract.Poll;
 import org.tallystick.gateway.internal.response.HttpProblem;
 import org.tallystick.gateway.internal.response.HttpStatus;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
 import org.tallystick.gateway.internal.routes.DepositRoute;
 import org.tallystick.gateway.internal.routes.PackageRoute;
-import org.tallystick.gateway.internal.routes.RelayRoutes;
+import org.tallystick.gateway.internal.routes.RouteGroup;
 
 /** The maximum head and body sizes of a request. Thread-safe. */
 final class SizeLimits {
@@ -22,20 +22,22 @@ final class SizeLimits {
     private static final int ENVELOPE_BYTES = 32 << 10;
 
     /** The highest limits of any ledger, for requests whose ledger is unknown. */
-    static final SizeLimits LARGEST = new SizeLimits(() -> MAX_BODY_BYTES, true);
+    static final SizeLimits LARGEST = new SizeLimits(() -> MAX_BODY_BYTES, true, List.of());
 
     private final IntSupplier maxTransactionBytes;
     private final boolean hasApplication;
+    private final List<RouteGroup> groups;
 
     /** @param maxTransactionBytes a parameter of the ledger, which the governors can change */
-    SizeLimits(IntSupplier maxTransactionBytes, boolean hasApplication) {
+    SizeLimits(IntSupplier maxTransactionBytes, boolean hasApplication, List<RouteGroup> groups) {
         this.maxTransactionBytes = maxTransactionBytes;
         this.hasApplication = hasApplication;
+        this.groups = List.copyOf(groups);
     }
 
     /**
-     * Returns a limit that fits the largest transaction in hexadecimal; higher for deposits, jars and application calls, and
-     * lower for ballots.
+     * Returns a limit that fits the largest transaction in hexadecimal; higher for deposits, jars and application calls. A
+     * route provider sets its own.
      *
      * @param head empty until it has arrived
      */
@@ -44,10 +46,14 @@ final class SizeLimits {
             return DepositRoute.MAX_BODY_BYTES;
         } else if (isJar(head)) {
             return PackageRoute.MAX_BODY_BYTES;
-        } else if (head.isPresent() && head.get().uri().startsWith(RelayRoutes.PREFIX + "/")) {
-            return Poll.MAX_BALLOT;
         } else if (hasApplication && head.isPresent() && head.get().uri().startsWith(ApplicationRoute.PREFIX)) {
             return MAX_BODY_BYTES;
+        }
+        String path = head.map(GatewayAddresses::pathOf).orElse("");
+        for (RouteGroup group : groups) {
+            if (group.covers(path)) {
+                return group.maxBodyBytes();
+            }
         }
         return Math.min(HEX_DIGITS_PER_BYTE * maxTransactionBytes.getAsInt() + ENVELOPE_BYTES, MAX_BODY_BYTES);
     }

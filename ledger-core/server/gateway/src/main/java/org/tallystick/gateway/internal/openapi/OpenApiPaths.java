@@ -31,9 +31,7 @@ final class OpenApiPaths {
             Map.entry("after", "The pagination cursor: the value of next in the previous page"),
             Map.entry("since", "The epoch of the client's checkpoint, at which the proof starts; default: 0"),
             Map.entry("link", "The height of a block that the client knows, whose hash the proof then includes"),
-            Map.entry("above", "Skips anchors that cover at most this many blocks; default: 0"),
             Map.entry("from", "A height, or the id of the last message that was handled; default: the next block"),
-            Map.entry("ballots", "Ends the record after this many ballots; default: the whole record"),
             Map.entry("compare", "The hash of code on the ledger with which the jar is compared"),
             Map.entry("about", "The account of the data subject; default: the sender"),
             Map.entry("keptFor", "The responsible organisation; default: that of this node"),
@@ -70,7 +68,7 @@ final class OpenApiPaths {
         JsonMembers operation = JsonMembers.of("operationId", operationNames.reserve(typed.preferredId(), ""))
                 .and("summary", route.description().summary())
                 .and("security", security)
-                .and("parameters", parameters(typed.path(), route.query()));
+                .and("parameters", parameters(typed.path(), route));
         boolean takesForm = route.description().requestBody().equals(Optional.of(JarForm.class));
         boolean takesBytes = route.description().requestBody().equals(Optional.of(byte[].class));
         String mediaType = takesForm ? MediaTypes.FORM : takesBytes ? MediaTypes.BINARY : MediaTypes.JSON;
@@ -82,10 +80,10 @@ final class OpenApiPaths {
                 .put(route.method().toLowerCase(Locale.ROOT), operation.build());
     }
 
-    private static List<Map<String, Object>> parameters(PathTemplate path, List<String> query) {
+    private static List<Map<String, Object>> parameters(PathTemplate path, Route route) {
         List<Map<String, Object>> parameters = new ArrayList<>();
         path.parameterNames().forEach(name -> parameters.add(pathParameter(name)));
-        query.forEach(name -> parameters.add(queryParameter(name)));
+        route.query().forEach(name -> parameters.add(queryParameter(name, route.description())));
         return parameters;
     }
 
@@ -97,9 +95,14 @@ final class OpenApiPaths {
                 .build();
     }
 
-    private static Map<String, Object> queryParameter(String name) {
+    private static Map<String, Object> queryParameter(String name, RouteDescription route) {
         JsonMembers parameter = JsonMembers.of("name", name).and("in", "query");
-        if (HELP_BY_PARAMETER.containsKey(name)) {
+        if (route.parameterHelp().containsKey(name)) {
+            return parameter
+                    .and("description", route.parameterHelp().get(name))
+                    .and("schema", JsonSchemas.STRING)
+                    .build();
+        } else if (HELP_BY_PARAMETER.containsKey(name)) {
             parameter.and("description", HELP_BY_PARAMETER.get(name));
         }
         Map<String, Object> schema = switch (name) {

@@ -6,6 +6,7 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ final class SchemaComponents {
             TransactionSignature.class, FieldType.Basic.SIGNATURE);
 
     private final Map<String, Object> byName = new TreeMap<>();
+    private final Map<Class<?>, String> namesByRecord = new HashMap<>();
 
     /** The schemas defined so far, sorted by name. */
     Map<String, Object> byName() {
@@ -41,20 +43,24 @@ final class SchemaComponents {
     /** Registers a named schema and returns a reference to it. */
     Map<String, Object> define(String name, Map<String, Object> schema) {
         byName.put(name, schema);
+        return reference(name);
+    }
+
+    private static Map<String, Object> reference(String name) {
         return Map.of("$ref", "#/components/schemas/" + name);
     }
 
     /** The schema of what {@link ResponseJson} writes for a Java type. A record is defined under its simple name. */
     Map<String, Object> schemaOf(Type type) {
-        if (type instanceof ParameterizedType listOrOptional) {
+        if (type instanceof ParameterizedType listOrOptional && listOrOptional.getRawType() != Map.class) {
             Map<String, Object> element = schemaOf(listOrOptional.getActualTypeArguments()[0]);
             return listOrOptional.getRawType() == List.class
                     ? JsonSchemas.arrayOf(element)
                     : JsonSchemas.optional(element);
         }
-        Class<?> plain = (Class<?>) type;
+        Class<?> plain = type instanceof Class<?> known ? known : Object.class;
         if (ResponseJson.isObject(plain)) {
-            return defineRecord(plain.getSimpleName(), plain, Map.of());
+            return referenceTo(plain);
         } else if (plain.isEnum()) {
             return JsonSchemas.enumOf(Arrays.asList(plain.getEnumConstants())).build();
         } else if (BASIC_TYPES.containsKey(plain)) {
@@ -63,6 +69,19 @@ final class SchemaComponents {
             return JsonSchemas.BINARY;
         }
         return plain == Object.class ? JsonSchemas.ANY : JsonSchemas.STRING;
+    }
+
+    /** Defines a record on first use. Those of route providers may be recursive, and are numbered if their name is taken. */
+    private Map<String, Object> referenceTo(Class<?> record) {
+        if (namesByRecord.containsKey(record)) {
+            return reference(namesByRecord.get(record));
+        }
+        String name = record.getSimpleName();
+        for (int number = 2; namesByRecord.containsValue(name); number++) {
+            name = record.getSimpleName() + number;
+        }
+        namesByRecord.put(record, name);
+        return defineRecord(name, record, Map.of());
     }
 
     /**

@@ -90,20 +90,6 @@ public final class Documents {
     /** The genesis in its canonical encoding and as the text of a genesis file. */
     public record GenesisDocument(Hash chainId, Bytes encoded, String text) {}
 
-    // Poll relay
-
-    /** The bytes of the genesis, whose hash is the chain id. */
-    public record EncodedGenesis(Hash chainId, Bytes encoded) {}
-
-    /** The ids of polls, without proof. */
-    public record PollIds(List<String> polls) {}
-
-    /** The fallback relays and, if there are any, this node's checkpoint for verifying their proofs. */
-    public record OtherRelays(List<String> relays, Optional<Bytes> checkpoint) {}
-
-    /** The gateway's unverified acknowledgement of a ballot. Only the proof of its row shows that the ledger has it. */
-    public record BallotAnswer(String outcome) {}
-
     // Accounts and transactions
 
     /** An account; {@code keys} is empty while it has only its first key. */

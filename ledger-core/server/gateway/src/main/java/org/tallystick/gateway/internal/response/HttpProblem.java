@@ -17,6 +17,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.internal.response.Documents.NamedRecord;
 import org.tallystick.gateway.internal.response.Documents.Problem;
+import org.tallystick.gateway.spi.RouteException;
 
 /**
  * An error response, sent as {@code application/problem+json} (RFC 9457). The message is the human-readable detail. Most are
@@ -117,6 +118,8 @@ public final class HttpProblem extends RuntimeException {
             return problem;
         } else if (failure instanceof CompletionException || failure instanceof ExecutionException) {
             return of(failure.getCause(), log);
+        } else if (failure instanceof RouteException declared) {
+            return new HttpProblem(HttpStatus.of(declared.status()), declared.reason(), declared.getMessage());
         } else if (failure instanceof NumberFormatException) {
             return malformed("expected a number: " + failure.getMessage());
         } else if (failure instanceof MalformedException || failure instanceof IllegalArgumentException) {

@@ -1,5 +1,7 @@
 package org.tallystick.gateway.internal.response;
 
+import java.util.stream.Stream;
+
 /** The status codes that the gateway sends (RFC 9110, section 15). */
 public enum HttpStatus {
     OK(200),
@@ -28,6 +30,14 @@ public enum HttpStatus {
 
     HttpStatus(int code) {
         this.code = code;
+    }
+
+    /** @throws java.util.NoSuchElementException if the gateway does not send this code */
+    static HttpStatus of(int code) {
+        return Stream.of(values())
+                .filter(status -> status.code == code)
+                .findFirst()
+                .orElseThrow();
     }
 
     public int code() {

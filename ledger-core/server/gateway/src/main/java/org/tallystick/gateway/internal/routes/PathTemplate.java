@@ -1,5 +1,6 @@
 package org.tallystick.gateway.internal.routes;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,15 @@ public final class PathTemplate {
             }
         }
         return true;
+    }
+
+    /** Whether this template matches a prefix, or any path below it. */
+    boolean matchesPathUnder(String prefix) {
+        List<String> path = new ArrayList<>(segmentsOf(prefix));
+        if (path.size() < segments.size()) {
+            path.addAll(segments.subList(path.size(), segments.size()));
+        }
+        return matches(path);
     }
 
     /** The values of the parameters in a path that {@linkplain #matches matches}. */

@@ -1,7 +1,6 @@
 package org.tallystick.gateway.internal.routes;
 
 import java.util.List;
-import org.tallystick.anchor.AnchorEvidence;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.api.ProofResult;
@@ -60,14 +59,7 @@ public final class ProofRoutes {
                         .id("proveEpochs")
                         .summary("A proof file that advances a verifier by a bounded number of epochs")
                         .access(RouteAccess.CLIENT)
-                        .respondBytes(request -> prove(ProofRequest.epochs(), request.parameters())),
-                Route.get("/v1/proofs/anchors/{height}")
-                        .query("above")
-                        .on(RouteWorker.BLOCKS)
-                        .id("findAnchor")
-                        .summary("The earliest anchor that covers a block, to be appended to a proof file about it")
-                        .access(RouteAccess.CLIENT)
-                        .respondBytes(request -> findAnchor(request.parameters())));
+                        .respondBytes(request -> prove(ProofRequest.epochs(), request.parameters())));
     }
 
     private static Route.RouteBuilder proof(String path) {
@@ -104,18 +96,6 @@ public final class ProofRoutes {
     private Bytes proveHistory(RequestParameters parameters) {
         long size = parameters.number("height", 1, Long.MAX_VALUE).orElseThrow();
         return prove(ProofRequest.history(size), parameters);
-    }
-
-    private Bytes findAnchor(RequestParameters parameters) {
-        long height = parameters.number("height", 0, Long.MAX_VALUE).orElseThrow();
-        long above = parameters.number("above", 0, Long.MAX_VALUE).orElse(0L);
-        AnchorEvidence.Lookup lookup = AnchorEvidence.find(ledger, height, above);
-        if (lookup instanceof AnchorEvidence.Lookup.NotYet early) {
-            throw new HttpProblem(HttpStatus.NOT_FOUND, "NOT_ANCHORED_YET", early.message());
-        } else if (lookup instanceof AnchorEvidence.Lookup.Unavailable unavailable) {
-            throw new HttpProblem(HttpStatus.NOT_FOUND, "ANCHOR_UNAVAILABLE", unavailable.message());
-        }
-        return lookup.orElseThrow().toBytes();
     }
 
     /** Builds the proof file, starting at the epoch given by the {@code since} parameter. */

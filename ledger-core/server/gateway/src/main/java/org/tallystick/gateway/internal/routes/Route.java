@@ -1,6 +1,7 @@
 package org.tallystick.gateway.internal.routes;
 
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +33,7 @@ import org.tallystick.model.Bytes;
  * @param id its name in generated clients
  * @param method GET or POST
  * @param query the names of its optional parameters; a request with others is rejected
+ * @param providerPrefix present if a route provider has declared it
  * @param maxUrgentBytes if present, a body up to this size reaches the handler even without budget. The handler must then
  *     reject it unless it is urgent
  */
@@ -42,6 +44,7 @@ public record Route(
         List<String> query,
         RouteAccess access,
         RouteWorker worker,
+        Optional<String> providerPrefix,
         OptionalInt maxUrgentBytes,
         RouteDescription description,
         RouteHandler<CompletableFuture<? extends GatewayReply>> handler) {
@@ -78,9 +81,11 @@ public record Route(
         private final String method;
         private final PathTemplate path;
         private final Map<HttpStatus, String> otherResponses = new EnumMap<>(HttpStatus.class);
+        private final Map<String, String> parameterHelp = new HashMap<>();
         private String id;
         private RouteAccess access;
         private RouteWorker worker;
+        private Optional<String> providerPrefix = Optional.empty();
         private List<String> query = List.of();
         private OptionalInt maxUrgentBytes = OptionalInt.empty();
         private String summary = "";
@@ -114,6 +119,18 @@ public record Route(
 
         public RouteBuilder on(RouteWorker worker) {
             this.worker = worker;
+            return this;
+        }
+
+        /** Sets {@link Route#providerPrefix}. */
+        public RouteBuilder providedUnder(String prefix) {
+            this.providerPrefix = Optional.of(prefix);
+            return this;
+        }
+
+        /** Adds to {@link RouteDescription#parameterHelp}. */
+        RouteBuilder describeParameter(String name, String help) {
+            parameterHelp.put(name, help);
             return this;
         }
 
@@ -169,8 +186,15 @@ public record Route(
                     query,
                     Objects.requireNonNull(access, "access"),
                     Objects.requireNonNull(worker, "worker"),
+                    providerPrefix,
                     maxUrgentBytes,
-                    new RouteDescription(summary, requestBody, format, new EnumMap<>(otherResponses), expansion),
+                    new RouteDescription(
+                            summary,
+                            Map.copyOf(parameterHelp),
+                            requestBody,
+                            format,
+                            new EnumMap<>(otherResponses),
+                            expansion),
                     handler);
         }
     }

@@ -10,6 +10,7 @@ import org.tallystick.gateway.internal.response.MediaTypes;
  * The OpenAPI metadata of a {@link Route}.
  *
  * @param summary a human-readable description
+ * @param parameterHelp descriptions by name, for query parameters that are specific to this route
  * @param requestBody the record of {@link Documents} that a client sends
  * @param response the body of the status 200
  * @param otherResponses further statuses that have the same body, each with its meaning
@@ -17,6 +18,7 @@ import org.tallystick.gateway.internal.response.MediaTypes;
  */
 public record RouteDescription(
         String summary,
+        Map<String, String> parameterHelp,
         Optional<Class<?>> requestBody,
         ResponseFormat response,
         Map<HttpStatus, String> otherResponses,

@@ -46,6 +46,15 @@ public final class RouteTable {
         return Route.get("/").id(id).access(RouteAccess.PUBLIC).on(RouteWorker.INLINE);
     }
 
+    /** Returns the prefixes of the providers that need a {@link RouteWorker#PROVIDER} worker. */
+    public List<String> providerPrefixes() {
+        return routes.stream()
+                .filter(route -> route.worker() == RouteWorker.PROVIDER)
+                .flatMap(route -> route.providerPrefix().stream())
+                .distinct()
+                .toList();
+    }
+
     /**
      * The route of a request.
      *

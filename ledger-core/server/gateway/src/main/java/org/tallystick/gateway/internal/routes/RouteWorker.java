@@ -13,8 +13,8 @@ public enum RouteWorker {
     QUERIES,
     /** For handlers that read the projection's database. */
     LISTS,
-    /** For the first checks of a ballot. */
-    BALLOTS,
+    /** For the handlers of a route provider. Each provider has a worker of its own. */
+    PROVIDER,
     /** For the chunks of a download. */
     DOWNLOADS,
     /** For the packaging of jars, which takes seconds. */

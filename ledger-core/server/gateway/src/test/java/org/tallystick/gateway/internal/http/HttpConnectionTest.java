@@ -38,6 +38,7 @@ import org.tallystick.gateway.internal.response.MediaTypes;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteAccess;
 import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
+import org.tallystick.gateway.internal.routes.RouteGroup;
 import org.tallystick.gateway.internal.routes.RouteTable;
 import org.tallystick.gateway.internal.routes.RouteWorker;
 import org.tallystick.gateway.internal.routes.StaticFiles;
@@ -79,7 +80,10 @@ class HttpConnectionTest {
         GatewaySite site = new GatewaySite(
                 "",
                 new CorsPolicy(Set.of(), List.of()),
-                new SizeLimits(() -> MAX_TRANSACTION_BYTES, false),
+                new SizeLimits(
+                        () -> MAX_TRANSACTION_BYTES,
+                        false,
+                        List.of(new RouteGroup("/relay", List.of(), 36 << 10, true, List.of(), true))),
                 budgets,
                 new Dispatcher(table, readers, budgets, () -> 0, runtime),
                 Optional.empty(),
@@ -125,7 +129,10 @@ class HttpConnectionTest {
     }
 
     private static Route.RouteBuilder ofRelay(Route.RouteBuilder route) {
-        return route.id("test").access(RouteAccess.OPEN).on(RouteWorker.BALLOTS);
+        return route.id("test")
+                .access(RouteAccess.OPEN)
+                .on(RouteWorker.PROVIDER)
+                .providedUnder("/relay");
     }
 
     private CompletableFuture<GatewayResponse> largeResponse() {
@@ -346,7 +353,7 @@ class HttpConnectionTest {
     }
 
     @Test
-    void aRelayTakesNoBodyAboveTheLargestBallot() {
+    void aRouteProviderTakesNoBodyAboveItsOwnLimit() {
         assertThat(send(head("POST /relay/size", "Content-Length: 40000"))).startsWith("HTTP/1.1 413");
     }
 

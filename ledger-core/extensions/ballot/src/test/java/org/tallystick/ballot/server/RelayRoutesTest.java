@@ -1,12 +1,14 @@
-package org.tallystick.gateway.internal.routes;
+package org.tallystick.ballot.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -19,21 +21,26 @@ import org.tallystick.ballot.Relay;
 import org.tallystick.ballot.Relay.Verdict;
 import org.tallystick.ballot.contract.Poll;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.gateway.internal.TestRequests;
-import org.tallystick.gateway.internal.request.AuthorizedRequest;
-import org.tallystick.gateway.internal.response.GatewayResponse;
-import org.tallystick.gateway.internal.routes.RouteTable.RouteMatch;
+import org.tallystick.gateway.HttpGateway;
+import org.tallystick.gateway.internal.routes.Route;
+import org.tallystick.gateway.internal.routes.RouteGroup;
+import org.tallystick.gateway.internal.routes.RouteWorker;
+import org.tallystick.gateway.spi.RouteException;
 import org.tallystick.model.Amount;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.node.SoloLedger;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The routes of a relay whose ledger has no poll yet, or not even the contract. {@code GatewayRelayIT} has them with polls. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RelayRoutesTest {
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
     private final RelayingNode withContract = RelayingNode.of(new SoloLedger().contract(new Poll()));
     private final RelayingNode without = RelayingNode.of(new SoloLedger());
 
-    private record RelayingNode(Ledger ledger, Relay relay, RelayRoutes routes) {
+    private record RelayingNode(Ledger ledger, Relay relay, HttpGateway gateway) {
         static RelayingNode of(SoloLedger solo) {
             Ledger ledger = solo.open();
             ledger.ready().join();
@@ -42,26 +49,29 @@ class RelayRoutesTest {
                     .join(); // proofs need a block
             Relay relay = new Relay(node -> null, List.of(URI.create("https://Other.example:443/ledger/")));
             relay.start(ledger);
-            return new RelayingNode(ledger, relay, new RelayRoutes(ledger, relay));
+            HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).routes(new RelayRoutes(relay));
+            gateway.start(ledger);
+            return new RelayingNode(ledger, relay, gateway);
         }
 
         /** Returns the response body, or the status and reason of the error. */
         String send(String method, String target) {
-            try {
-                RouteMatch match = new RouteTable(routes.routes(), new StaticFiles(Optional.empty()))
-                        .match(TestRequests.head(method, RelayRoutes.PREFIX + target, Map.of()));
-                AuthorizedRequest request = TestRequests.anonymous(match.head());
-                request.progress().setBody(new byte[0]);
-                return ((GatewayResponse)
-                                match.route().handler().handle(request).join())
-                        .body()
-                        .toUtf8();
-            } catch (Exception e) {
-                return TestRequests.describe(TestRequests.problemOf(e));
-            }
+            HttpRequest request = HttpRequest.newBuilder(gateway.uri().resolve("/relay" + target))
+                    .method(method, BodyPublishers.noBody())
+                    .build();
+            HttpResponse<String> response =
+                    HTTP.sendAsync(request, BodyHandlers.ofString()).join();
+            return response.statusCode() == 200
+                    ? response.body()
+                    : response.statusCode() + " "
+                            + JsonMapper.shared()
+                                    .readTree(response.body())
+                                    .get("reason")
+                                    .asString();
         }
 
         void close() {
+            gateway.close();
             relay.close();
             ledger.close();
         }
@@ -75,7 +85,7 @@ class RelayRoutesTest {
 
     @Test
     void noRouteNeedsASignInOrABudgetAndNoneReadsTheStateOnAConnectionsThread() {
-        List<Route> routes = withContract.routes().routes();
+        List<Route> routes = group().routes();
 
         assertThat(routes)
                 .allMatch(route -> route.servesAll() && route.path().toString().startsWith("/relay/"));
@@ -84,9 +94,24 @@ class RelayRoutesTest {
                 .extracting(Route::id)
                 .containsExactly("listOtherRelays", "getRelayLiveness", "getRelayReadiness");
         assertThat(routes)
-                .filteredOn(route -> route.worker() == RouteWorker.BALLOTS)
+                .filteredOn(route -> route.worker() == RouteWorker.PROVIDER)
                 .extracting(Route::id)
                 .containsExactly("castBallot");
+    }
+
+    @Test
+    void anySiteMaySendABodyOfAtMostTheLargestBallotEvenToAHiddenLedger() {
+        RouteGroup group = group();
+
+        assertThat(group.maxBodyBytes()).isEqualTo(Poll.MAX_BALLOT);
+        assertThat(group.allowsAnyOrigin()).isTrue();
+        assertThat(group.makesLedgerVisible()).isTrue();
+        assertThat(group.connectSources()).containsExactly("https://other.example/ledger/relay");
+    }
+
+    private RouteGroup group() {
+        return RouteGroup.allOf(List.of(new RelayRoutes(withContract.relay())), withContract.ledger(), List.of())
+                .get(0);
     }
 
     /** Any other failure is logged, so an attacker could use it to fill the disk. */
@@ -149,8 +174,15 @@ class RelayRoutesTest {
             default -> "422 " + verdict;
         };
 
-        assertThat(TestRequests.outcome(
-                        CompletableFuture.completedFuture(verdict).thenApply(RelayRoutes::toResponse)))
-                .isEqualTo(expected);
+        assertThat(outcomeOf(verdict)).isEqualTo(expected);
+    }
+
+    private static String outcomeOf(Verdict verdict) {
+        try {
+            RelayRoutes.toResponse(verdict);
+            return "ok";
+        } catch (RouteException error) {
+            return error.status() + " " + error.reason();
+        }
     }
 }

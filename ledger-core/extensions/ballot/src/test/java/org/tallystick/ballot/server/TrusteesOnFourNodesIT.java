@@ -1,4 +1,4 @@
-package org.tallystick.node;
+package org.tallystick.ballot.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -1,4 +1,4 @@
-package org.tallystick.gateway;
+package org.tallystick.ballot.server;
 
 import static org.awaitility.Awaitility.await;
 
@@ -32,6 +32,8 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.fixtures.Town;
+import org.tallystick.gateway.GatewayLimits;
+import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
@@ -43,7 +45,8 @@ final class PollingNode implements AutoCloseable {
     private static final Map<String, PrivateKey> GOVERNORS =
             Map.of("delft", Town.MUNICIPALITY, "gouda", Town.FOUNDATION, "leiden", Town.FAMILY);
 
-    final HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).limits(GatewayFixture.GENEROUS);
+    final HttpGateway gateway =
+            HttpGateway.listen("127.0.0.1", 0).limits(new GatewayLimits(1_000, 100_000, Duration.ofSeconds(20)));
 
     /** A second gateway, on which a few requests use up the budget of an address. */
     final HttpGateway frugal =
@@ -88,8 +91,9 @@ final class PollingNode implements AutoCloseable {
                 new Trustee(node -> node.account(key), directory.resolve(name), Duration.ofMillis(20))));
         PrivateKey key = Town.key(4);
         List<URI> otherRelays = List.of(OTHER_RELAY);
-        builder.service(new Relay(node -> node.account(key), otherRelays)).service(gateway);
-        ledger = builder.service(frugal).open();
+        Relay relay = new Relay(node -> node.account(key), otherRelays);
+        builder.service(relay).service(gateway.routes(new RelayRoutes(relay)));
+        ledger = builder.service(frugal.routes(new RelayRoutes(relay))).open();
         ledger.ready().join();
         Town.decide(
                 ledger,

@@ -1,4 +1,4 @@
-package org.tallystick.node;
+package org.tallystick.anchor.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,9 +24,12 @@ import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.api.bootstrap.LedgerBuilder;
 import org.tallystick.contract.Contract;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
+import org.tallystick.node.SettingException;
 
 @Tag("slow")
-class AnchorSettingsTest {
+class AnchorExtensionTest {
     @TempDir
     private static Path directory;
 
@@ -40,32 +43,33 @@ class AnchorSettingsTest {
         OwnerOnlyFile.restrict(Files.writeString(directory.resolve("letter.txt"), "dear"));
     }
 
-    private static AnchorSettings settings(Map<Setting, String> changes) {
-        Map<Setting, String> given = new EnumMap<>(Map.of(
+    private static NodeSettings settings(Map<Setting, String> changes) {
+        Map<Setting, String> given = new HashMap<>(Map.of(
                 Setting.DIRECTORY, directory.toString(),
-                Setting.ANCHOR_AUTHORITIES, "https://user:secret@one.example/tsr, http://[::1]:318",
-                Setting.ANCHOR_ETHEREUM, "https://chain.example/secret",
-                Setting.ANCHOR_ETHEREUM_CHAIN, "1"));
+                AnchorExtension.AUTHORITIES, "https://user:secret@one.example/tsr, http://[::1]:318",
+                AnchorExtension.ETHEREUM, "https://chain.example/secret",
+                AnchorExtension.ETHEREUM_CHAIN, "1"));
         given.putAll(changes);
-        return new AnchorSettings(new NodeSettings("", given));
+        return new NodeSettings("", given);
+    }
+
+    private static void install(Map<Setting, String> changes) {
+        settings(changes).addServices(new LedgerBuilder(), Optional.empty());
     }
 
     @Test
     void aNodeHasTheContractOnceIfItNamesAWitness() {
-        List<Contract<?>> contracts = new ArrayList<>();
+        NodeSettings without = settings(Map.of(AnchorExtension.AUTHORITIES, "", AnchorExtension.ETHEREUM, " "));
+        assertThat(without.withConfiguredContracts(List.of())).isEmpty();
 
-        settings(Map.of(Setting.ANCHOR_AUTHORITIES, "", Setting.ANCHOR_ETHEREUM, " "))
-                .addContractTo(contracts);
-        assertThat(contracts).isEmpty();
-
-        settings(Map.of()).addContractTo(contracts);
-        settings(Map.of()).addContractTo(contracts);
+        List<Contract<?>> contracts = settings(Map.of()).withConfiguredContracts(List.of());
         assertThat(contracts).singleElement().isInstanceOf(Anchors.class);
+        assertThat(settings(Map.of()).withConfiguredContracts(contracts)).isEqualTo(contracts);
     }
 
     @Test
     void missingKeysAreMade() {
-        settings(Map.of(Setting.ANCHOR_ML_DSA_KEY, "ml-dsa.p12")).addServiceTo(new LedgerBuilder());
+        install(Map.of(AnchorExtension.ML_DSA_KEY, "ml-dsa.p12"));
 
         assertThat(directory.resolve("anchor.p12")).exists();
         assertThat(directory.resolve("ml-dsa.p12")).exists();
@@ -75,8 +79,7 @@ class AnchorSettingsTest {
     void aNodeThatHasAnchoredMakesNoNewKey(@TempDir Path home) throws IOException {
         Files.createDirectory(home.resolve("anchors"));
 
-        assertThatThrownBy(() ->
-                        settings(Map.of(Setting.DIRECTORY, home.toString())).addServiceTo(new LedgerBuilder()))
+        assertThatThrownBy(() -> install(Map.of(Setting.DIRECTORY, home.toString())))
                 .hasMessageContainingAll("change anchor.key:", "restore it");
         assertThat(home.resolve("anchor.p12")).doesNotExist();
     }
@@ -98,8 +101,14 @@ class AnchorSettingsTest {
                 "ANCHOR_MINUTES | 0 | from a second to a year",
                 "ANCHOR_RENEW_DAYS | soon | not a number"
             })
-    void aWrongValueIsNamedWithoutItsSecrets(Setting setting, String value, String reason) {
-        assertThatThrownBy(() -> settings(Map.of(setting, value)).addServiceTo(new LedgerBuilder()))
+    void aWrongValueIsNamedWithoutItsSecrets(String variable, String value, String reason) {
+        Setting setting = new AnchorExtension()
+                .settings().stream()
+                        .filter(declared -> declared.variable().equals("TALLYSTICK_" + variable))
+                        .findFirst()
+                        .orElseThrow();
+
+        assertThatThrownBy(() -> install(Map.of(setting, value)))
                 .isInstanceOf(SettingException.class)
                 .hasMessageContainingAll("change " + setting.key() + ":", reason)
                 .hasMessageNotContaining("secret");

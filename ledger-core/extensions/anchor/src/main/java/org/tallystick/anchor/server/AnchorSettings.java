@@ -1,8 +1,7 @@
-package org.tallystick.node;
+package org.tallystick.anchor.server;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,12 +13,11 @@ import org.tallystick.anchor.Witnesses;
 import org.tallystick.anchor.contract.Anchors;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
-import org.tallystick.api.bootstrap.LedgerBuilder;
-import org.tallystick.contract.Contract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.Signer;
-import org.tallystick.signers.DeviceSigner;
+import org.tallystick.node.NodeSettings;
+import org.tallystick.node.Setting;
 
 /** Builds the anchor service from the {@code anchor.*} settings. Anchoring is enabled if a witness is configured. */
 record AnchorSettings(NodeSettings settings) {
@@ -43,37 +41,30 @@ record AnchorSettings(NodeSettings settings) {
         public void close() {}
     }
 
-    /** Adds the contract required for anchoring, if not already in the list. */
-    void addContractTo(List<Contract<?>> contracts) {
-        if (hasWitness() && contracts.stream().noneMatch(Anchors.class::isInstance)) {
-            contracts.add(new Anchors());
-        }
-    }
-
-    /** Adds the service if anchoring is enabled. Creates its key files if the node has not anchored before. */
-    void addServiceTo(LedgerBuilder node) {
+    /** Returns no services unless anchoring is enabled. Creates its key files if the node has not anchored before. */
+    List<LedgerService> services() {
         if (!hasWitness()) {
-            return;
+            return List.of();
         }
         WitnessClock clock = new WitnessClock();
-        Signer key = key(Setting.ANCHOR_KEY);
+        Signer key = key(AnchorExtension.KEY);
         AnchorService.Builder service = AnchorService.builder(key, settings.file(DIRECTORY));
-        settings.read(Setting.ANCHOR_MINUTES, text -> service.every(Duration.ofMinutes(Integer.parseInt(text))));
-        settings.read(Setting.ANCHOR_RENEW_DAYS, text -> service.renewBefore(Duration.ofDays(Integer.parseInt(text))));
-        if (isSet(Setting.ANCHOR_AUTHORITIES)) {
+        settings.read(AnchorExtension.MINUTES, text -> service.every(Duration.ofMinutes(Integer.parseInt(text))));
+        settings.read(AnchorExtension.RENEW_DAYS, text -> service.renewBefore(Duration.ofDays(Integer.parseInt(text))));
+        if (isSet(AnchorExtension.AUTHORITIES)) {
             addAuthorities(service, clock);
         }
-        if (isSet(Setting.ANCHOR_ETHEREUM)) {
+        if (isSet(AnchorExtension.ETHEREUM)) {
             addEthereum(service, clock);
         }
-        if (isSet(Setting.ANCHOR_ML_DSA_KEY)) {
+        if (isSet(AnchorExtension.ML_DSA_KEY)) {
             service.mlDsa(mlDsaSeed(key));
         }
-        node.service(clock).service(service.build());
+        return List.of(clock, service.build());
     }
 
-    private boolean hasWitness() {
-        return isSet(Setting.ANCHOR_AUTHORITIES) || isSet(Setting.ANCHOR_ETHEREUM);
+    boolean hasWitness() {
+        return isSet(AnchorExtension.AUTHORITIES) || isSet(AnchorExtension.ETHEREUM);
     }
 
     private boolean isSet(Setting setting) {
@@ -81,53 +72,57 @@ record AnchorSettings(NodeSettings settings) {
     }
 
     private void addAuthorities(AnchorService.Builder service, InstantSource clock) {
-        WitnessTrust trust = settings.read(Setting.ANCHOR_ROOTS, name -> {
+        WitnessTrust trust = settings.read(AnchorExtension.ROOTS, name -> {
             try {
                 return WitnessTrust.NONE.withAuthorities(Files.readString(settings.file(name)));
             } catch (IOException e) {
                 throw new IllegalArgumentException(settings.file(name) + " cannot be read as a PEM file");
             }
         });
-        settings.each(Setting.ANCHOR_AUTHORITIES, text -> {
-            URI address = address(text);
-            return service.witness(Witnesses.timeStampAuthority(nameOf(address), address, trust, clock));
-        });
+        for (URI address : settings.urls(AnchorExtension.AUTHORITIES)) {
+            settings.read(
+                    AnchorExtension.AUTHORITIES,
+                    text -> service.witness(Witnesses.timeStampAuthority(nameOf(address), address, trust, clock)));
+        }
     }
 
     private void addEthereum(AnchorService.Builder service, InstantSource clock) {
-        List<URI> nodes = settings.each(Setting.ANCHOR_ETHEREUM, AnchorSettings::address);
-        long chain = settings.read(Setting.ANCHOR_ETHEREUM_CHAIN, AnchorSettings::positive);
-        long maxCost = settings.read(Setting.ANCHOR_ETHEREUM_MAX_GWEI, AnchorSettings::positive);
-        settings.read(Setting.ANCHOR_ETHEREUM, text -> {
+        List<URI> nodes = settings.urls(AnchorExtension.ETHEREUM);
+        long chain = settings.read(AnchorExtension.ETHEREUM_CHAIN, AnchorSettings::positive);
+        long maxCost = settings.read(AnchorExtension.ETHEREUM_MAX_GWEI, AnchorSettings::positive);
+        settings.read(AnchorExtension.ETHEREUM, text -> {
             try {
                 return service.witness(Witnesses.ethereum(
-                        "ethereum-" + chain, nodes, chain, settings.path(Setting.ANCHOR_ETHEREUM_KEY), maxCost, clock));
+                        "ethereum-" + chain,
+                        nodes,
+                        chain,
+                        settings.path(AnchorExtension.ETHEREUM_KEY),
+                        maxCost,
+                        clock));
             } catch (IOException e) {
-                throw settings.wrong(Setting.ANCHOR_ETHEREUM_KEY, e.getMessage());
+                throw settings.wrong(AnchorExtension.ETHEREUM_KEY, e.getMessage());
             }
         });
     }
 
     /** Derives the ML-DSA seed from the 32 secret bytes of a passphrase-protected key file, which is used for nothing else. */
     private byte[] mlDsaSeed(Signer ed25519) {
-        Signer key = key(Setting.ANCHOR_ML_DSA_KEY);
+        Signer key = key(AnchorExtension.ML_DSA_KEY);
         if (key instanceof PrivateKey inFile && !key.publicKey().equals(ed25519.publicKey())) {
             return inFile.seed(SecretAccess.granted());
         }
-        throw settings.wrong(Setting.ANCHOR_ML_DSA_KEY, "it must name a dedicated key file, not an HSM or Vault key");
+        throw settings.wrong(AnchorExtension.ML_DSA_KEY, "it must name a dedicated key file, not an HSM or Vault key");
     }
 
     /** Verifiers pin these keys, so a missing key must not be silently regenerated. */
     private Signer key(Setting setting) {
-        boolean isAbsent = !DeviceSigner.isAddress(settings.text(setting)) && !Files.exists(settings.path(setting));
-        if (isAbsent && Files.exists(settings.file(DIRECTORY))) {
+        if (!settings.hasKey(setting) && Files.exists(settings.file(DIRECTORY))) {
             throw settings.wrong(
                     setting,
                     "there is no " + settings.path(setting)
                             + "; restore it, or if this node never had that key, generate it with tallystick keys --new FILE");
         }
-        return settings.read(
-                setting, place -> settings.keys().openOrCreate(setting.key(), place, NodeSettings.ACCOUNT_KEY));
+        return settings.openOrCreateKey(setting);
     }
 
     /** Returns only the host name: it is stored on-chain, and the rest of the URI may contain a secret. */
@@ -135,20 +130,6 @@ record AnchorSettings(NodeSettings settings) {
         String name = address.getHost().replaceAll("[^A-Za-z0-9.-]", "_")
                 + (address.getPort() < 0 ? "" : "_" + address.getPort());
         return name.substring(Math.max(0, name.length() - Anchors.MAX_NAME));
-    }
-
-    /** Unlike {@link URI#create}, does not echo a malformed address in the error message. */
-    static URI address(String text) {
-        try {
-            URI address = new URI(text);
-            if (address.getHost() == null) {
-                throw new URISyntaxException(text, "no host");
-            }
-            return address;
-        } catch (URISyntaxException e) {
-            throw new IllegalArgumentException(
-                    "expected addresses such as https://HOST/PATH"); // a URL may contain a password
-        }
     }
 
     private static long positive(String text) {

@@ -1,10 +1,8 @@
-package org.tallystick.gateway;
+package org.tallystick.ballot.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.tallystick.gateway.GatewayFixture.json;
-import static org.tallystick.gateway.GatewayFixture.outcome;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -47,9 +45,10 @@ import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.OverviewOf;
 import org.tallystick.ballot.contract.PollRecords.Vote;
 import org.tallystick.ballot.contract.PollRecords.Voter;
+import org.tallystick.ballot.server.PollingNode.Held;
 import org.tallystick.consensus.bft.BftEngine;
 import org.tallystick.fixtures.Town;
-import org.tallystick.gateway.PollingNode.Held;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
@@ -57,6 +56,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Registrar, relay, voter and export over real sockets. The tests share one open poll; each takes codes of its own. */
 @Timeout(180)
@@ -314,6 +314,17 @@ class GatewayRelayIT {
                 .findFirst()
                 .orElseThrow()
                 .value();
+    }
+
+    private static JsonNode json(HttpResponse<String> response) {
+        return JsonMapper.shared().readTree(response.body());
+    }
+
+    /** The status, and the reason of an error. */
+    private static String outcome(HttpResponse<String> response) {
+        boolean isProblem = response.headers().allValues("content-type").contains("application/problem+json");
+        return response.statusCode()
+                + (isProblem ? " " + json(response).get("reason").asString() : "");
     }
 
     private String nextCode() {

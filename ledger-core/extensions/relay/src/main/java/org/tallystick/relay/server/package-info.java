@@ -1,0 +1,5 @@
+/**
+ * The relay's setting for the tenants of a host. Using this package needs {@code tallystick-node}, which the rest of the module
+ * does not.
+ */
+package org.tallystick.relay.server;

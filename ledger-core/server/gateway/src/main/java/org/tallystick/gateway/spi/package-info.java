@@ -1,0 +1,4 @@
+/**
+ * The service provider interface for adding HTTP routes to a gateway. Start at {@link org.tallystick.gateway.spi.RouteProvider}.
+ */
+package org.tallystick.gateway.spi;
