@@ -304,8 +304,14 @@ final class DossierIndex {
         return change;
     }
 
+    /** The new cursor also covers the existing rows, so their block must still be on the chain. */
     private void apply(Cursor from, long change, TermUpdate update) throws SQLException {
-        table.apply(terms.scope(), from, cursorAt(change), update);
+        Cursor to = cursorAt(change);
+        if (!isOnCurrentChain(from)) {
+            lastReached = -1;
+            throw new LedgerBusyException("the ledger has lost blocks");
+        }
+        table.apply(terms.scope(), from, to, update);
         if (update.hasMarks()) {
             needsReview.set(true);
         }
