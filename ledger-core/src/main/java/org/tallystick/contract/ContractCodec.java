@@ -154,10 +154,25 @@ public final class ContractCodec {
         }
     }
 
-    /** Returns the nested classes of a contract class and its superclasses. */
+    /** Returns the nested classes of a contract class, its superclasses, and their {@link RecordGroups}. */
     static Stream<Class<?>> declared(Class<?> contract) {
         return Stream.<Class<?>>iterate(contract, type -> type != RecordContract.class, Class::getSuperclass)
+                .flatMap(type -> Stream.concat(Stream.of(type), groupsOf(type).stream()))
+                .distinct()
                 .flatMap(type -> Stream.of(type.getDeclaredClasses()));
+    }
+
+    /** A group in another package could be a library class, whose members differ between the versions that nodes run. */
+    private static List<Class<?>> groupsOf(Class<?> contract) {
+        RecordGroups annotation = contract.getDeclaredAnnotation(RecordGroups.class);
+        List<Class<?>> groups = annotation == null ? List.of() : List.of(annotation.value());
+        for (Class<?> group : groups) {
+            if (!group.getPackageName().equals(contract.getPackageName())) {
+                throw new IllegalArgumentException(
+                        "the record group " + group.getName() + " must be in the package of " + contract.getName());
+            }
+        }
+        return groups;
     }
 
     private static List<Class<?>> sorted(Stream<Class<?>> types) {
@@ -349,7 +364,7 @@ public final class ContractCodec {
     private static ValueCodec<Object> codecToWrite(Map<String, ValueCodec<Object>> codecs, String name) {
         ValueCodec<Object> codec = codecs.get(name);
         if (codec == null) {
-            throw new IllegalArgumentException(name + " is not nested in the contract's class");
+            throw new IllegalArgumentException(name + " is not nested in the contract's class or in one of its @RecordGroups");
         }
         return codec;
     }

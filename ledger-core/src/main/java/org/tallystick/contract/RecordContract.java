@@ -19,7 +19,7 @@ import org.tallystick.schema.RecordType;
 /**
  * Base class for smart contracts defined with records. Calls, queries and events are nested records, and the constructor
  * registers a handler for each call and query. The encoding, schema and typed clients are derived from them. See
- * {@link Contract} for the restrictions on handlers.
+ * {@link Contract} for the restrictions on handlers, and {@link RecordGroups} for contracts with many records.
  */
 public abstract class RecordContract implements Contract<Call<?>> {
     private static final int MAX_TABLES = 255; // table numbers are one byte, starting at 1

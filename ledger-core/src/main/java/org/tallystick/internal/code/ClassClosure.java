@@ -13,8 +13,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 
 /**
- * Computes the transitive closure of a contract's class files: its class, the classes nested in it and its superclasses, and
- * their dependencies. The result depends only on the class files, not on their location.
+ * Computes the transitive closure of a contract's class files: its class, its superclasses, their record groups, the classes
+ * nested in those, and their dependencies. The result depends only on the class files, not on their location.
  *
  * <p>A class that only encloses a needed one, as another contract encloses its query, is replaced by an empty stub. The JVM
  * needs it to tell the simple name of a nested class, and to let nestmates use each other's private members.
@@ -66,6 +66,7 @@ final class ClassClosure {
         ClassReferences type = references.get(name);
         type.members().forEach(member -> add(member, name));
         type.parents().forEach(parent -> addContractType(parent, name, seen));
+        type.recordGroups().forEach(group -> addContractType(group, name, seen));
     }
 
     private boolean add(String name, String referrer) {

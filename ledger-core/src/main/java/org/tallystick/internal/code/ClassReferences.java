@@ -18,6 +18,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.TypePath;
 import org.objectweb.asm.signature.SignatureReader;
 import org.objectweb.asm.signature.SignatureVisitor;
+import org.tallystick.contract.RecordGroups;
 import org.tallystick.model.Bytes;
 
 /**
@@ -29,6 +30,7 @@ final class ClassReferences extends ClassVisitor {
     private final SortedSet<String> members = new TreeSet<>();
     private final SortedSet<String> enclosing = new TreeSet<>();
     private final List<String> parents = new ArrayList<>();
+    private final List<String> recordGroups = new ArrayList<>();
     private String self;
     private int access;
     private Nesting nesting;
@@ -78,6 +80,11 @@ final class ClassReferences extends ClassVisitor {
     /** Returns the superclass and interfaces. */
     List<String> parents() {
         return parents;
+    }
+
+    /** Returns the classes that its {@link RecordGroups} annotation names. */
+    List<String> recordGroups() {
+        return recordGroups;
     }
 
     boolean isConcrete() {
@@ -138,7 +145,7 @@ final class ClassReferences extends ClassVisitor {
 
     @Override
     public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
-        return annotation(descriptor);
+        return descriptor.equals(Type.getDescriptor(RecordGroups.class)) ? new GroupNames() : annotation(descriptor);
     }
 
     @Override
@@ -247,6 +254,24 @@ final class ClassReferences extends ClassVisitor {
         @Override
         public AnnotationVisitor visitAnnotation(String name, String descriptor) {
             return this;
+        }
+
+        @Override
+        public AnnotationVisitor visitArray(String name) {
+            return this;
+        }
+    }
+
+    private final class GroupNames extends AnnotationVisitor {
+        GroupNames() {
+            super(Opcodes.ASM9);
+        }
+
+        @Override
+        public void visit(String name, Object value) {
+            if (value instanceof Type group) {
+                recordGroups.add(group.getClassName());
+            }
         }
 
         @Override

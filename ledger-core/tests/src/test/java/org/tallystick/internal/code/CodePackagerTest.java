@@ -121,6 +121,46 @@ class CodePackagerTest {
     }
 
     @Test
+    void aRecordGroupIsPackagedAndGivesTheSameSchemaAsNestedRecords() {
+        String records = """
+                record Ask() implements Query<Long> {}
+                record NeverEmitted() implements Event {}
+                record NeverThrown() implements Reason {}
+                """;
+        Compiled shops = Compiled.of("""
+                final class Nested extends RecordContract {
+                    %s
+                    Nested() { super("shop", 1); query(Ask.class, (ask, state) -> 1L); }
+                }
+                final class Sales { %s }
+                @RecordGroups({Sales.class, Sales.class}) final class Grouped extends RecordContract {
+                    Grouped() { super("shop", 1); query(Sales.Ask.class, (ask, state) -> 1L); }
+                }
+                """.formatted(records, records));
+
+        ContractCode grouped = shops.code("Grouped");
+
+        assertThat(grouped.classes()).containsKeys("shop.Sales$NeverEmitted", "shop.Sales$NeverThrown");
+        assertThat(grouped.schema()).isEqualTo(shops.code("Nested").schema());
+    }
+
+    @Test
+    void aRecordGroupIsInTheContractsPackageAndItsCallsHaveHandlers() {
+        Compiled shops = Compiled.of("""
+                final class Sales { record Sell() implements Call<Void> {} }
+                @RecordGroups(Sales.class) final class Unhandled extends RecordContract {
+                    Unhandled() { super("shop", 1); }
+                }
+                @RecordGroups(Deposit.class) final class OfLibrary extends RecordContract {
+                    OfLibrary() { super("shop", 1); }
+                }
+                """);
+
+        assertRejected(() -> shops.code("Unhandled"), "Sell has no handler");
+        assertRejected(() -> shops.code("OfLibrary"), "must be in the package of shop.OfLibrary");
+    }
+
+    @Test
     void takesWhatIsUsedOrDeclaredAndOnlyStubsOfWhatEncloses() {
         ContractCode code = ONE_SHOP.code("Shop");
 
