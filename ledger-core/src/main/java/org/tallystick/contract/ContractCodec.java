@@ -364,7 +364,8 @@ public final class ContractCodec {
     private static ValueCodec<Object> codecToWrite(Map<String, ValueCodec<Object>> codecs, String name) {
         ValueCodec<Object> codec = codecs.get(name);
         if (codec == null) {
-            throw new IllegalArgumentException(name + " is not nested in the contract's class or in one of its @RecordGroups");
+            throw new IllegalArgumentException(
+                    name + " is not nested in the contract's class or in one of its @RecordGroups");
         }
         return codec;
     }

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.tallystick.api.AccountClient;
 import org.tallystick.api.CallResult;
 import org.tallystick.api.Ledger;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Batch;
 import org.tallystick.ballot.contract.PollRecords.CredentialList;
 import org.tallystick.ballot.contract.PollRecords.HeadOf;
@@ -49,7 +49,7 @@ public final class Registrar {
     /**
      * Generates random 128-bit codes, formatted as dash-separated groups of 5, 6, 5 and 6 characters.
      *
-     * @param count from 1 to {@link Poll#MAX_CREDENTIALS}
+     * @param count from 1 to {@link PollRecords#MAX_CREDENTIALS}
      */
     public static List<String> newCodes(int count) {
         requireSize(count);
@@ -89,8 +89,9 @@ public final class Registrar {
     }
 
     private static void requireSize(int count) {
-        if (count < 1 || count > Poll.MAX_CREDENTIALS) {
-            throw new IllegalArgumentException("a poll has 1 to " + Poll.MAX_CREDENTIALS + " codes, not " + count);
+        if (count < 1 || count > PollRecords.MAX_CREDENTIALS) {
+            throw new IllegalArgumentException(
+                    "a poll has 1 to " + PollRecords.MAX_CREDENTIALS + " codes, not " + count);
         }
     }
 
@@ -133,7 +134,7 @@ public final class Registrar {
         }
         int listed = listedOn(ledger);
         while (listed < list.size()) {
-            Batch next = batches.get(listed / Poll.BATCH_SIZE);
+            Batch next = batches.get(listed / PollRecords.BATCH_SIZE);
             CallResult<Void> result = ServiceFutures.await(sender.call(new ListCredentials(poll, next)));
             int before = listed;
             listed = listedOn(ledger);

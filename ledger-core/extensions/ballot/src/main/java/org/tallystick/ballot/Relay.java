@@ -20,9 +20,11 @@ import org.tallystick.api.LedgerState;
 import org.tallystick.api.Metrics;
 import org.tallystick.api.RevertedException;
 import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.AllPolls;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.HeadOf;
+import org.tallystick.ballot.contract.TrusteeRecords;
 import org.tallystick.ballot.internal.relay.BallotIntake;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.members.MembersContract;
@@ -45,7 +47,7 @@ public final class Relay implements LedgerService {
     private static final int MAX_OTHER_RELAYS = 15;
     private static final int MAX_IN_FLIGHT = 256;
     private static final int MAX_IDS = 1_000;
-    private static final Pattern ID = Pattern.compile("[A-Za-z0-9]{1," + Poll.MAX_ID + "}");
+    private static final Pattern ID = Pattern.compile("[A-Za-z0-9]{1," + TrusteeRecords.MAX_ID + "}");
     private static final Pattern PATH = Pattern.compile("(/[\\w~-][\\w.~-]*)*/?");
 
     private final Function<Ledger, AccountClient> account;
@@ -185,7 +187,7 @@ public final class Relay implements LedgerService {
             String last = ids.isEmpty() ? after : ids.get(ids.size() - 1);
             List<Head> page = running().ledger().state().queryBlocking(new AllPolls(last));
             page.forEach(head -> ids.add(head.poll()));
-            hasMore = page.size() == Poll.MAX_PAGE;
+            hasMore = page.size() == PollRecords.MAX_PAGE;
         }
         return ids;
     }

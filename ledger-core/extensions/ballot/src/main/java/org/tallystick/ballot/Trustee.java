@@ -11,6 +11,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Metrics;
 import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.TrusteeRecords;
 import org.tallystick.ballot.internal.trustee.NodeTrusteeLedger;
 import org.tallystick.ballot.internal.trustee.TrusteeScheduler;
 import org.tallystick.internal.runtime.ServiceThreads;
@@ -18,7 +19,7 @@ import org.tallystick.model.LedgerException;
 
 /**
  * The service that holds an organisation's key shares for polls. Once the organisation has designated its account in a
- * {@link Poll.Consent}, it runs distributed key generation, verifies the credentials and every ballot, closes the poll,
+ * {@link TrusteeRecords.Consent}, it runs distributed key generation, verifies the credentials and every ballot, closes the poll,
  * decrypts, announces the result, and erases its seed.
  *
  * <p>It decrypts only one tally per poll: its own sum of valid first ballots, after the closing time and at or above the

@@ -8,9 +8,9 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.ballot.contract.PollFixture;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.ListCredentials;
 import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.contract.ContractRevert;
@@ -43,7 +43,7 @@ class RegistrarTest {
     @Tag("slow")
     void theContractTakesItsCalls() throws ContractRevert {
         PollDraft draft = new PollDraft();
-        draft.voters = Poll.BATCH_SIZE + 1;
+        draft.voters = PollRecords.BATCH_SIZE + 1;
         List<Bytes> credentials = draft.credentials();
         PollFixture poll = new PollFixture(draft).reach(Phase.PROPOSED);
         Registrar registrar = Registrar.ofCredentials(poll.id, credentials);
@@ -60,7 +60,7 @@ class RegistrarTest {
     void noListIsEmptyTooLongOrHasACodeTwice() {
         String code = Registrar.newCodes(1).get(0);
         assertThatIllegalArgumentException().isThrownBy(() -> Registrar.of("poll", List.of()));
-        assertThatIllegalArgumentException().isThrownBy(() -> Registrar.newCodes(Poll.MAX_CREDENTIALS + 1));
+        assertThatIllegalArgumentException().isThrownBy(() -> Registrar.newCodes(PollRecords.MAX_CREDENTIALS + 1));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Registrar.of("poll", List.of(code, code.replace("-", ""))))
                 .withMessageContaining("twice");

@@ -1,6 +1,6 @@
 package org.tallystick.certificates;
 
-import org.tallystick.certificates.contract.Certificates;
+import org.tallystick.certificates.contract.CertificateRecords;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
@@ -19,12 +19,13 @@ record IndexPermutation(Bytes secret) {
     private static final int ROUNDS = 10;
 
     int indexOf(int serial) {
-        if (serial < 0 || serial >= Certificates.LIST_SIZE) {
-            throw new IllegalArgumentException("a key signs the serial numbers from 0 to "
-                    + (Certificates.LIST_SIZE - 1) + ", not " + serial + "; admit a new key when they are used up");
+        if (serial < 0 || serial >= CertificateRecords.LIST_SIZE) {
+            throw new IllegalArgumentException(
+                    "a key signs the serial numbers from 0 to " + (CertificateRecords.LIST_SIZE - 1) + ", not " + serial
+                            + "; admit a new key when they are used up");
         }
         int index = permute(serial);
-        while (index >= Certificates.LIST_SIZE) {
+        while (index >= CertificateRecords.LIST_SIZE) {
             index = permute(index);
         }
         return index;

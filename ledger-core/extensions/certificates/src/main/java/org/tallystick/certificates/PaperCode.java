@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.tallystick.certificates.CertificateHolder.Challenge;
+import org.tallystick.certificates.contract.CertificateRecords;
 import org.tallystick.certificates.contract.CertificateRecords.Definition;
 import org.tallystick.certificates.contract.CertificateRecords.Field;
 import org.tallystick.certificates.contract.CertificateRecords.KeyTerms;
-import org.tallystick.certificates.contract.Certificates;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
@@ -75,8 +75,9 @@ record PaperCode(CertificateHeader header, List<Part> parts, Bytes signature, Op
         in.version("certificate", VERSION);
         CertificateHeader header = readHeader(in);
         int count = in.u8("number of fields");
-        if (count < 1 || count > Certificates.MAX_FIELDS) {
-            throw new MalformedException("a certificate has 1 to " + Certificates.MAX_FIELDS + " fields, not " + count);
+        if (count < 1 || count > CertificateRecords.MAX_FIELDS) {
+            throw new MalformedException(
+                    "a certificate has 1 to " + CertificateRecords.MAX_FIELDS + " fields, not " + count);
         }
         List<Part> parts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -97,7 +98,7 @@ record PaperCode(CertificateHeader header, List<Part> parts, Bytes signature, Op
         Instant issuedAt = Instant.ofEpochSecond(readNumber(in, "time of issue", TIME_BYTES));
         Instant validUntil = Instant.ofEpochSecond(readNumber(in, "end of validity", TIME_BYTES));
         int holders = in.u8("holder");
-        if (index >= Certificates.LIST_SIZE || holders > 1) {
+        if (index >= CertificateRecords.LIST_SIZE || holders > 1) {
             throw new MalformedException("the index, or the mark before the holder's key, is out of bounds");
         }
         Optional<Bytes> holder =

@@ -11,8 +11,8 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.Inflater;
+import org.tallystick.certificates.contract.CertificateRecords;
 import org.tallystick.certificates.contract.CertificateRecords.KeyStatus;
-import org.tallystick.certificates.contract.Certificates;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
@@ -32,7 +32,7 @@ record TokenStatusList(int bits, Bytes bytes) {
 
     /** Builds a key's list. All bits are set for a stolen or expired key, since none of its certificates is valid for wallets. */
     static TokenStatusList of(KeyStatus status) {
-        byte[] list = new byte[Certificates.LIST_SIZE / 8];
+        byte[] list = new byte[CertificateRecords.LIST_SIZE / 8];
         if (status.key().stolen().isPresent() || status.statusPages().isEmpty()) {
             Arrays.fill(list, (byte) 0xff);
         } else {

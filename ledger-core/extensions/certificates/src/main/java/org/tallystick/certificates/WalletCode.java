@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.tallystick.certificates.CertificateHolder.Challenge;
+import org.tallystick.certificates.contract.CertificateRecords;
 import org.tallystick.certificates.contract.CertificateRecords.Definition;
 import org.tallystick.certificates.contract.CertificateRecords.Field;
 import org.tallystick.certificates.contract.CertificateRecords.IssuerKey;
 import org.tallystick.certificates.contract.CertificateRecords.KeyTerms;
-import org.tallystick.certificates.contract.Certificates;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
@@ -90,7 +90,7 @@ record WalletCode(CertificateHeader header, Addresses addresses, SdJwt sdJwt) im
                 Jws.member(status, "uri").text());
         int key = numberAfter(STATUS, addresses.statusList());
         int kind = numberAfter(KINDS, addresses.type());
-        int index = (int) Jws.member(status, "idx").number(0, Certificates.LIST_SIZE - 1);
+        int index = (int) Jws.member(status, "idx").number(0, CertificateRecords.LIST_SIZE - 1);
         CertificateHeader header =
                 new CertificateHeader(key, kind, index, jws.time("iat"), jws.time("exp"), sdJwt.holder());
         return new WalletCode(header, addresses, sdJwt);

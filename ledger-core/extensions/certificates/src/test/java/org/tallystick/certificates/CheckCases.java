@@ -23,6 +23,7 @@ import org.tallystick.certificates.CertificateHolder.Challenge;
 import org.tallystick.certificates.CertificateIssuer.Request;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.certificates.CertificateVerdict.Subject;
+import org.tallystick.certificates.contract.CertificateRecords;
 import org.tallystick.certificates.contract.CertificateRecords.AdmitKey;
 import org.tallystick.certificates.contract.CertificateRecords.Define;
 import org.tallystick.certificates.contract.CertificateRecords.IssuerKey;
@@ -252,7 +253,7 @@ final class CheckCases {
                 Status.UNREADABLE);
         reject(
                 "PAPER, an index outside the list",
-                sign(Form.PAPER, header(CURRENT, 1, Certificates.LIST_SIZE, ISSUED, ENDS)),
+                sign(Form.PAPER, header(CURRENT, 1, CertificateRecords.LIST_SIZE, ISSUED, ENDS)),
                 Status.UNREADABLE);
         reject(
                 "PAPER, of another ledger",
@@ -330,7 +331,7 @@ final class CheckCases {
         reject("WALLET, an end that is a text", careless.resign(Map.of(), Map.of("exp", "never")), Status.UNREADABLE);
         reject(
                 "WALLET, an index outside the list",
-                sign(Form.WALLET, header(CURRENT, 1, Certificates.LIST_SIZE, ISSUED, ENDS)),
+                sign(Form.WALLET, header(CURRENT, 1, CertificateRecords.LIST_SIZE, ISSUED, ENDS)),
                 Status.UNREADABLE);
         reject("WALLET, a padded signature", signed + "." + Jws.base64(jws.signature()) + "==~", Status.UNREADABLE);
         reject(

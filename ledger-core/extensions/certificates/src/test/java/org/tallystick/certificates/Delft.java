@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.tallystick.certificates.CertificateHolder.Challenge;
 import org.tallystick.certificates.CertificateIssuer.Request;
+import org.tallystick.certificates.contract.CertificateRecords;
 import org.tallystick.certificates.contract.CertificateRecords.Catalogue;
 import org.tallystick.certificates.contract.CertificateRecords.Definition;
 import org.tallystick.certificates.contract.CertificateRecords.Field;
@@ -21,7 +22,6 @@ import org.tallystick.certificates.contract.CertificateRecords.KeyTerms;
 import org.tallystick.certificates.contract.CertificateRecords.Kind;
 import org.tallystick.certificates.contract.CertificateRecords.ValueType;
 import org.tallystick.certificates.contract.CertificateRecords.Wording;
-import org.tallystick.certificates.contract.Certificates;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -110,7 +110,7 @@ final class Delft {
     static KeyStatus lists(IssuerKey key, int... revoked) {
         BitSet bits = new BitSet();
         IntStream.of(revoked).forEach(bits::set);
-        Bytes all = Bytes.wrap(Arrays.copyOf(bits.toByteArray(), Certificates.LIST_SIZE / 8));
+        Bytes all = Bytes.wrap(Arrays.copyOf(bits.toByteArray(), CertificateRecords.LIST_SIZE / 8));
         return new KeyStatus(
                 key,
                 IntStream.range(0, 4)

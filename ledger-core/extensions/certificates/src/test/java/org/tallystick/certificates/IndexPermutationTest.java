@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.certificates.contract.Certificates;
+import org.tallystick.certificates.contract.CertificateRecords;
 
 class IndexPermutationTest {
     private final IndexPermutation indexes =
@@ -20,7 +20,9 @@ class IndexPermutationTest {
         List<Integer> used =
                 IntStream.range(0, count).mapToObj(indexes::indexOf).toList();
 
-        assertThat(Set.copyOf(used)).hasSize(count).allMatch(index -> index >= 0 && index < Certificates.LIST_SIZE);
+        assertThat(Set.copyOf(used))
+                .hasSize(count)
+                .allMatch(index -> index >= 0 && index < CertificateRecords.LIST_SIZE);
     }
 
     @Test
@@ -35,6 +37,6 @@ class IndexPermutationTest {
     @Test
     void aKeyHasNoMoreNumbersThanItsList() {
         assertThatIllegalArgumentException().isThrownBy(() -> indexes.indexOf(-1));
-        assertThatIllegalArgumentException().isThrownBy(() -> indexes.indexOf(Certificates.LIST_SIZE));
+        assertThatIllegalArgumentException().isThrownBy(() -> indexes.indexOf(CertificateRecords.LIST_SIZE));
     }
 }

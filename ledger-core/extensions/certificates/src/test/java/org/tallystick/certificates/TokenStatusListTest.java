@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.tallystick.certificates.contract.CertificateRecords;
 import org.tallystick.certificates.contract.CertificateRecords.IssuerKey;
 import org.tallystick.certificates.contract.CertificateRecords.KeyStatus;
-import org.tallystick.certificates.contract.Certificates;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
@@ -31,7 +31,7 @@ class TokenStatusListTest {
 
     @Test
     void itIsZlibAtLevelNineAndSmall() throws Exception {
-        int[] revoked = new Random(1).ints(200, 0, Certificates.LIST_SIZE).toArray();
+        int[] revoked = new Random(1).ints(200, 0, CertificateRecords.LIST_SIZE).toArray();
 
         Bytes compressed = compressed(TokenStatusList.of(Delft.lists(key, revoked)));
 
@@ -42,7 +42,8 @@ class TokenStatusListTest {
     @Test
     void aStolenOrExpiredKeyHasNothingValid() {
         for (KeyStatus status : List.of(Delft.lists(Delft.stolen(key)), new KeyStatus(key, List.of(), List.of()))) {
-            assertThat(TokenStatusList.of(status).bytes().toHex()).isEqualTo("ff".repeat(Certificates.LIST_SIZE / 8));
+            assertThat(TokenStatusList.of(status).bytes().toHex())
+                    .isEqualTo("ff".repeat(CertificateRecords.LIST_SIZE / 8));
         }
     }
 

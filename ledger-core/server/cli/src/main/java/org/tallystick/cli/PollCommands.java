@@ -13,6 +13,7 @@ import org.tallystick.api.Preview;
 import org.tallystick.ballot.PollExport;
 import org.tallystick.ballot.Registrar;
 import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.HeadOf;
 import org.tallystick.ballot.contract.PollRecords.Propose;
@@ -91,7 +92,7 @@ final class PollCommands {
                             heads.isEmpty() ? "" : heads.get(heads.size() - 1).poll()))
                     .join();
             heads.addAll(page);
-        } while (page.size() == Poll.MAX_PAGE);
+        } while (page.size() == PollRecords.MAX_PAGE);
         return heads;
     }
 

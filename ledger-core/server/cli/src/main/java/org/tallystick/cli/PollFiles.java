@@ -16,10 +16,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.tallystick.ballot.Registrar;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Option;
 import org.tallystick.ballot.contract.PollRecords.QuestionTerms;
 import org.tallystick.ballot.contract.PollRecords.Terms;
+import org.tallystick.ballot.contract.TrusteeRecords;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.codec.JsonText;
@@ -74,15 +75,15 @@ final class PollFiles {
         Map<String, JsonNode> terms = members(json, REQUIRED, "description", "minTurnout");
         List<QuestionTerms> questions = new ArrayList<>();
         List<Option> options = new ArrayList<>();
-        for (JsonNode item : terms.get("questions").list(Poll.MAX_QUESTIONS)) {
+        for (JsonNode item : terms.get("questions").list(TrusteeRecords.MAX_QUESTIONS)) {
             Map<String, JsonNode> question = members(item, Set.of("text", "options"), "min", "max", "blank", "budget");
-            for (JsonNode option : question.get("options").list(Poll.MAX_OPTIONS)) {
+            for (JsonNode option : question.get("options").list(TrusteeRecords.MAX_OPTIONS)) {
                 options.add(option(questions.size(), option));
             }
             questions.add(question(question));
         }
         List<String> trustees = new ArrayList<>();
-        for (JsonNode trustee : terms.get("trustees").list(Poll.MAX_TRUSTEES)) {
+        for (JsonNode trustee : terms.get("trustees").list(TrusteeRecords.MAX_TRUSTEES)) {
             trustees.add(trustee.text());
         }
         return new Terms(
@@ -94,7 +95,7 @@ final class PollFiles {
                 options,
                 time(terms.get("opens")),
                 time(terms.get("closes")),
-                number(terms, "minTurnout", Poll.DEFAULT_MIN_TURNOUT),
+                number(terms, "minTurnout", PollRecords.DEFAULT_MIN_TURNOUT),
                 trustees,
                 terms.get("threshold").natural(),
                 list.list());

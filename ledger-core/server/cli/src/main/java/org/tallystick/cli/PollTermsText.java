@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Option;
 import org.tallystick.ballot.contract.PollRecords.QuestionTerms;
 import org.tallystick.ballot.contract.PollRecords.Terms;
@@ -49,8 +49,8 @@ final class PollTermsText {
                 .add("Voting codes: " + terms.credentials().size() + ", in the list "
                         + terms.credentials().hash())
                 .add("CHECK that this is the number of people who may vote. Each code is a vote.");
-        if (terms.minTurnout() < Poll.DEFAULT_MIN_TURNOUT) {
-            text.add("WARNING: with fewer than " + Poll.DEFAULT_MIN_TURNOUT
+        if (terms.minTurnout() < PollRecords.DEFAULT_MIN_TURNOUT) {
+            text.add("WARNING: with fewer than " + PollRecords.DEFAULT_MIN_TURNOUT
                     + " ballots the result may show how a person voted.");
         }
         return text.toString();

@@ -14,6 +14,7 @@ import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.HeadOf;
 import org.tallystick.ballot.contract.PollRecords.Terms;
 import org.tallystick.ballot.contract.PollRecords.TermsOf;
+import org.tallystick.ballot.contract.TrusteeRecords;
 import org.tallystick.ballot.contract.TrusteeRecords.Consent;
 import org.tallystick.ballot.contract.TrusteeRecords.MessagesOf;
 import org.tallystick.ballot.contract.TrusteeRecords.Seat;
@@ -170,8 +171,8 @@ final class TrusteeCommand implements Remote {
         return switch (head.phase()) {
             case PROPOSED -> "waits for the consent of " + PollTermsText.namesOf(withoutConsent(ledger, terms));
             case CEREMONY ->
-                "the trustees make the key; attempt " + head.attempt() + " of " + Poll.MAX_ATTEMPTS + " waits for "
-                        + PollTermsText.namesOf(awaited(ledger, head, terms));
+                "the trustees make the key; attempt " + head.attempt() + " of " + TrusteeRecords.MAX_ATTEMPTS
+                        + " waits for " + PollTermsText.namesOf(awaited(ledger, head, terms));
             case KEYED -> "has its key, and " + head.listed() + " credentials so far";
             default -> head.phase() + ", with " + head.turnout() + " ballots";
         };

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.ballot.Registrar;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Option;
 import org.tallystick.ballot.contract.PollRecords.QuestionTerms;
 import org.tallystick.ballot.contract.PollRecords.Terms;
@@ -50,7 +50,7 @@ class PollFilesTest {
 
         assertThat(terms.poll()).isEqualTo(list.poll());
         assertThat(terms.credentials()).isEqualTo(list.list());
-        assertThat(terms.minTurnout()).isEqualTo(Poll.DEFAULT_MIN_TURNOUT);
+        assertThat(terms.minTurnout()).isEqualTo(PollRecords.DEFAULT_MIN_TURNOUT);
         assertThat(terms.opens()).isEqualTo(Instant.parse("2030-05-01T07:00:00Z"));
         assertThat(terms.questions())
                 .containsExactly(

@@ -8,7 +8,7 @@ import org.tallystick.application.Access;
 import org.tallystick.application.Application.Definition;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Request;
-import org.tallystick.contracts.agreement.Agreement;
+import org.tallystick.contracts.agreement.CareRecords;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.care.CareBilling.CareToBill;
 import org.tallystick.examples.municipality.care.CareBilling.PrepareCareBill;
@@ -38,7 +38,7 @@ public final class CarePart {
     public static final String CARER = "carer";
 
     /** The role that can grant extra hours. */
-    public static final String MIDWIFE = Agreement.MIDWIFE;
+    public static final String MIDWIFE = CareRecords.MIDWIFE;
 
     /** Staff roles in addition to those of {@link Organisation}. */
     public static final List<String> STAFF_ROLES = List.of(OFFICE, CARER, MIDWIFE);

@@ -13,7 +13,7 @@ import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Secrets;
 import org.tallystick.ballot.Registrar;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.DropPollDraft;
@@ -59,7 +59,7 @@ record PollDrafts(PollStore store, PollOrders orders) {
         String poll = operation.poll().orElseGet(Registrar::newPollId);
         Optional<Version<PollDraft>> before = operation.poll().map(orders::changeableDraft);
         PollDraft draft = new PollDraft(poll, operation.outline().cleaned(), false);
-        orders.checkOutline(poll, draft.outline(), Poll.MAX_CREDENTIALS);
+        orders.checkOutline(poll, draft.outline(), PollRecords.MAX_CREDENTIALS);
         clerk.file(before.map(version -> version.revise(draft))
                 .orElseGet(() -> Edit.create(PollStore.draftId(poll), draft)));
         return poll;

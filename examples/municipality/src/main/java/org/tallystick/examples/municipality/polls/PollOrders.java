@@ -27,6 +27,7 @@ import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.Orders.Step;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.CredentialList;
 import org.tallystick.ballot.contract.PollRecords.FlawedTerms;
 import org.tallystick.ballot.contract.PollRecords.Phase;
@@ -146,9 +147,9 @@ final class PollOrders {
         List<Note> notes = new ArrayList<>();
         for (Propose call : order.calls(Propose.class)) {
             Terms terms = call.terms();
-            if (terms.minTurnout() < Poll.DEFAULT_MIN_TURNOUT) {
-                notes.add(
-                        Note.warning("polls.lowTurnout", "min", terms.minTurnout(), "usual", Poll.DEFAULT_MIN_TURNOUT));
+            if (terms.minTurnout() < PollRecords.DEFAULT_MIN_TURNOUT) {
+                notes.add(Note.warning(
+                        "polls.lowTurnout", "min", terms.minTurnout(), "usual", PollRecords.DEFAULT_MIN_TURNOUT));
             }
             if (!order.summary().state().hasEnded()) {
                 notes.addAll(notesOnRoll(terms, order));

@@ -2,11 +2,11 @@ package org.tallystick.examples.municipality.polls;
 
 import java.time.Instant;
 import java.util.List;
-import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.contract.PollRecords.CredentialList;
 import org.tallystick.ballot.contract.PollRecords.Option;
 import org.tallystick.ballot.contract.PollRecords.QuestionTerms;
 import org.tallystick.ballot.contract.PollRecords.Terms;
+import org.tallystick.ballot.contract.TrusteeRecords;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
@@ -19,8 +19,8 @@ import org.tallystick.model.MaxItems;
 public record PollOutline(
         @MaxBytes(200) String name,
         @MaxBytes(2_000) String description,
-        @MaxItems(Poll.MAX_QUESTIONS) List<QuestionTerms> questions,
-        @MaxItems(Poll.MAX_OPTIONS) List<Option> options,
+        @MaxItems(TrusteeRecords.MAX_QUESTIONS) List<QuestionTerms> questions,
+        @MaxItems(TrusteeRecords.MAX_OPTIONS) List<Option> options,
         Instant opens,
         Instant closes,
         int minTurnout) {

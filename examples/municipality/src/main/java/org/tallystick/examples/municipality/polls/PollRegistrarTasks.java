@@ -2,7 +2,7 @@ package org.tallystick.examples.municipality.polls;
 
 import org.tallystick.application.Clerk;
 import org.tallystick.application.Dossiers.Edit;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.examples.municipality.polls.PollStore.CodesDestroyed;
 import org.tallystick.model.Hash;
@@ -18,7 +18,7 @@ record PollRegistrarTasks(PollStore store) {
                         .filter(head ->
                                 head.listed() < store.terms(poll).credentials().size())
                         .ifPresent(head -> store.codes(poll).registrar().calls().stream()
-                                .skip(head.listed() / Poll.BATCH_SIZE)
+                                .skip(head.listed() / PollRecords.BATCH_SIZE)
                                 .forEachOrdered(clerk::call)));
     }
 

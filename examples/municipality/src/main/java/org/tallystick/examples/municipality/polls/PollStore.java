@@ -11,11 +11,11 @@ import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Kit;
 import org.tallystick.application.Operation;
-import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.HeadOf;
 import org.tallystick.ballot.contract.PollRecords.Terms;
 import org.tallystick.ballot.contract.PollRecords.TermsOf;
+import org.tallystick.ballot.contract.TrusteeRecords;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.crypto.Sha256;
@@ -24,7 +24,7 @@ import org.tallystick.model.Hash;
 
 /** Looks up a poll's data on the ledger, in dossiers and on this server. Methods block. */
 record PollStore(Kit kit, CodeSeeds seeds) {
-    private static final Pattern ID = Pattern.compile("[A-Za-z0-9]{1," + Poll.MAX_ID + "}");
+    private static final Pattern ID = Pattern.compile("[A-Za-z0-9]{1," + TrusteeRecords.MAX_ID + "}");
 
     /** A poll's dossier, starting with its first draft. Contains no personal data. */
     public record PollDraft(String poll, PollOutline outline, boolean isDropped) {

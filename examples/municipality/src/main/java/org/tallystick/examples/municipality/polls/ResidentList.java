@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.examples.municipality.ListFile;
 import org.tallystick.examples.municipality.ListFile.ListLayout;
 import org.tallystick.examples.municipality.ListFile.MappedLines;
@@ -119,7 +119,7 @@ final class ResidentList {
             }
         }
         require(!voters.isEmpty() && found.equals(districts), "NoVoters");
-        require(voters.size() <= Poll.MAX_CREDENTIALS, "TooManyVoters", "max", Poll.MAX_CREDENTIALS);
+        require(voters.size() <= PollRecords.MAX_CREDENTIALS, "TooManyVoters", "max", PollRecords.MAX_CREDENTIALS);
         return voters;
     }
 }

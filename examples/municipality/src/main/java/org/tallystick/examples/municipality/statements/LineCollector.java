@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.RevertedException;
 import org.tallystick.application.Clerk;
-import org.tallystick.contracts.agreement.Agreement;
+import org.tallystick.contracts.agreement.WorkRecords;
 import org.tallystick.contracts.agreement.WorkRecords.AcknowledgeWork;
 import org.tallystick.contracts.agreement.WorkRecords.RejectLines;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
@@ -144,7 +144,7 @@ final class LineCollector {
     private boolean collect(Delivery delivery, List<Hash> ids, Clerk clerk) {
         LineKinds lines = new LineKinds(organisation, rows);
         Map<Optional<LineFault>, List<StatedWork>> byFault = ids.stream()
-                .limit(Agreement.MAX_WORKS)
+                .limit(WorkRecords.MAX_WORKS)
                 .map(id -> new StatedWork(id, rows.find(id).orElseThrow()))
                 .filter(work -> work.row().state() == WorkState.APPROVED)
                 .collect(Collectors.groupingBy(

@@ -5,14 +5,14 @@ import java.util.List;
 import org.tallystick.application.Dossiers.Index;
 import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.codec.CanonicalWriter;
-import org.tallystick.contracts.agreement.Agreement;
+import org.tallystick.contracts.agreement.WorkRecords;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.lines.Timesheet;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 
 /** A dossier holding the lines of work statements prepared together, or a node's own copy of some of them. */
-public record Timesheets(@MaxItems(Agreement.MAX_WORKS) List<Timesheet> sheets) {
+public record Timesheets(@MaxItems(WorkRecords.MAX_WORKS) List<Timesheet> sheets) {
     /** Indexes a node's own dossiers by work statement commitment. */
     static final Index<Timesheets> BY_COMMITMENT = Index.of(Timesheets.class, "commitment", Timesheets::commitments);
 
@@ -36,7 +36,7 @@ public record Timesheets(@MaxItems(Agreement.MAX_WORKS) List<Timesheet> sheets) 
         for (Timesheet sheet : sheets) {
             int characters = sheet.worker().length() + sheet.remark().length();
             int bytes = SHEET_BYTES + LINE_BYTES * sheet.lines().size() + CHARACTER_BYTES * characters;
-            if (bytes > remainingBytes || packs.get(packs.size() - 1).size() == Agreement.MAX_WORKS) {
+            if (bytes > remainingBytes || packs.get(packs.size() - 1).size() == WorkRecords.MAX_WORKS) {
                 packs.add(new ArrayList<>());
                 remainingBytes = MAX_BYTES;
             }

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.tallystick.application.Operation;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contracts.agreement.Agreement;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.WorkRecords;
 import org.tallystick.contracts.agreement.WorkRecords.ItemKind;
 import org.tallystick.contracts.agreement.WorkRecords.PricedItem;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
@@ -55,7 +55,7 @@ record WorkDrafts(Organisation organisation, WorkRows rows) {
 
     private WorkDraft ofRows(WorkBasis basis, YearMonth period, List<TypedLine> typed, List<WorkRemark> earlier) {
         TypedLines read = new TypedLines(basis, period, organisation.today(), typed);
-        Operation.require(read.sheets().size() <= 4 * Agreement.MAX_WORKS, "TooLarge");
+        Operation.require(read.sheets().size() <= 4 * WorkRecords.MAX_WORKS, "TooLarge");
         List<WorkRemark> remarks = new ArrayList<>(earlier);
         remarks.addAll(read.remarks());
         LineKinds lines = new LineKinds(organisation, rows);

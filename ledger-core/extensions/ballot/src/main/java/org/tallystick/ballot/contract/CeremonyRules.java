@@ -113,7 +113,7 @@ record CeremonyRules(PollTables tables) {
             throws ContractRevert {
         Instant closes = tables.termsOf(context, head.poll()).closes();
         context.emit(new AttemptEnded(head.poll(), head.attempt(), complainant, accused));
-        if (head.attempt() < Poll.MAX_ATTEMPTS && context.timestamp().isBefore(closes)) {
+        if (head.attempt() < TrusteeRecords.MAX_ATTEMPTS && context.timestamp().isBefore(closes)) {
             tables.put(context, head.withNextAttempt().in(Phase.CEREMONY, PollClock.until(context, closes)));
         } else {
             tables.finish(context, head, Phase.FAILED);

@@ -1,7 +1,53 @@
 package org.tallystick.ballot.contract;
 
+import static org.tallystick.ballot.contract.PollRecords.MAX_PAGE;
+
 import java.time.Instant;
+import org.tallystick.ballot.contract.PollRecords.AllPolls;
+import org.tallystick.ballot.contract.PollRecords.BallotOf;
+import org.tallystick.ballot.contract.PollRecords.BallotsOf;
+import org.tallystick.ballot.contract.PollRecords.Batch;
+import org.tallystick.ballot.contract.PollRecords.BatchOf;
+import org.tallystick.ballot.contract.PollRecords.Cast;
+import org.tallystick.ballot.contract.PollRecords.Close;
+import org.tallystick.ballot.contract.PollRecords.DeadlineOf;
+import org.tallystick.ballot.contract.PollRecords.Due;
+import org.tallystick.ballot.contract.PollRecords.ElectionOf;
+import org.tallystick.ballot.contract.PollRecords.FixedElection;
+import org.tallystick.ballot.contract.PollRecords.FlawedTerms;
+import org.tallystick.ballot.contract.PollRecords.Head;
+import org.tallystick.ballot.contract.PollRecords.HeadOf;
+import org.tallystick.ballot.contract.PollRecords.ListCredentials;
+import org.tallystick.ballot.contract.PollRecords.Numbered;
+import org.tallystick.ballot.contract.PollRecords.OverviewOf;
+import org.tallystick.ballot.contract.PollRecords.Phase;
+import org.tallystick.ballot.contract.PollRecords.PollId;
+import org.tallystick.ballot.contract.PollRecords.Propose;
+import org.tallystick.ballot.contract.PollRecords.TallyOf;
+import org.tallystick.ballot.contract.PollRecords.Terms;
+import org.tallystick.ballot.contract.PollRecords.TermsOf;
+import org.tallystick.ballot.contract.PollRecords.Unfinished;
+import org.tallystick.ballot.contract.PollRecords.Voter;
+import org.tallystick.ballot.contract.PollRecords.VoterId;
+import org.tallystick.ballot.contract.PollRecords.VoterOf;
+import org.tallystick.ballot.contract.PollRecords.Withdraw;
+import org.tallystick.ballot.contract.TrusteeRecords.Announce;
+import org.tallystick.ballot.contract.TrusteeRecords.Certify;
+import org.tallystick.ballot.contract.TrusteeRecords.Commit;
+import org.tallystick.ballot.contract.TrusteeRecords.Complain;
+import org.tallystick.ballot.contract.TrusteeRecords.Confirm;
+import org.tallystick.ballot.contract.TrusteeRecords.Consent;
+import org.tallystick.ballot.contract.TrusteeRecords.Deal;
+import org.tallystick.ballot.contract.TrusteeRecords.Decrypt;
+import org.tallystick.ballot.contract.TrusteeRecords.Endorse;
+import org.tallystick.ballot.contract.TrusteeRecords.Message;
+import org.tallystick.ballot.contract.TrusteeRecords.MessageId;
+import org.tallystick.ballot.contract.TrusteeRecords.MessagesOf;
+import org.tallystick.ballot.contract.TrusteeRecords.Seat;
+import org.tallystick.ballot.contract.TrusteeRecords.SeatsOf;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.RecordGroups;
 import org.tallystick.contract.StateMap;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -14,7 +60,8 @@ import org.tallystick.model.Parameters;
  *
  * <p>The records are defined in {@link PollRecords} and {@link TrusteeRecords}. Stateless and thread-safe.
  */
-public final class Poll extends PollRecords {
+@RecordGroups({PollRecords.class, TrusteeRecords.class})
+public final class Poll extends RecordContract {
     /**
      * The role that proposes and withdraws polls, scoped to {@link Terms#organiser}. Effective only in an order with four-eyes
      * approval. Each poll uses 1 of its amount.

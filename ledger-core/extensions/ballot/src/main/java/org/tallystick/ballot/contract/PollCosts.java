@@ -77,7 +77,7 @@ record PollCosts(Terms terms) {
 
     /** A decryption is shorter than a ballot, and the commitments are no longer than a share. */
     private long largestMessage() {
-        long deal = (terms.trustees().size() + 1L) * (Poll.MAX_SHARE + LENGTH_PREFIX_BYTES);
+        long deal = (terms.trustees().size() + 1L) * (TrusteeRecords.MAX_SHARE + LENGTH_PREFIX_BYTES);
         return Math.max(
                 Election.ballotSize(terms.protocolQuestions()),
                 Math.max(deal, batchSize() * (Words.SIZE + LENGTH_PREFIX_BYTES)));
@@ -88,6 +88,6 @@ record PollCosts(Terms terms) {
     }
 
     private long batchSize() {
-        return Math.min(Poll.BATCH_SIZE, terms.credentials().size());
+        return Math.min(PollRecords.BATCH_SIZE, terms.credentials().size());
     }
 }

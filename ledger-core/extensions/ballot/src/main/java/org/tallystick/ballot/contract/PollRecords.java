@@ -1,5 +1,10 @@
 package org.tallystick.ballot.contract;
 
+import static org.tallystick.ballot.contract.TrusteeRecords.MAX_ID;
+import static org.tallystick.ballot.contract.TrusteeRecords.MAX_OPTIONS;
+import static org.tallystick.ballot.contract.TrusteeRecords.MAX_QUESTIONS;
+import static org.tallystick.ballot.contract.TrusteeRecords.MAX_TRUSTEES;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +25,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** The records for organisers, voters and auditors. {@link Poll} inherits them, so refer to them as in {@code Poll.Cast}. */
-public abstract class PollRecords extends TrusteeRecords {
+/** The records of {@link Poll} for organisers, voters and auditors. */
+public final class PollRecords {
     /** The default minimum turnout to suggest to organisers. */
     public static final int DEFAULT_MIN_TURNOUT = 20;
 
@@ -39,9 +44,7 @@ public abstract class PollRecords extends TrusteeRecords {
 
     static final String CENTS = "EUR/100";
 
-    PollRecords(String id, int version) {
-        super(id, version);
-    }
+    private PollRecords() {}
 
     /**
      * A question, whose options are in {@link Terms#options}.

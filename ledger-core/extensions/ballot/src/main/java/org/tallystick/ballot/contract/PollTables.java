@@ -125,7 +125,7 @@ record PollTables(
     List<Bytes> ballotsAfter(StateReader state, String poll, int after) throws ContractRevert {
         int turnout = head(state, poll).turnout();
         List<Bytes> page = new ArrayList<>();
-        for (int before = Math.max(0, after); before < turnout && page.size() < Poll.MAX_PAGE; before++) {
+        for (int before = Math.max(0, after); before < turnout && page.size() < PollRecords.MAX_PAGE; before++) {
             page.add(ballot(state, poll, before + 1).orElseThrow());
         }
         return page;
@@ -133,7 +133,7 @@ record PollTables(
 
     List<Seat> seatsOf(StateReader state, String poll) {
         List<Seat> taken = new ArrayList<>();
-        for (int trustee = 1; trustee <= Poll.MAX_TRUSTEES; trustee++) {
+        for (int trustee = 1; trustee <= TrusteeRecords.MAX_TRUSTEES; trustee++) {
             seats.get(state, new Numbered(poll, trustee)).ifPresent(taken::add);
         }
         return taken;
@@ -141,7 +141,7 @@ record PollTables(
 
     List<Message> sent(StateReader state, String poll, int attempt, Step step) {
         List<Message> sent = new ArrayList<>();
-        for (int trustee = 1; trustee <= Poll.MAX_TRUSTEES; trustee++) {
+        for (int trustee = 1; trustee <= TrusteeRecords.MAX_TRUSTEES; trustee++) {
             messages.get(state, new MessageId(poll, attempt, step, trustee)).ifPresent(sent::add);
         }
         return sent;
@@ -167,7 +167,7 @@ record PollTables(
     }
 
     List<Head> headsAfter(StateReader state, String after) {
-        return heads.entries(state).after(new PollId(after)).first(Poll.MAX_PAGE).stream()
+        return heads.entries(state).after(new PollId(after)).first(PollRecords.MAX_PAGE).stream()
                 .map(StateMap.Entry::value)
                 .toList();
     }

@@ -35,7 +35,7 @@ final class PollTermsValidator {
         require(!closes.isAfter(now.plus(Duration.ofDays(MAX_DAYS))), TermsFlaw.DATES);
         int voters = terms.credentials().size();
         require(
-                terms.minTurnout() >= 1 && terms.minTurnout() <= voters && voters <= Poll.MAX_CREDENTIALS,
+                terms.minTurnout() >= 1 && terms.minTurnout() <= voters && voters <= PollRecords.MAX_CREDENTIALS,
                 TermsFlaw.TURNOUT);
         checkTrustees(terms.trustees(), terms.threshold());
     }
@@ -43,7 +43,9 @@ final class PollTermsValidator {
     private static void checkOrderOfOptions(Terms terms) throws ContractRevert {
         int questions = terms.questions().size();
         require(questions >= 1, TermsFlaw.OPTIONS);
-        require(questions <= Poll.MAX_QUESTIONS && terms.options().size() <= Poll.MAX_OPTIONS, TermsFlaw.TOO_LARGE);
+        require(
+                questions <= TrusteeRecords.MAX_QUESTIONS && terms.options().size() <= TrusteeRecords.MAX_OPTIONS,
+                TermsFlaw.TOO_LARGE);
         int previous = 0;
         for (Option option : terms.options()) {
             require(option.question() >= previous && option.question() < questions, TermsFlaw.OPTIONS);
@@ -64,7 +66,7 @@ final class PollTermsValidator {
 
     /** A minority must not be able to decrypt, and decryption must not depend on any single trustee. */
     private static void checkTrustees(List<String> trustees, int threshold) throws ContractRevert {
-        require(trustees.size() <= Poll.MAX_TRUSTEES && areDistinct(trustees), TermsFlaw.TRUSTEES);
+        require(trustees.size() <= TrusteeRecords.MAX_TRUSTEES && areDistinct(trustees), TermsFlaw.TRUSTEES);
         require(trustees.stream().allMatch(PollTermsValidator::isOrganisation), TermsFlaw.TRUSTEES);
         require(threshold > trustees.size() / 2 && threshold < trustees.size(), TermsFlaw.TRUSTEES);
     }
@@ -84,7 +86,7 @@ final class PollTermsValidator {
                 return false;
             }
         }
-        return id.length() >= MIN_ID && id.length() <= Poll.MAX_ID;
+        return id.length() >= MIN_ID && id.length() <= TrusteeRecords.MAX_ID;
     }
 
     private static boolean isText(String text) {

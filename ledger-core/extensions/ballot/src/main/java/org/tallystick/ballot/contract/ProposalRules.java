@@ -97,13 +97,13 @@ record ProposalRules(PollTables tables) {
         CredentialList list = tables.termsOf(context, call.poll()).credentials();
         List<Bytes> credentials = call.batch().credentials();
         int missing = list.size() - head.listed();
-        int number = head.listed() / Poll.BATCH_SIZE + 1;
+        int number = head.listed() / PollRecords.BATCH_SIZE + 1;
         Optional<Batch> previous = tables.batch(context, call.poll(), number - 1);
         WrongBatch wrong = new WrongBatch(head.listed());
-        require(missing > 0 && credentials.size() == Math.min(missing, Poll.BATCH_SIZE), wrong);
+        require(missing > 0 && credentials.size() == Math.min(missing, PollRecords.BATCH_SIZE), wrong);
         require(call.batch().link().equals(previous.map(Batch::next).orElse(list.firstLink())), wrong);
         require(call.batch().next().equals(Hash.ZERO) == (missing == credentials.size()), wrong);
-        Bytes last = previous.map(batch -> batch.credentials().get(Poll.BATCH_SIZE - 1))
+        Bytes last = previous.map(batch -> batch.credentials().get(PollRecords.BATCH_SIZE - 1))
                 .orElse(Bytes.EMPTY);
         for (Bytes credential : credentials) {
             boolean ascends = credential.compareTo(last) > 0;

@@ -6,7 +6,6 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
-import org.tallystick.contract.RecordContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -14,10 +13,10 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
- * The records for trustees. {@link Poll} inherits them, so refer to them as in {@code Poll.Consent}. Trustees are numbered from
- * 1 in the order listed in the terms. Key generation attempts are also numbered from 1.
+ * The records of {@link Poll} for trustees. Trustees are numbered from 1 in the order listed in the terms.
+ * Key generation attempts are also numbered from 1.
  */
-public abstract class TrusteeRecords extends RecordContract {
+public final class TrusteeRecords {
     /** The maximum length of a poll id, in bytes. */
     public static final int MAX_ID = 32;
 
@@ -40,9 +39,7 @@ public abstract class TrusteeRecords extends RecordContract {
     private static final int MAX_KEY_MESSAGE = 512;
     private static final int MAX_DECRYPTION = MAX_CHOICES * 96 + 64;
 
-    TrusteeRecords(String id, int version) {
-        super(id, version);
-    }
+    private TrusteeRecords() {}
 
     /**
      * An organisation agrees to be a trustee under exactly these terms. Sent by its governor, or by an order of its office with the

@@ -10,6 +10,7 @@ import org.tallystick.api.ProofRequest;
 import org.tallystick.ballot.PollExport;
 import org.tallystick.ballot.Relay;
 import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.OverviewOf;
 import org.tallystick.ballot.contract.PollRecords.VoterOf;
 import org.tallystick.codec.GenesisCodec;
@@ -82,7 +83,7 @@ public final class RelayRoutes implements RouteProvider {
 
     @Override
     public int maxBodyBytes() {
-        return Poll.MAX_BALLOT;
+        return PollRecords.MAX_BALLOT;
     }
 
     /** A voting page may be hosted anywhere. */
@@ -192,7 +193,7 @@ public final class RelayRoutes implements RouteProvider {
     private StreamedFile export(Ledger ledger, RouteRequest request) {
         String poll = knownPoll(request);
         PollExport whole = PollExport.of(ledger, poll).orElseThrow(() -> errorOf(Relay.Verdict.NOT_OPEN_YET));
-        PollExport wanted = request.number("ballots", 0, Poll.MAX_CREDENTIALS)
+        PollExport wanted = request.number("ballots", 0, PollRecords.MAX_CREDENTIALS)
                 .map(count -> whole.upTo(count.intValue()))
                 .orElse(whole);
         return new StreamedFile(poll + ".bel", wanted.open(), wanted.heapBytes());

@@ -179,7 +179,7 @@ class CeremonyRulesTest {
 
     @Test
     void attemptsHaveAnEnd() throws Exception {
-        for (int attempt = 1; attempt <= Poll.MAX_ATTEMPTS; attempt++) {
+        for (int attempt = 1; attempt <= TrusteeRecords.MAX_ATTEMPTS; attempt++) {
             poll.take(1, Step.CERTIFICATE);
             poll.send(1, new Complain(poll.id, attempt, 1, 1));
         }

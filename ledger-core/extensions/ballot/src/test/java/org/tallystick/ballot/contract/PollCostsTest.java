@@ -76,7 +76,7 @@ class PollCostsTest {
 
         PollFixture poll = new PollFixture(draft).reach(Phase.PROPOSED);
 
-        assertThat(Election.ballotSize(poll.terms.protocolQuestions())).isLessThanOrEqualTo(Poll.MAX_BALLOT);
+        assertThat(Election.ballotSize(poll.terms.protocolQuestions())).isLessThanOrEqualTo(PollRecords.MAX_BALLOT);
     }
 
     private static void limit(ContractTestHarness harness, Parameters.Builder limits) throws ContractRevert {

@@ -126,7 +126,7 @@ public final class PollFixture {
     public void list() throws ContractRevert {
         List<Batch> batches = Batch.chain(draft.credentials());
         while (head().listed() < terms.credentials().size()) {
-            send(new ListCredentials(id, batches.get(head().listed() / Poll.BATCH_SIZE)));
+            send(new ListCredentials(id, batches.get(head().listed() / PollRecords.BATCH_SIZE)));
         }
     }
 
@@ -167,7 +167,7 @@ public final class PollFixture {
 
     /** The contract cannot read shares, so these are only as long as real ones can be. */
     public static List<Bytes> shares(int count) {
-        return Collections.nCopies(count, Bytes.wrap(new byte[Poll.MAX_SHARE]));
+        return Collections.nCopies(count, Bytes.wrap(new byte[TrusteeRecords.MAX_SHARE]));
     }
 
     /** The trustee with its seed for the present attempt. */

@@ -85,19 +85,19 @@ class PollTablesTest {
 
     @Test
     void pollsComeInPagesAndThoseThatAreOverAreNotUnfinished() throws Exception {
-        for (int number = 0; number <= Poll.MAX_PAGE; number++) {
+        for (int number = 0; number <= PollRecords.MAX_PAGE; number++) {
             propose(number);
         }
         harness.order(OFFICE, new Withdraw(id(0)));
 
-        assertThat(harness.query(new AllPolls(""))).hasSize(Poll.MAX_PAGE);
-        assertThat(harness.query(new AllPolls(id(Poll.MAX_PAGE - 1))))
+        assertThat(harness.query(new AllPolls(""))).hasSize(PollRecords.MAX_PAGE);
+        assertThat(harness.query(new AllPolls(id(PollRecords.MAX_PAGE - 1))))
                 .map(Head::poll)
-                .containsExactly(id(Poll.MAX_PAGE));
+                .containsExactly(id(PollRecords.MAX_PAGE));
         assertThat(harness.query(new Unfinished("")))
                 .map(Head::poll)
                 .startsWith(id(1))
-                .endsWith(id(Poll.MAX_PAGE));
+                .endsWith(id(PollRecords.MAX_PAGE));
         assertThat(harness.query(new Due(closes(2).minusMillis(1)))).containsExactly(new Close(id(1)));
         assertThat(harness.query(new Due(closes(2)))).containsExactly(new Close(id(1)), new Close(id(2)));
     }

@@ -35,7 +35,7 @@ class PollTermsValidatorTest {
         Instant opens = NOW;
         Instant closes = NOW.plus(Duration.ofDays(366));
         int minTurnout = 20;
-        int voters = Poll.MAX_CREDENTIALS;
+        int voters = PollRecords.MAX_CREDENTIALS;
         List<String> trustees = List.of("a", "b", "c", "d");
         int threshold = 3;
 
@@ -143,7 +143,7 @@ class PollTermsValidatorTest {
     void theMinimumTurnoutCanBeReached() {
         assertFlaw(TermsFlaw.TURNOUT, form -> form.minTurnout = 0);
         assertFlaw(TermsFlaw.TURNOUT, form -> form.voters = 19);
-        assertFlaw(TermsFlaw.TURNOUT, form -> form.voters = Poll.MAX_CREDENTIALS + 1);
+        assertFlaw(TermsFlaw.TURNOUT, form -> form.voters = PollRecords.MAX_CREDENTIALS + 1);
     }
 
     @Test

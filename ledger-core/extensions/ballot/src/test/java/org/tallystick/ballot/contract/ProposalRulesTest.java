@@ -195,7 +195,7 @@ class ProposalRulesTest {
 
     @Test
     void onlyTheNextBatchOfTheApprovedListIsTaken() throws Exception {
-        PollFixture large = another("Large234567891", draft -> draft.voters = Poll.BATCH_SIZE + 1)
+        PollFixture large = another("Large234567891", draft -> draft.voters = PollRecords.BATCH_SIZE + 1)
                 .reach(Phase.PROPOSED);
         List<Batch> batches = Batch.chain(large.draft.credentials());
         Batch stuffed = new Batch(List.of(large.draft.credential(999)), Hash.ZERO);
@@ -236,13 +236,13 @@ class ProposalRulesTest {
     @Test
     void aCredentialCannotEndOneBatchAndBeginTheNext() throws Exception {
         PollFixture twice = another("Twice234567891", draft -> {
-            draft.voters = Poll.BATCH_SIZE;
+            draft.voters = PollRecords.BATCH_SIZE;
             draft.listing = keys -> Stream.concat(keys.stream(), Stream.of(keys.get(keys.size() - 1)))
                     .toList();
         });
 
         assertReverts(PollFault.CREDENTIAL_LIST, twice.reach(Phase.PROPOSED)::list);
-        assertThat(twice.head().listed()).isEqualTo(Poll.BATCH_SIZE);
+        assertThat(twice.head().listed()).isEqualTo(PollRecords.BATCH_SIZE);
     }
 
     @Test

@@ -41,6 +41,7 @@ import org.tallystick.ballot.Registrar;
 import org.tallystick.ballot.Relay;
 import org.tallystick.ballot.RelayVoter;
 import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.OverviewOf;
 import org.tallystick.ballot.contract.PollRecords.Vote;
@@ -78,7 +79,7 @@ class GatewayRelayIT {
     @BeforeAll
     void openAPoll(@TempDir Path directory) throws Exception {
         node = new PollingNode(directory);
-        shared = node.open(node.propose(Poll.BATCH_SIZE + 1));
+        shared = node.open(node.propose(PollRecords.BATCH_SIZE + 1));
         proven = voter(node.gateway.uri()).prove(shared.id());
     }
 
@@ -274,7 +275,7 @@ class GatewayRelayIT {
 
     @Test
     void anUploadContinuesWhereItWasAndSendsNoOtherList() throws Exception {
-        Held proposed = node.propose(Poll.BATCH_SIZE + 1);
+        Held proposed = node.propose(PollRecords.BATCH_SIZE + 1);
         Town.call(node.ledger, proposed.registrar().calls().get(0));
         Registrar other = Registrar.of(proposed.id(), Registrar.newCodes(2));
         assertThatThrownBy(() -> other.upload(node.ledger, node.ledger.account(Town.FAMILY)))
@@ -284,7 +285,7 @@ class GatewayRelayIT {
         proposed.registrar().upload(node.ledger, node.ledger.account(Town.FAMILY));
         proposed.registrar().upload(node.ledger, node.ledger.account(Town.FAMILY));
 
-        assertThat(node.head(proposed).listed()).isEqualTo(Poll.BATCH_SIZE + 1);
+        assertThat(node.head(proposed).listed()).isEqualTo(PollRecords.BATCH_SIZE + 1);
     }
 
     /**

@@ -20,6 +20,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.ballot.Relay;
 import org.tallystick.ballot.Relay.Verdict;
 import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.internal.routes.Route;
@@ -103,7 +104,7 @@ class RelayRoutesTest {
     void anySiteMaySendABodyOfAtMostTheLargestBallotEvenToAHiddenLedger() {
         RouteGroup group = group();
 
-        assertThat(group.maxBodyBytes()).isEqualTo(Poll.MAX_BALLOT);
+        assertThat(group.maxBodyBytes()).isEqualTo(PollRecords.MAX_BALLOT);
         assertThat(group.allowsAnyOrigin()).isTrue();
         assertThat(group.makesLedgerVisible()).isTrue();
         assertThat(group.connectSources()).containsExactly("https://other.example/ledger/relay");

@@ -9,15 +9,14 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.Published;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
-import org.tallystick.contract.RecordContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** The records inherited by {@link Certificates}. Refer to them through that class, as in {@code Certificates.Revoke}. */
-public abstract class CertificateRecords extends RecordContract {
+/** The calls, queries, events and revert reasons of {@link Certificates}. */
+public final class CertificateRecords {
     /** The size of a key's status list, and thus the maximum number of certificates per key. */
     public static final int LIST_SIZE = 131_072;
 
@@ -27,9 +26,7 @@ public abstract class CertificateRecords extends RecordContract {
     /** The maximum number of fingerprints in one {@link Vouch}. */
     public static final int MAX_VOUCHED = 250;
 
-    CertificateRecords(String id, int version) {
-        super(id, version);
-    }
+    private CertificateRecords() {}
 
     /** A display name in Dutch and English. */
     public record Wording(

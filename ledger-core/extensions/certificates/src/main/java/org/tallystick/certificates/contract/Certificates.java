@@ -1,7 +1,32 @@
 package org.tallystick.certificates.contract;
 
 import java.time.Instant;
+import org.tallystick.certificates.contract.CertificateRecords.AdmitKey;
+import org.tallystick.certificates.contract.CertificateRecords.Define;
+import org.tallystick.certificates.contract.CertificateRecords.Definition;
+import org.tallystick.certificates.contract.CertificateRecords.Everything;
+import org.tallystick.certificates.contract.CertificateRecords.Flawed;
+import org.tallystick.certificates.contract.CertificateRecords.Head;
+import org.tallystick.certificates.contract.CertificateRecords.IssuerKey;
+import org.tallystick.certificates.contract.CertificateRecords.KeyOf;
+import org.tallystick.certificates.contract.CertificateRecords.KeyTerms;
+import org.tallystick.certificates.contract.CertificateRecords.Kind;
+import org.tallystick.certificates.contract.CertificateRecords.KindName;
+import org.tallystick.certificates.contract.CertificateRecords.KindOf;
+import org.tallystick.certificates.contract.CertificateRecords.LatestOf;
+import org.tallystick.certificates.contract.CertificateRecords.Mandate;
+import org.tallystick.certificates.contract.CertificateRecords.NumberOf;
+import org.tallystick.certificates.contract.CertificateRecords.PageId;
+import org.tallystick.certificates.contract.CertificateRecords.Point;
+import org.tallystick.certificates.contract.CertificateRecords.Refresh;
+import org.tallystick.certificates.contract.CertificateRecords.ReportStolen;
+import org.tallystick.certificates.contract.CertificateRecords.RetireKey;
+import org.tallystick.certificates.contract.CertificateRecords.Revoke;
+import org.tallystick.certificates.contract.CertificateRecords.Vouch;
+import org.tallystick.certificates.contract.CertificateRecords.Vouchers;
 import org.tallystick.contract.ContractRevert;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.RecordGroups;
 import org.tallystick.model.Bytes;
 
 /**
@@ -12,7 +37,8 @@ import org.tallystick.model.Bytes;
  * <p>The records are defined in {@link CertificateRecords}. The issuing organisation's name is the scope of two roles, whose
  * amounts are cumulative limits per account. Stateless and thread-safe.
  */
-public final class Certificates extends CertificateRecords {
+@RecordGroups(CertificateRecords.class)
+public final class Certificates extends RecordContract {
     /**
      * The role that can make certificates valid: it defines kinds, registers keys and vouches. Effective only in an order with
      * four-eyes approval. Each kind, key and page of vouchers uses 1 of its amount. It includes a revoker's permissions,

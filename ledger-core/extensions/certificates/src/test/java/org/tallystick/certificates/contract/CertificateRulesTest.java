@@ -146,15 +146,15 @@ class CertificateRulesTest extends CertifiersFixture {
     void aRevocationSetsJustItsBitInJustItsKey() throws Exception {
         int key = admit();
         int other = admit();
-        List<Integer> indexes = List.of(0, 7, 8, 32_767, 32_768, Certificates.LIST_SIZE - 1);
+        List<Integer> indexes = List.of(0, 7, 8, 32_767, 32_768, CertificateRecords.LIST_SIZE - 1);
         for (int index : indexes) {
             harness.call(service, new Revoke(key, index));
             assertThat(harness.events()).containsExactly(new Revoked(key, index));
         }
 
-        assertThat(IntStream.range(0, Certificates.LIST_SIZE).filter(status(key)::isRevoked))
+        assertThat(IntStream.range(0, CertificateRecords.LIST_SIZE).filter(status(key)::isRevoked))
                 .isEqualTo(indexes);
-        assertThat(IntStream.range(0, Certificates.LIST_SIZE).filter(status(other)::isRevoked))
+        assertThat(IntStream.range(0, CertificateRecords.LIST_SIZE).filter(status(other)::isRevoked))
                 .isEmpty();
         assertThat(status(key).statusPages().get(0).slice(0, 2).toHex()).isEqualTo("8101");
         assertThat(status(key).key().revoked()).isEqualTo(indexes.size());
@@ -166,7 +166,7 @@ class CertificateRulesTest extends CertifiersFixture {
 
         assertThat(reasonOf(() -> harness.call(service, new Revoke(key + 1, 0))))
                 .isEqualTo(new NoKey(key + 1));
-        for (int index : List.of(-1, Certificates.LIST_SIZE, Integer.MIN_VALUE)) {
+        for (int index : List.of(-1, CertificateRecords.LIST_SIZE, Integer.MIN_VALUE)) {
             assertThat(reasonOf(() -> harness.call(service, new Revoke(key, index))))
                     .isEqualTo(new NoIndex(index));
         }

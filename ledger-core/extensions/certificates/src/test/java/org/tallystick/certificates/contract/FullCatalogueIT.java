@@ -13,7 +13,7 @@ class FullCatalogueIT extends CertifiersFixture {
     void aNodeStillRespondsWhenVouchersFillTheCatalogue() throws Exception {
         int key = admit();
         harness.call(service, new ReportStolen(key));
-        Vouch quarter = new Vouch(key, hashes(0, Certificates.MAX_VOUCHED));
+        Vouch quarter = new Vouch(key, hashes(0, CertificateRecords.MAX_VOUCHED));
         for (int page = 0; page < 124; page++) {
             harness.orderAll(OFFICE, quarter, quarter, quarter, quarter);
         }

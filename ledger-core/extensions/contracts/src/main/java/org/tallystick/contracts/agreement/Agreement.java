@@ -1,20 +1,89 @@
 package org.tallystick.contracts.agreement;
 
 import java.time.Instant;
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.RecordGroups;
 import org.tallystick.contract.StateMap;
+import org.tallystick.contracts.agreement.CareRecords.CareKey;
+import org.tallystick.contracts.agreement.CareRecords.CaseOf;
+import org.tallystick.contracts.agreement.CareRecords.CaseRow;
+import org.tallystick.contracts.agreement.CareRecords.FileConsents;
+import org.tallystick.contracts.agreement.CareRecords.FileNotice;
+import org.tallystick.contracts.agreement.CareRecords.FileWord;
+import org.tallystick.contracts.agreement.CareRecords.MidwifeOf;
+import org.tallystick.contracts.agreement.CareRecords.NoticeAge;
+import org.tallystick.contracts.agreement.InvoiceRecords.AccrueYear;
+import org.tallystick.contracts.agreement.InvoiceRecords.BookPosting;
+import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
+import org.tallystick.contracts.agreement.InvoiceRecords.BooksOf;
+import org.tallystick.contracts.agreement.InvoiceRecords.DeclineNetting;
+import org.tallystick.contracts.agreement.InvoiceRecords.DuesOf;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceDues;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceEvidence;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceOf;
+import org.tallystick.contracts.agreement.InvoiceRecords.InvoiceRow;
+import org.tallystick.contracts.agreement.InvoiceRecords.IssueInvoice;
+import org.tallystick.contracts.agreement.InvoiceRecords.MarkedPayment;
+import org.tallystick.contracts.agreement.InvoiceRecords.NoteBooked;
+import org.tallystick.contracts.agreement.InvoiceRecords.NoteDelivery;
+import org.tallystick.contracts.agreement.InvoiceRecords.NotePayment;
+import org.tallystick.contracts.agreement.InvoiceRecords.PostingId;
+import org.tallystick.contracts.agreement.InvoiceRecords.PostingOf;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettleInvoices;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettlementOf;
+import org.tallystick.contracts.agreement.InvoiceRecords.SettlementRow;
+import org.tallystick.contracts.agreement.InvoiceRecords.UndoPayment;
+import org.tallystick.contracts.agreement.TermsRecords.AdmitSupplier;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementRow;
+import org.tallystick.contracts.agreement.TermsRecords.BudgetYear;
+import org.tallystick.contracts.agreement.TermsRecords.DeclineTerms;
+import org.tallystick.contracts.agreement.TermsRecords.EndAgreement;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
+import org.tallystick.contracts.agreement.TermsRecords.PartyRow;
+import org.tallystick.contracts.agreement.TermsRecords.ProfileId;
+import org.tallystick.contracts.agreement.TermsRecords.ProfileOf;
+import org.tallystick.contracts.agreement.TermsRecords.ProfileRow;
+import org.tallystick.contracts.agreement.TermsRecords.ProposeTerms;
+import org.tallystick.contracts.agreement.TermsRecords.PublishParticulars;
+import org.tallystick.contracts.agreement.TermsRecords.ReinstateSupplier;
+import org.tallystick.contracts.agreement.TermsRecords.RelaySupplier;
+import org.tallystick.contracts.agreement.TermsRecords.SetYearBudget;
+import org.tallystick.contracts.agreement.TermsRecords.SignTerms;
+import org.tallystick.contracts.agreement.TermsRecords.SupplierWithKey;
+import org.tallystick.contracts.agreement.TermsRecords.SuspendSupplier;
+import org.tallystick.contracts.agreement.TermsRecords.TermsId;
+import org.tallystick.contracts.agreement.TermsRecords.TermsOf;
+import org.tallystick.contracts.agreement.TermsRecords.TermsVersion;
+import org.tallystick.contracts.agreement.TermsRecords.YearBudget;
+import org.tallystick.contracts.agreement.TermsRecords.YearBudgetOf;
+import org.tallystick.contracts.agreement.WorkRecords.AcceptBySilence;
+import org.tallystick.contracts.agreement.WorkRecords.AcknowledgeWork;
+import org.tallystick.contracts.agreement.WorkRecords.AnnounceSilence;
+import org.tallystick.contracts.agreement.WorkRecords.DecideWork;
+import org.tallystick.contracts.agreement.WorkRecords.ErrandsOf;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.contracts.agreement.WorkRecords.PostponeSilence;
+import org.tallystick.contracts.agreement.WorkRecords.PrepareWork;
+import org.tallystick.contracts.agreement.WorkRecords.RejectLines;
+import org.tallystick.contracts.agreement.WorkRecords.TimeStopped;
+import org.tallystick.contracts.agreement.WorkRecords.WorkInPlaceOf;
+import org.tallystick.contracts.agreement.WorkRecords.WorkOf;
+import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.model.Hash;
 
 /**
  * A smart contract for agreements with automatic invoicing. Two parties sign the terms and each work statement, and the
  * contract generates the invoices. It stores numbers and commitments, and no text about people.
  *
- * <p>The records are defined in {@link TermsRecords}, {@link WorkRecords}, {@link InvoiceRecords} and {@link CareRecords}. This
- * class inherits them all: write {@code Agreement.ProposeTerms}, or import that statically.
+ * <p>The records are defined in {@link TermsRecords}, {@link WorkRecords}, {@link InvoiceRecords} and {@link CareRecords}.
  *
  * <p>A member's name is the scope of all its roles. Requires the contracts {@code access} and {@code approvals}. Stateless and
  * thread-safe.
  */
-public final class Agreement extends CareRecords {
+@RecordGroups({TermsRecords.class, WorkRecords.class, InvoiceRecords.class, CareRecords.class})
+public final class Agreement extends RecordContract {
     /** The role of the office that can legally bind a member. Valid only in an order; its amount caps a maximum or budget. */
     public static final String SIGNATORY = "signatory";
 

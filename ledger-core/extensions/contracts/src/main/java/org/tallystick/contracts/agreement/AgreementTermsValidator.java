@@ -46,8 +46,8 @@ final class AgreementTermsValidator {
             return Optional.of(new WrongPrices());
         } else if (!isPossible(terms.vat())) {
             return Optional.of(new WrongVat());
-        } else if (terms.minCases() > 0 && terms.minCases() < Agreement.MIN_CASES) {
-            return Optional.of(new CareRecords.TooFewCases(Agreement.MIN_CASES));
+        } else if (terms.minCases() > 0 && terms.minCases() < CareRecords.MIN_CASES) {
+            return Optional.of(new CareRecords.TooFewCases(CareRecords.MIN_CASES));
         }
         boolean canSupplierSign = terms.supplier().isOutside() || hasMandate(terms.supplierMandates());
         return canSupplierSign && hasMandate(terms.clientMandates()) ? Optional.empty() : Optional.of(new NoMandates());
@@ -87,7 +87,7 @@ final class AgreementTermsValidator {
                 && !terms.maximum().isZero()
                 && isAtMost(terms.maximum(), MAX_TOTAL)
                 && terms.minCases() >= 0
-                && terms.minCases() <= Agreement.MAX_CASES;
+                && terms.minCases() <= CareRecords.MAX_CASES;
     }
 
     private static boolean hasIndexing(AgreementTerms terms) {

@@ -19,7 +19,7 @@ import org.tallystick.model.MaxItems;
  * cases. The ledger stores their random ids, the mothers' consents and salted hashes; hours, names and dates stay off-chain
  * with the two parties.
  */
-public abstract class CareRecords extends InvoiceRecords {
+public final class CareRecords {
     /** The minimum {@code minCases} for care: with two, one mother could infer the other's hours. */
     public static final int MIN_CASES = 3;
 
@@ -29,9 +29,7 @@ public abstract class CareRecords extends InvoiceRecords {
     /** The staff role that grants extra hours. */
     public static final String MIDWIFE = "midwife";
 
-    CareRecords(String id, int version) {
-        super(id, version);
-    }
+    private CareRecords() {}
 
     /** Identifies a case, a midwife's attestation or a notice of one care organisation. */
     public record CareKey(@MaxBytes(84) String supplier, Hash id) {}

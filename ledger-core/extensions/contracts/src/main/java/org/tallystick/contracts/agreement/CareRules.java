@@ -74,7 +74,7 @@ record CareRules(
         CareKey word = context.accept(call.signed()).word();
         requireClerk(context, word);
         Signoff midwife = Signatories.confirmedPerson(
-                context, new Party(word.supplier()), call.signed().signer(), List.of(Agreement.MIDWIFE));
+                context, new Party(word.supplier()), call.signed().signer(), List.of(CareRecords.MIDWIFE));
         words.update(context, word, midwife.person(), first -> first);
     }
 

@@ -1,5 +1,7 @@
 package org.tallystick.contracts.agreement;
 
+import static org.tallystick.contracts.agreement.TermsRecords.CENTS;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -10,18 +12,24 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.Unit;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
+import org.tallystick.contracts.agreement.TermsRecords.TermsId;
+import org.tallystick.contracts.agreement.TermsRecords.TermsState;
+import org.tallystick.contracts.agreement.TermsRecords.Vat;
+import org.tallystick.contracts.agreement.WorkRecords.Errand;
+import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
+import org.tallystick.contracts.agreement.WorkRecords.PricedItem;
+import org.tallystick.contracts.agreement.WorkRecords.WorkTrail;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 
 /** The records of {@link Agreement} for invoices and credit notes, and for booking and paying them. */
-public abstract class InvoiceRecords extends WorkRecords {
+public final class InvoiceRecords {
     /** The maximum number of invoices and credit notes in one settlement. */
     public static final int MAX_SETTLED = 100;
 
-    InvoiceRecords(String id, int version) {
-        super(id, version);
-    }
+    private InvoiceRecords() {}
 
     /** A work statement on an invoice, with its signers and the commitment to its line items. */
     public record BilledWork(Hash work, Hash lines, List<PricedItem> priced, WorkTrail trail) {}

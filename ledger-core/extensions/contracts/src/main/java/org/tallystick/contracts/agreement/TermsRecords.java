@@ -13,7 +13,6 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.Published;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
-import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
 import org.tallystick.contract.Unit;
@@ -25,12 +24,10 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /** The {@link Agreement} records for parties, budgets and terms. All amounts are in cents, excluding VAT. */
-public abstract class TermsRecords extends RecordContract {
+public final class TermsRecords {
     static final String CENTS = "EUR/100";
 
-    TermsRecords(String id, int version) {
-        super(id, version);
-    }
+    private TermsRecords() {}
 
     /** Identifies a member by name (also the scope of its roles), or a member's outside supplier, such as {@code delft/17}. */
     public record Party(@MaxBytes(84) String name) {

@@ -1,5 +1,7 @@
 package org.tallystick.contracts.agreement;
 
+import static org.tallystick.contracts.agreement.TermsRecords.CENTS;
+
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +16,8 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
 import org.tallystick.contract.Unit;
+import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
+import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
@@ -21,13 +25,11 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /** The records of {@link Agreement} for work statements and credits. */
-public abstract class WorkRecords extends TermsRecords {
+public final class WorkRecords {
     /** The maximum number of work statements per call and per invoice. */
     public static final int MAX_WORKS = 50;
 
-    WorkRecords(String id, int version) {
-        super(id, version);
-    }
+    private WorkRecords() {}
 
     /** The list in the terms that an item refers to. */
     public enum ItemKind {

@@ -1,5 +1,86 @@
 package org.tallystick.contracts.entitlement;
 
+import org.tallystick.contract.RecordContract;
+import org.tallystick.contract.RecordGroups;
+import org.tallystick.contracts.entitlement.HolderRecords.Relay;
+import org.tallystick.contracts.entitlement.PaymentRecords.ApproveClaim;
+import org.tallystick.contracts.entitlement.PaymentRecords.Bill;
+import org.tallystick.contracts.entitlement.PaymentRecords.Cancel;
+import org.tallystick.contracts.entitlement.PaymentRecords.ClaimOf;
+import org.tallystick.contracts.entitlement.PaymentRecords.Confirm;
+import org.tallystick.contracts.entitlement.PaymentRecords.Deadline;
+import org.tallystick.contracts.entitlement.PaymentRecords.Due;
+import org.tallystick.contracts.entitlement.PaymentRecords.EnterBill;
+import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
+import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentOf;
+import org.tallystick.contracts.entitlement.PaymentRecords.ScanOf;
+import org.tallystick.contracts.entitlement.PayoutRecords.Balance;
+import org.tallystick.contracts.entitlement.PayoutRecords.BalanceOf;
+import org.tallystick.contracts.entitlement.PayoutRecords.ClosePeriod;
+import org.tallystick.contracts.entitlement.PayoutRecords.CounterClaimId;
+import org.tallystick.contracts.entitlement.PayoutRecords.EntryId;
+import org.tallystick.contracts.entitlement.PayoutRecords.NoteDebit;
+import org.tallystick.contracts.entitlement.PayoutRecords.Offset;
+import org.tallystick.contracts.entitlement.PayoutRecords.OpenPeriodOf;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayOut;
+import org.tallystick.contracts.entitlement.PayoutRecords.Payout;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
+import org.tallystick.contracts.entitlement.PayoutRecords.PayoutOf;
+import org.tallystick.contracts.entitlement.PayoutRecords.Period;
+import org.tallystick.contracts.entitlement.PayoutRecords.PeriodId;
+import org.tallystick.contracts.entitlement.PayoutRecords.PeriodOf;
+import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
+import org.tallystick.contracts.entitlement.PayoutRecords.Repay;
+import org.tallystick.contracts.entitlement.PayoutRecords.Settle;
+import org.tallystick.contracts.entitlement.PayoutRecords.WriteOff;
+import org.tallystick.contracts.entitlement.RightRecords.BlockCard;
+import org.tallystick.contracts.entitlement.RightRecords.BlockRight;
+import org.tallystick.contracts.entitlement.RightRecords.Card;
+import org.tallystick.contracts.entitlement.RightRecords.CardOf;
+import org.tallystick.contracts.entitlement.RightRecords.Correct;
+import org.tallystick.contracts.entitlement.RightRecords.Issue;
+import org.tallystick.contracts.entitlement.RightRecords.IssueCard;
+import org.tallystick.contracts.entitlement.RightRecords.IssueCoupon;
+import org.tallystick.contracts.entitlement.RightRecords.IssueLetter;
+import org.tallystick.contracts.entitlement.RightRecords.Letter;
+import org.tallystick.contracts.entitlement.RightRecords.LetterId;
+import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
+import org.tallystick.contracts.entitlement.RightRecords.ReleaseRight;
+import org.tallystick.contracts.entitlement.RightRecords.RevokeLetter;
+import org.tallystick.contracts.entitlement.RightRecords.Right;
+import org.tallystick.contracts.entitlement.RightRecords.RightOf;
+import org.tallystick.contracts.entitlement.RightRecords.TopUp;
+import org.tallystick.contracts.entitlement.RightRecords.UnblockRight;
+import org.tallystick.contracts.entitlement.SchemeRecords.Admission;
+import org.tallystick.contracts.entitlement.SchemeRecords.AdmissionOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
+import org.tallystick.contracts.entitlement.SchemeRecords.Dismiss;
+import org.tallystick.contracts.entitlement.SchemeRecords.Join;
+import org.tallystick.contracts.entitlement.SchemeRecords.Leave;
+import org.tallystick.contracts.entitlement.SchemeRecords.Limits;
+import org.tallystick.contracts.entitlement.SchemeRecords.Mandate;
+import org.tallystick.contracts.entitlement.SchemeRecords.Pause;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
+import org.tallystick.contracts.entitlement.SchemeRecords.Plan;
+import org.tallystick.contracts.entitlement.SchemeRecords.PlanOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Reinstate;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.SchemeDay;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetLimits;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetScheme;
+import org.tallystick.contracts.entitlement.SchemeRecords.SetState;
+import org.tallystick.contracts.entitlement.SchemeRecords.Shop;
+import org.tallystick.contracts.entitlement.SchemeRecords.ShopId;
+import org.tallystick.contracts.entitlement.SchemeRecords.ShopOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Sold;
+import org.tallystick.contracts.entitlement.SchemeRecords.Spendable;
+import org.tallystick.contracts.entitlement.SchemeRecords.Sum;
+import org.tallystick.contracts.entitlement.SchemeRecords.Suspend;
+import org.tallystick.contracts.entitlement.SchemeRecords.Turnover;
+import org.tallystick.contracts.entitlement.SchemeRecords.UsedOf;
+import org.tallystick.contracts.entitlement.SchemeRecords.Wish;
 import org.tallystick.model.AccountId;
 
 /**
@@ -7,12 +88,13 @@ import org.tallystick.model.AccountId;
  * spend it at admitted shops, which the town reimburses later.
  *
  * <p>The records are defined in {@link SchemeRecords}, {@link RightRecords}, {@link PaymentRecords}, {@link PayoutRecords} and
- * {@link HolderRecords}. This class inherits them all: write {@code Entitlement.Pay}, or import that statically.
+ * {@link HolderRecords}.
  *
  * <p>A scheme's name is the scope of three roles. A role's amount, in cents, is a cumulative limit per account. Stateless and
  * thread-safe.
  */
-public final class Entitlement extends HolderRecords {
+@RecordGroups({SchemeRecords.class, RightRecords.class, PaymentRecords.class, PayoutRecords.class, HolderRecords.class})
+public final class Entitlement extends RecordContract {
     /** The role that runs a scheme: its terms, shops, rights and cards. Effective only in an order with four-eyes approval. */
     public static final String ISSUER = "issuer";
 

@@ -6,6 +6,11 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
+import org.tallystick.contracts.entitlement.PaymentRecords.Bill;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.RightRecords.Possession;
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
@@ -13,10 +18,8 @@ import org.tallystick.model.Hash;
  * The records of {@link Entitlement} for beneficiaries' actions. Beneficiaries send no transactions: they sign, and any account
  * relays.
  */
-public abstract class HolderRecords extends PayoutRecords {
-    HolderRecords(String id, int version, Record settings) {
-        super(id, version, settings);
-    }
+public final class HolderRecords {
+    private HolderRecords() {}
 
     /** A beneficiary's action. A letter's key signs {@link Activate}; an active phone of the right signs all others. */
     public sealed interface Deed {}

@@ -1,5 +1,7 @@
 package org.tallystick.contracts.entitlement;
 
+import static org.tallystick.contracts.entitlement.SchemeRecords.CENTS;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -11,15 +13,19 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
 import org.tallystick.contract.Unit;
+import org.tallystick.contracts.entitlement.RightRecords.Medium;
+import org.tallystick.contracts.entitlement.SchemeRecords.Limits;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
+import org.tallystick.contracts.entitlement.SchemeRecords.Product;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /** The {@link Entitlement} records for shop payments and bill reimbursements. */
-public abstract class PaymentRecords extends RightRecords {
-    PaymentRecords(String id, int version, Record settings) {
-        super(id, version, settings);
-    }
+public final class PaymentRecords {
+    private PaymentRecords() {}
 
     /** The kind of payment that a pass authorises. */
     public enum Mode {

@@ -1,5 +1,7 @@
 package org.tallystick.contracts.entitlement;
 
+import static org.tallystick.contracts.entitlement.SchemeRecords.CENTS;
+
 import java.time.Instant;
 import java.util.Optional;
 import org.tallystick.contract.AlwaysPossible;
@@ -8,15 +10,18 @@ import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.Unit;
+import org.tallystick.contracts.entitlement.PaymentRecords.Chore;
+import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
+import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Town;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /** The {@link Entitlement} records for payouts: payees' balances and debts, and bank transactions. */
-public abstract class PayoutRecords extends PaymentRecords {
-    PayoutRecords(String id, int version, Record settings) {
-        super(id, version, settings);
-    }
+public final class PayoutRecords {
+    private PayoutRecords() {}
 
     /**
      * A payee's balance in a scheme.

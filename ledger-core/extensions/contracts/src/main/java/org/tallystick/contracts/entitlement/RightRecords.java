@@ -1,5 +1,7 @@
 package org.tallystick.contracts.entitlement;
 
+import static org.tallystick.contracts.entitlement.SchemeRecords.CENTS;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -12,6 +14,9 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
 import org.tallystick.contract.Unit;
+import org.tallystick.contracts.entitlement.SchemeRecords.Budget;
+import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
+import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
@@ -22,10 +27,8 @@ import org.tallystick.model.MaxItems;
  *
  * <p>A right's id is a pseudonym for one person in one scheme. It has the format of an account id, but no keys.
  */
-public abstract class RightRecords extends SchemeRecords {
-    RightRecords(String id, int version, Record settings) {
-        super(id, version, settings);
-    }
+public final class RightRecords {
+    private RightRecords() {}
 
     /**
      * A person's entitlement in a scheme.

@@ -10,7 +10,6 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Reason;
-import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.Unit;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -18,13 +17,11 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /** The records of {@link Entitlement} for schemes and shops. */
-public abstract class SchemeRecords extends RecordContract {
+public final class SchemeRecords {
     /** The unit of every amount other than a {@link Quantity}, also in a scheme of uses. */
     static final String CENTS = "EUR/100";
 
-    SchemeRecords(String id, int version, Record settings) {
-        super(id, version, settings);
-    }
+    private SchemeRecords() {}
 
     /** The unit in which a scheme's beneficiaries see amounts. */
     public enum Measure {

@@ -172,7 +172,7 @@ class CareRulesTest extends WorkFixture {
 
     @Test
     void theLargestStatementFits() throws ContractRevert {
-        String[] mothers = IntStream.range(0, Agreement.MAX_CASES)
+        String[] mothers = IntStream.range(0, CareRecords.MAX_CASES)
                 .mapToObj(each -> "m" + each)
                 .toArray(String[]::new);
         file("log", mothers);
@@ -184,12 +184,12 @@ class CareRulesTest extends WorkFixture {
         CareKey word = new CareKey("gouda", hash("word"));
         Function<AccountId, FileWord> by =
                 key -> new FileWord(harness.sign(key, new MidwifeWord(word, nextNumber(), soon(), Optional.empty())));
-        AccountId fakePerson = supplier.enrol(harness.account("made up"), Agreement.MIDWIFE, hash("made up"));
+        AccountId fakePerson = supplier.enrol(harness.account("made up"), CareRecords.MIDWIFE, hash("made up"));
         assertReverts(new NotInFunction(supplier.party), () -> supplier.send(by.apply(supplier.manager)));
         assertReverts(new UnconfirmedDevice(), () -> supplier.send(by.apply(fakePerson)));
         assertThat(harness.query(new MidwifeOf(word))).isEmpty();
 
-        supplier.send(by.apply(supplier.hire(harness.account("vera"), Agreement.MIDWIFE, hash("vera"))));
+        supplier.send(by.apply(supplier.hire(harness.account("vera"), CareRecords.MIDWIFE, hash("vera"))));
         assertThat(harness.query(new MidwifeOf(word))).contains(hash("vera"));
     }
 

@@ -73,7 +73,7 @@ class WorkStatementStoreTest extends WorkFixture {
     @Test
     void openStatementsAreBoundedSoThatOneCallCanOutdateThemAll() throws ContractRevert {
         begin(draft -> draft.rates = Collections.nCopies(16, Decimal.ONE));
-        for (int call = 0; call < WorkStatementStore.MAX_OPEN / Agreement.MAX_WORKS; call++) {
+        for (int call = 0; call < WorkStatementStore.MAX_OPEN / WorkRecords.MAX_WORKS; call++) {
             approvedAtLargest(call);
         }
         assertReverts(new TooManyOpen(), () -> prepared(hours("Anna")));
@@ -87,7 +87,7 @@ class WorkStatementStoreTest extends WorkFixture {
     @Test
     void unbilledStatementsAreBoundedSoThatNothingBlocksAnInvoiceNotEvenAfterTheCutOff() throws ContractRevert {
         begin(draft -> draft.rates = Collections.nCopies(16, Decimal.ONE));
-        for (int call = 0; call < WorkStatementStore.MAX_UNBILLED / Agreement.MAX_WORKS; call++) {
+        for (int call = 0; call < WorkStatementStore.MAX_UNBILLED / WorkRecords.MAX_WORKS; call++) {
             client.send(deciding(client.manager, WorkDecision.ACCEPT, approvedAtLargest(call)));
         }
         assertReverts(new TooManyOpen(), () -> prepared(hours("Anna")));
@@ -98,8 +98,8 @@ class WorkStatementStoreTest extends WorkFixture {
         issue(hours("Anna"));
 
         InvoiceId second = new InvoiceId(supplier.party, 2028, 1);
-        assertThat(harness.query(new InvoiceOf(second)).orElseThrow().works()).hasSize(Agreement.MAX_WORKS);
-        assertThat(totals().billed()).isEqualTo(Amount.of(2L * Agreement.MAX_WORKS * 1_600));
+        assertThat(harness.query(new InvoiceOf(second)).orElseThrow().works()).hasSize(WorkRecords.MAX_WORKS);
+        assertThat(totals().billed()).isEqualTo(Amount.of(2L * WorkRecords.MAX_WORKS * 1_600));
     }
 
     /** As many statements as one call takes, each with as many items as it can have. */
@@ -107,7 +107,7 @@ class WorkStatementStoreTest extends WorkFixture {
         WorkItem[] items = IntStream.range(0, 16)
                 .mapToObj(rate -> WorkItem.rate(rate, 100))
                 .toArray(WorkItem[]::new);
-        WorkEntry[] entries = new WorkEntry[Agreement.MAX_WORKS];
+        WorkEntry[] entries = new WorkEntry[WorkRecords.MAX_WORKS];
         for (int i = 0; i < entries.length; i++) {
             entries[i] = entry(JANUARY, "worker " + call + " " + i, items);
         }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.Phase;
 import org.tallystick.ballot.contract.PollRecords.Voter;
@@ -134,7 +134,8 @@ public final class PollDemoData {
     /** Opens a poll and writes its id and codes to a file, one per line. */
     private OpenPoll open(String file, String name, String description, Duration length, QuestionSpec... asked)
             throws IOException {
-        OpenPoll poll = desk.open(desk.outline(name, description, length, Poll.DEFAULT_MIN_TURNOUT, asked), RESIDENTS);
+        OpenPoll poll =
+                desk.open(desk.outline(name, description, length, PollRecords.DEFAULT_MIN_TURNOUT, asked), RESIDENTS);
         Path partial = town.directory().resolve(file + ".part");
         Files.write(
                 partial,

@@ -17,6 +17,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Staff.StaffName;
 import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Close;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.HeadOf;
@@ -133,7 +134,7 @@ final class HarnessPolls {
     }
 
     String draftFor(int voters) {
-        String poll = draft(Math.min(voters, Poll.DEFAULT_MIN_TURNOUT));
+        String poll = draft(Math.min(voters, PollRecords.DEFAULT_MIN_TURNOUT));
         officer(new ChooseVoters(poll, PollDesk.residents(voters), List.of(PollDesk.DISTRICT)));
         return poll;
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.examples.municipality.polls.PollOperations.DropPollDraft;
 import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
 import org.tallystick.examples.municipality.polls.PollOperations.WithdrawPoll;
@@ -22,7 +22,7 @@ class PollRegistrarTasksTest {
 
     @Test
     void theListGoesOnTheLedgerAfterAllConsentsAndResumes() {
-        String poll = desk.proposed(Poll.BATCH_SIZE + 1);
+        String poll = desk.proposed(PollRecords.BATCH_SIZE + 1);
         desk.service.runTasks();
         assertThat(desk.head(poll).listed()).isZero();
 
@@ -35,7 +35,7 @@ class PollRegistrarTasksTest {
                         .calls()
                         .get(0));
         desk.service.runTasks();
-        assertThat(desk.head(poll).listed()).isEqualTo(Poll.BATCH_SIZE + 1);
+        assertThat(desk.head(poll).listed()).isEqualTo(PollRecords.BATCH_SIZE + 1);
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.contract.Blob;
 import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.polls.PollOperations.District;
@@ -86,11 +86,11 @@ class ResidentListTest {
 
     @Test
     void aPollHasNoMoreVotersThanTheContractTakes() throws IOException {
-        String lines = IntStream.range(0, Poll.MAX_CREDENTIALS)
+        String lines = IntStream.range(0, PollRecords.MAX_CREDENTIALS)
                 .mapToObj(line -> "A;" + line + ";O\n")
                 .collect(Collectors.joining());
         ResidentList list = packed(("Naam;Adres;Wijk\nB;1;W\n" + lines).getBytes(StandardCharsets.UTF_8), 0);
-        assertThat(list.votersOf(Set.of("O"))).hasSize(Poll.MAX_CREDENTIALS);
+        assertThat(list.votersOf(Set.of("O"))).hasSize(PollRecords.MAX_CREDENTIALS);
         HarnessTown.assertRejected("TooManyVoters", () -> list.votersOf(Set.of("O", "W")));
     }
 

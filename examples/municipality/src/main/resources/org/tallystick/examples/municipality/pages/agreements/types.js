@@ -12,7 +12,7 @@
 /** @typedef {'NONE' | 'OWN_PARTY' | 'COLLEAGUE' | 'OTHER_PARTY'} Turn */
 
 /**
- * Mirrors `Agreement.AgreementTerms`. Rates (in euros) and percentages are decimal strings.
+ * Mirrors `TermsRecords.AgreementTerms`. Rates (in euros) and percentages are decimal strings.
  * @typedef {object} Terms
  * @property {Party} client
  * @property {Party} supplier
@@ -75,7 +75,7 @@
 /** @typedef {{before?: TermsView, after: TermsView}} TermsChange */
 
 /**
- * The subset of `Agreement.AgreementRow` that the web UI uses.
+ * The subset of `TermsRecords.AgreementRow` that the web UI uses.
  * @typedef {object} Row
  * @property {number} version
  * @property {string} firstDay

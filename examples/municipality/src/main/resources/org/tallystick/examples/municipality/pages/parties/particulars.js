@@ -5,7 +5,7 @@ import { withHint } from './fields.js';
 import { t } from './texts.js';
 
 /**
- * As `Agreement.Particulars`.
+ * As `TermsRecords.Particulars`.
  * @typedef {object} Particulars
  * @property {string} name
  * @property {string} street

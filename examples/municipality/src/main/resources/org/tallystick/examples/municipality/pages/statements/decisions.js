@@ -5,7 +5,7 @@ import { toHex } from '../../tallystick.js';
 import { disclosure, el, ensure, form, redraw, selectField, signAndWrite, sum, textArea } from '../kit/kit.js';
 import { t } from './texts.js';
 
-/** As `Agreement.MAX_WORKS`. */
+/** As `WorkRecords.MAX_WORKS`. */
 const MAX_WORKS = 50;
 const SALT_SIZE = 32;
 

@@ -10,7 +10,7 @@ import { t } from './texts.js';
 
 /**
  * Extracts the questions from the terms of a poll or draft.
- * @param {object} terms as `Poll.Terms`
+ * @param {object} terms as `PollRecords.Terms`
  * @param {{text: string, min: number, max: number, blank: boolean, budget?: number | string | null}[]} terms.questions
  * @param {{question: number, text: string, cost: number | string}[]} terms.options
  * @returns {ShownQuestion[]}

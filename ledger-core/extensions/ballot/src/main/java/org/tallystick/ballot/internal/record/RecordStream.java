@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.CredentialList;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.Overview;
@@ -58,7 +58,7 @@ public final class RecordStream extends InputStream {
         long ofElection = poll.election().orElseThrow().json().size();
         long ofBallot =
                 (long) JSON_BYTES_PER_BYTE * Election.ballotSize(poll.terms().protocolQuestions());
-        return 2 * (ofElection + ofBallot + BYTES_PER_CREDENTIAL * Poll.BATCH_SIZE);
+        return 2 * (ofElection + ofBallot + BYTES_PER_CREDENTIAL * PollRecords.BATCH_SIZE);
     }
 
     @Override
@@ -91,7 +91,7 @@ public final class RecordStream extends InputStream {
 
     /** The terms contain the list's hash and size, so its file can be started before the list is read. */
     private void writeBatch() throws IOException {
-        List<Bytes> batch = record.batch(writtenCredentials / Poll.BATCH_SIZE + 1);
+        List<Bytes> batch = record.batch(writtenCredentials / PollRecords.BATCH_SIZE + 1);
         long fileSize = (long) BYTES_PER_CREDENTIAL * list.size() + 1;
         if (writtenCredentials == 0) {
             write(record.electionAndTrustees(head));

@@ -15,8 +15,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.ballot.Relay.Verdict;
-import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.contract.PollFault;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.AlreadyUsed;
 import org.tallystick.ballot.contract.PollRecords.BallotOf;
 import org.tallystick.ballot.contract.PollRecords.Cast;
@@ -286,7 +286,7 @@ public final class BallotIntake {
             slotsByOrganisation.release(waiting.organisation(), 1);
             if (verdict == Verdict.FALSE_PROOF) {
                 invalidBallots.merge(voter, 1, Integer::sum);
-                trim(invalidBallots, Poll.MAX_CREDENTIALS);
+                trim(invalidBallots, PollRecords.MAX_CREDENTIALS);
             }
         }
         waiting.verdict().complete(verdict);

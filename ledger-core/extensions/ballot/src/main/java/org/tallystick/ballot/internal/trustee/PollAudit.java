@@ -7,7 +7,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.BatchOf;
 import org.tallystick.ballot.contract.PollRecords.CredentialList;
 import org.tallystick.ballot.contract.PollRecords.Head;
@@ -57,9 +57,9 @@ final class PollAudit {
     private static List<Bytes> readList(PollView view) throws InterruptedException {
         CredentialList approved = view.terms().credentials();
         List<Bytes> list = new ArrayList<>();
-        for (int read = 0; read < approved.size(); read += Poll.BATCH_SIZE) {
+        for (int read = 0; read < approved.size(); read += PollRecords.BATCH_SIZE) {
             view.ledger()
-                    .query(new BatchOf(view.poll(), read / Poll.BATCH_SIZE + 1))
+                    .query(new BatchOf(view.poll(), read / PollRecords.BATCH_SIZE + 1))
                     .ifPresent(batch -> list.addAll(batch.credentials()));
         }
         require(

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.tallystick.api.Metrics;
 import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Head;
 import org.tallystick.ballot.contract.PollRecords.Unfinished;
 import org.tallystick.internal.runtime.ServiceTask;
@@ -76,7 +77,7 @@ public final class TrusteeScheduler extends ServiceTask {
         do {
             page = ledger.query(new Unfinished(polls.isEmpty() ? "" : polls.get(polls.size() - 1)));
             page.forEach(head -> polls.add(head.poll()));
-        } while (page.size() == Poll.MAX_PAGE);
+        } while (page.size() == PollRecords.MAX_PAGE);
         return polls;
     }
 

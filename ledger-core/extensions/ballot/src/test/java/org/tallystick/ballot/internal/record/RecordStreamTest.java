@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.PollVerifier;
-import org.tallystick.ballot.contract.Poll;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.ballot.contract.PollFixture;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.BallotOf;
 import org.tallystick.ballot.contract.PollRecords.BatchOf;
 import org.tallystick.ballot.contract.PollRecords.Overview;
@@ -37,7 +37,7 @@ class RecordStreamTest {
     @BeforeAll
     void holdAPollWithTwoBatches() throws ContractRevert {
         PollDraft draft = new PollDraft();
-        draft.voters = Poll.BATCH_SIZE + 1;
+        draft.voters = PollRecords.BATCH_SIZE + 1;
         PollFixture poll = new PollFixture(draft).reach(Phase.OPEN);
         id = poll.id;
         ledger = new HarnessPollQueries(poll.harness);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.TrusteeRecords;
 import org.tallystick.ballot.contract.internal.Words;
 import org.tallystick.contract.group.Group;
 import org.tallystick.model.Bytes;
@@ -43,7 +43,7 @@ class ShareChannelTest {
 
         assertThat(sender.seal(largest, recipient.encryptionKey()).size())
                 .isEqualTo(sealed.size())
-                .isLessThanOrEqualTo(Poll.MAX_SHARE);
+                .isLessThanOrEqualTo(TrusteeRecords.MAX_SHARE);
     }
 
     @Test

@@ -10,7 +10,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
+import org.tallystick.ballot.contract.TrusteeRecords;
 import org.tallystick.ballot.contract.internal.EventChain;
 import org.tallystick.ballot.internal.secret.TrusteeSeed;
 import org.tallystick.crypto.SecretAccess;
@@ -39,8 +40,8 @@ class SeedFilesTest {
 
     @Test
     void keepsASeedForItsOwnerWithTheNotesOfTheLargestPoll() throws IOException {
-        Bytes tally = Bytes.wrap(new byte[64 * (Poll.MAX_OPTIONS + Poll.MAX_QUESTIONS)]);
-        Bytes used = Bytes.wrap(new byte[Poll.MAX_CREDENTIALS / Byte.SIZE]);
+        Bytes tally = Bytes.wrap(new byte[64 * (TrusteeRecords.MAX_OPTIONS + TrusteeRecords.MAX_QUESTIONS)]);
+        Bytes used = Bytes.wrap(new byte[PollRecords.MAX_CREDENTIALS / Byte.SIZE]);
         SeedNotes later =
                 NOTES.with(new AuditedBallots(Hash.ZERO, new EventChain(NOTES.terms(), 7), tally, used, true));
         assertThat(files.read().orElseThrow().notes()).isEqualTo(NOTES);

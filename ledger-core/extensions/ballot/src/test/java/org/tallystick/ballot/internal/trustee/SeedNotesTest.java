@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
+import org.tallystick.ballot.contract.TrusteeRecords;
 import org.tallystick.ballot.contract.internal.EventChain;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
@@ -23,7 +24,8 @@ class SeedNotesTest {
 
     @Test
     void everyStageIsReadBackAlsoOfTheLargestPoll() throws MalformedException {
-        SeedNotes largest = audited(Poll.MAX_OPTIONS + Poll.MAX_QUESTIONS, Poll.MAX_CREDENTIALS, true);
+        SeedNotes largest =
+                audited(TrusteeRecords.MAX_OPTIONS + TrusteeRecords.MAX_QUESTIONS, PollRecords.MAX_CREDENTIALS, true);
         for (SeedNotes notes : List.of(NEW, audited(3, 16, false), largest)) {
             assertThat(SeedNotes.read(notes.toBytes())).isEqualTo(notes);
         }

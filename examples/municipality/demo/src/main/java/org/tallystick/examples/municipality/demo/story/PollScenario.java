@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.tallystick.api.GenesisFile;
-import org.tallystick.ballot.contract.Poll;
+import org.tallystick.ballot.contract.PollRecords;
 import org.tallystick.ballot.contract.PollRecords.Overview;
 import org.tallystick.ballot.contract.PollRecords.OverviewOf;
 import org.tallystick.ballot.contract.PollRecords.Phase;
@@ -131,8 +131,8 @@ public final class PollScenario {
 
     /** Both polls have the same dates. */
     private List<ScenarioPoll> open(PollPlan plan) {
-        PollOutline square = desk.outline("Het Marktplein", "", OPEN, Poll.DEFAULT_MIN_TURNOUT, SQUARE);
-        PollOutline budget = desk.outline("Het wijkbudget", "", OPEN, Poll.DEFAULT_MIN_TURNOUT, PLANS);
+        PollOutline square = desk.outline("Het Marktplein", "", OPEN, PollRecords.DEFAULT_MIN_TURNOUT, SQUARE);
+        PollOutline budget = desk.outline("Het wijkbudget", "", OPEN, PollRecords.DEFAULT_MIN_TURNOUT, PLANS);
         List<String> ids = List.of(desk.propose(square, plan.codes()), desk.propose(budget, plan.budgetCodes()));
         log.accept("two officers have proposed two polls");
         ids.forEach(desk::consent);

@@ -19,7 +19,7 @@ import { SCHEMA } from './schema.js';
  */
 
 /**
- * As `Certificates.Definition`, but `longest` is in seconds.
+ * As `CertificateRecords.Definition`, but `longest` is in seconds.
  * @typedef {{issuer: string, name: string, issuerName: Wording, title: Wording, fields: Field[], longest: number}} Kind
  */
 
